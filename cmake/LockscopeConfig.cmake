@@ -54,6 +54,7 @@ function(lockscope_compile_in_batches target)
     foreach(source IN LISTS sources)
         cmake_path(GET source PARENT_PATH folder)
         file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}" "${folder}")
+        string(REGEX MATCH "^core/(watch|redis)/[a-z]+|^[a-z]+/[a-z]+|.*" folder "${folder}") # the parts of a module share its batches
         list(APPEND folders "${folder}")
     endforeach()
     foreach(source folder IN ZIP_LISTS sources folders)

@@ -6,15 +6,17 @@ set_source_files_properties(base/version.cpp PROPERTIES
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
-    "locks/(keypattern|namevocabulary|namewords|renewalrhythm|suspicion)"
-    "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|plainname[a-z]+rules|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
+    "locks/(names/(keypattern|namevocabulary|namewords)|renewalrhythm|suspicion)"
+    "families/(familyregistry|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
+    "families/model/(stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
-    "watch/state/(announcedholds|holdendings?|lockendings|lockpasses|losscheck|lossevidence|routinereads)"
+    "watch/holds/(announcedholds|holdending|lossevidence)"
+    "watch/state/(holdendings|lockendings|lockpasses|losscheck|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockhabits|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
     "assessment/(assessment|evidenceledger|problemfinder)"
-    "base/jsonwriter"
+    "base/text/jsonwriter"
     "reports/lockjson"
     "alerts/(alertcondition|alertjudge)"
     "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|segmentfile)")
@@ -22,6 +24,9 @@ set(fast_sources "")
 foreach(names IN LISTS fast)
     set(found ${core_sources})
     list(FILTER found INCLUDE REGEX "^${names}\\.")
+    if(NOT found)
+        message(FATAL_ERROR "No source matches the hot path ${names}")
+    endif()
     list(APPEND fast_sources ${found})
 endforeach()
 set(lab_sources ${core_sources})
@@ -52,7 +57,7 @@ target_precompile_headers(lockscope_core REUSE_FROM lockscope_fast)
 # The stress lab: only its window and the command "stress" need it. Its clients are measured, too; its reports are not.
 set(lab_fast_sources ${lab_sources})
 list(FILTER lab_fast_sources INCLUDE REGEX
-    "/lab/(strategies/|(virtualclient[a-z]*|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
+    "/lab/(strategies/|[a-z]+/(virtualclient[a-z]*|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
 list(REMOVE_ITEM lab_sources ${lab_fast_sources})
 add_library(lockscope_lab_fast OBJECT ${lab_fast_sources})
 add_library(lockscope_lab STATIC ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_fast>)

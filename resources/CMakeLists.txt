@@ -1,4 +1,4 @@
-# Translations live in the core library (:/i18n, read by base/translations.cpp), the icon in the ui library (:/icons).
+# Translations live in the core library (:/i18n, read by base/text/translations.cpp), the icon in the ui library (:/icons).
 set(translation_files
     "${CMAKE_CURRENT_SOURCE_DIR}/translations/lockscope_en.ts" # plural forms only
     "${CMAKE_CURRENT_SOURCE_DIR}/translations/lockscope_zh_CN.ts")

@@ -9,7 +9,13 @@ cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 baseline=57fdffb7
 git cat-file -e "$baseline^{commit}" || { echo "lint.sh: commit $baseline is missing; fetch the full history" >&2 && exit 2; }
 
-mapfile -t files < <(git diff --name-only --diff-filter=A --find-renames "$baseline" && git ls-files --others --exclude-standard)
+# A moved file keeps its name and stays exempt, however much its includes changed: git's rename detection would miss small files.
+new_files() {
+    awk -F / '{ name = $1 "/" ($1 == "tests" || NF < 3 ? "" : $2) "/" $NF } NR == FNR { old[name]; next } !(name in old)' \
+        <(git ls-tree -r --name-only "$baseline") <(git diff --name-only --diff-filter=A --find-renames "$baseline")
+    git ls-files --others --exclude-standard
+}
+mapfile -t files < <(new_files)
 status=0
 case ${1:-} in
 --changed)

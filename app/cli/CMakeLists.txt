@@ -1,5 +1,5 @@
 # The commands are a library of their own, so that tests run them with buffers for their streams.
-file(GLOB cli_sources CONFIGURE_DEPENDS "*.h" "*.cpp" "board/*.h" "board/*.cpp")
+file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS "*.h" "*.cpp")
 list(REMOVE_ITEM cli_sources "${CMAKE_CURRENT_SOURCE_DIR}/main.cpp")
 add_library(lockscope_cli_commands STATIC ${cli_sources})
 target_include_directories(lockscope_cli_commands PUBLIC "${PROJECT_SOURCE_DIR}/app")
@@ -10,7 +10,7 @@ target_compile_options(lockscope_cli_commands PRIVATE ${hiredis_CFLAGS_OTHER}) #
 target_precompile_headers(lockscope_cli_commands REUSE_FROM lockscope_fast)
 lockscope_run_moc(lockscope_cli_commands)
 lockscope_compile_in_batches(lockscope_cli_commands)
-set_source_files_properties(board/terminal.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # curses.h has macros for common words
+set_source_files_properties(tui/terminal.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # curses.h has macros for common words
 add_executable(lockscope-cli main.cpp)
 target_link_libraries(lockscope-cli PRIVATE lockscope_cli_commands)
 lockscope_link_program(lockscope-cli)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commandline.h"
 
-#include "base/addresssecrets.h"
-#include "base/bytetext.h"
-#include "base/typedbytes.h"
-#include "cli/commandhints.h"
-#include "cli/outputoptions.h"
-#include "cli/sharedoptions.h"
+#include "base/config/typedbytes.h"
+#include "base/text/addresssecrets.h"
+#include "base/text/bytetext.h"
+#include "cli/options/commandhints.h"
+#include "cli/options/outputoptions.h"
+#include "cli/session/sharedoptions.h"
 
 #include <QCommandLineParser>
 #include <QRegularExpression>

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/completion.h"
 
-#include "base/bytetext.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
 #include "cli/commandline.h"
 #include "cli/grammar.h"
-#include "cli/session.h"
+#include "cli/session/session.h"
 #include "connections/savedconnections.h"
 #include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
-#include "families/lockact.h"
+#include "families/model/lockact.h"
 #include "lab/stressrun.h"
-#include "locks/lockmirror.h"
+#include "locks/changes/lockmirror.h"
 
 #include <QBuffer>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/grammar.h"
 
-#include "cli/commands.h"
-#include "cli/sharedoptions.h"
+#include "cli/commands/commands.h"
+#include "cli/session/sharedoptions.h"
 
 namespace lockscope::cli {
 

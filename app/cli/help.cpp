@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/help.h"
 
-#include "cli/commands.h"
-#include "cli/sharedoptions.h"
-#include "cli/texttable.h"
+#include "cli/commands/commands.h"
+#include "cli/output/texttable.h"
+#include "cli/session/sharedoptions.h"
 
 namespace lockscope::cli {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/argumentmask.h"
 #include "base/platform/tuning.h"
-#include "base/translations.h"
+#include "base/text/argumentmask.h"
+#include "base/text/translations.h"
 #include "base/version.h"
-#include "cli/rawargument.h"
+#include "cli/options/rawargument.h"
 #include "cli/run.h"
 
 #include <QCoreApplication>

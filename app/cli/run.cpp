@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/run.h"
 
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "base/textfile.h"
+#include "base/files/textfile.h"
+#include "base/text/bytetext.h"
 #include "base/version.h"
-#include "cli/commandhints.h"
 #include "cli/commandline.h"
-#include "cli/commands.h"
-#include "cli/commandtarget.h"
+#include "cli/commands/commands.h"
 #include "cli/help.h"
 #include "cli/manual.h"
-#include "cli/terminalprompt.h"
+#include "cli/options/commandhints.h"
+#include "cli/options/commandtarget.h"
+#include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
 
 #include <QLoggingCategory>

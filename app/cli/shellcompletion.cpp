@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/shellcompletion.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "cli/completion.h"
 
 #include <QRegularExpression>

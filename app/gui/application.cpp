@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/application.h"
 
-#include "base/argumentmask.h"
+#include "base/async/signalwatcher.h"
 #include "base/errortext.h"
 #include "base/platform/tuning.h"
-#include "base/signalwatcher.h"
-#include "base/translations.h"
+#include "base/text/argumentmask.h"
+#include "base/text/translations.h"
 #include "base/version.h"
-#include "common/icons.h"
 #include "common/settings.h"
+#include "common/style/icons.h"
 #include "connections/kubeaccess.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"

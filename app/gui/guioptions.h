@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "connections/connectionchoice.h"
 #include "connections/locklink.h"
 #include "connections/savedconnections.h"

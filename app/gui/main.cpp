@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/signalwatcher.h"
+#include "base/async/signalwatcher.h"
 #include "gui/application.h"
 
 #include <csignal>

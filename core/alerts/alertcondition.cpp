@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcondition.h"
 
-#include "base/typedbytes.h"
-#include "locks/leadername.h"
+#include "base/config/typedbytes.h"
+#include "locks/names/leadername.h"
 #include "recording/recordedlock.h"
 
 namespace lockscope {

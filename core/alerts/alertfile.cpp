@@ -3,10 +3,10 @@
 #include "alerts/alerttext.h"
 #include "alerts/hookcommand.h"
 
-#include "base/closestword.h"
-#include "base/conftext.h"
-#include "base/textfile.h"
-#include "base/typedduration.h"
+#include "base/config/conftext.h"
+#include "base/config/typedduration.h"
+#include "base/files/textfile.h"
+#include "base/text/closestword.h"
 #include "table/filtersyntax.h"
 
 #include <QRegularExpression>

@@ -5,8 +5,8 @@
 #include "alerts/expirystreaks.h"
 #include "alerts/silencematch.h"
 #include "connections/suggestedcommand.h"
+#include "locks/changes/lockmirror.h"
 #include "locks/fencing.h"
-#include "locks/lockmirror.h"
 
 #include <QJsonObject>
 #include <QSet>

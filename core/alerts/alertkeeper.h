@@ -3,8 +3,8 @@
 
 #include "alerts/alertjudge.h"
 #include "alerts/alertstate.h"
-#include "base/filefollower.h"
-#include "base/savefile.h"
+#include "base/files/filefollower.h"
+#include "base/files/savefile.h"
 
 namespace lockscope {
 

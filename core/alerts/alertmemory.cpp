@@ -3,7 +3,7 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
 #include "recording/recordedlock.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 
 #include "alerts/alerttext.h"
 #include "base/errortext.h"
-#include "locks/omissiontext.h"
+#include "locks/status/omissiontext.h"
 #include "locks/suspicion.h"
 #include "redis/connectionuri.h"
 

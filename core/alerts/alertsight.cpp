@@ -6,9 +6,9 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "families/familyregistry.h"
-#include "families/ownerhints.h"
-#include "locks/health.h"
+#include "families/model/ownerhints.h"
 #include "locks/holdend.h"
+#include "locks/status/health.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include "alerts/alerttext.h"
 #include "alerts/noticejson.h"
-#include "base/savefile.h"
-#include "base/textfile.h"
+#include "base/files/savefile.h"
+#include "base/files/textfile.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "alerts/hookrunner.h"
-#include "base/jsonwriter.h"
 #include "base/result.h"
+#include "base/text/jsonwriter.h"
 #include "connections/suggestedcommand.h"
 
 #include <QJsonObject>

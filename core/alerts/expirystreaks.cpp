@@ -2,9 +2,9 @@
 #include "alerts/expirystreaks.h"
 
 #include "families/familyregistry.h"
-#include "families/plainfamily.h"
+#include "families/heuristics/plainfamily.h"
 #include "locks/holdend.h"
-#include "locks/keypattern.h"
+#include "locks/names/keypattern.h"
 
 #include <algorithm>
 

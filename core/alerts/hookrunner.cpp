@@ -4,9 +4,9 @@
 #include "alerts/alerttext.h"
 #include "alerts/hookcommand.h"
 #include "alerts/noticejson.h"
-#include "base/bytetext.h"
-#include "base/childenvironment.h"
 #include "base/durationtext.h"
+#include "base/platform/childenvironment.h"
+#include "base/text/bytetext.h"
 
 #include <QDateTime>
 #include <QRegularExpression>

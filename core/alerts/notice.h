@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/coverage.h"
 #include "locks/lockrecord.h"
+#include "locks/status/coverage.h"
 
 #include <QList>
 #include <QStringList>

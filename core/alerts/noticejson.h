@@ -2,7 +2,7 @@
 #pragma once
 
 #include "alerts/notice.h"
-#include "base/jsonwriter.h"
+#include "base/text/jsonwriter.h"
 
 #include <QJsonObject>
 

@@ -2,8 +2,8 @@
 #include "alerts/silencematch.h"
 
 #include "alerts/alerttext.h"
-#include "base/bytetext.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
 

@@ -2,7 +2,7 @@
 #include "assessment/assessment.h"
 
 #include "families/leasedefaults.h"
-#include "locks/leadername.h"
+#include "locks/names/leadername.h"
 #include "locks/suspicion.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
-#include "families/ownerhints.h"
+#include "families/model/ownerhints.h"
 #include "locks/suspicion.h"
 
 #include <QCoreApplication>

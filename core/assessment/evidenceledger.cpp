@@ -2,7 +2,7 @@
 #include "assessment/evidenceledger.h"
 
 #include "assessment/assessmenttext.h"
-#include "families/tokenshape.h"
+#include "families/model/tokenshape.h"
 
 #include <algorithm>
 

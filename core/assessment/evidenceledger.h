@@ -3,8 +3,8 @@
 
 #include "assessment/assessment.h"
 #include "assessment/tracedevidence.h"
-#include "locks/lockdelta.h"
-#include "locks/tracerequest.h"
+#include "locks/changes/lockdelta.h"
+#include "locks/evidence/tracerequest.h"
 
 #include <QSet>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/tracereport.h"
 #include "locks/lockrecord.h"
-#include "locks/tracereport.h"
 
 // Decides when a diagnosis has observed enough. Pure functions.
 

@@ -3,7 +3,7 @@
 
 #include "assessment/problemreport.h"
 #include "assessment/tracedevidence.h"
-#include "locks/lockdelta.h"
+#include "locks/changes/lockdelta.h"
 
 namespace lockscope {
 

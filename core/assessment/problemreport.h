@@ -2,7 +2,7 @@
 #pragma once
 
 #include "assessment/assessment.h"
-#include "locks/coverage.h"
+#include "locks/status/coverage.h"
 
 #include <vector>
 

@@ -2,9 +2,9 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
-#include "base/plural.h"
-#include "locks/keypattern.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "locks/names/keypattern.h"
 
 #include <QCoreApplication>
 

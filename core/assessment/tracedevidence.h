@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/holdevidence.h"
+#include "locks/evidence/holdevidence.h"
 
 // Turns trace results into evidence about a hold. Pure functions.
 

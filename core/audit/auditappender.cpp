@@ -3,9 +3,9 @@
 
 #include "audit/auditdatabase.h"
 #include "audit/auditreader.h"
+#include "base/files/savefile.h"
 #include "base/logging.h"
-#include "base/processname.h"
-#include "base/savefile.h"
+#include "base/text/processname.h"
 
 #include <QDateTime>
 #include <QFile>

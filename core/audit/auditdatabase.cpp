@@ -3,7 +3,7 @@
 #include "audit/historytext.h"
 
 #include "audit/auditschema.h"
-#include "base/savefile.h"
+#include "base/files/savefile.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

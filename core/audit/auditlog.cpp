@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/auditlog.h"
 #include "audit/historytext.h"
-#include "base/plural.h"
+#include "base/text/plural.h"
 
 #include "audit/auditappender.h"
 #include "audit/auditdatabase.h"

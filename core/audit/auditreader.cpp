@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/auditreader.h"
 
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

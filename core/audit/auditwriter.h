@@ -3,8 +3,8 @@
 
 #include "audit/auditappender.h"
 #include "audit/auditlog.h"
-#include "base/plainthread.h"
-#include "base/taskqueue.h"
+#include "base/async/plainthread.h"
+#include "base/async/taskqueue.h"
 
 #include <QObject>
 

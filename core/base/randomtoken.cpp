@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/randomtoken.h"
 
-#include "base/letters.h"
-#include "base/processname.h"
+#include "base/text/letters.h"
+#include "base/text/processname.h"
 
 #include <QRandomGenerator>
 

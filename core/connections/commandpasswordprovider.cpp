@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/commandpasswordprovider.h"
 
+#include "base/async/objectthread.h"
 #include "base/logging.h"
-#include "base/objectthread.h"
 #include "redis/link/passwordprovider.h"
 
 #include <QTimer>

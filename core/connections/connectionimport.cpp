@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionimport.h"
 
-#include "base/addresssecrets.h"
-#include "base/bytetext.h"
-#include "base/textfile.h"
-#include "base/unzip.h"
+#include "base/files/textfile.h"
+#include "base/files/unzip.h"
+#include "base/text/addresssecrets.h"
+#include "base/text/bytetext.h"
 #include "connections/exportfields.h"
 #include "connections/plainyaml.h"
 #include "redis/link/sshdestination.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What only a Sentinel or a node of a cluster is asked.
-#include "base/bytetext.h"
-#include "base/plural.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "connections/connectionprobe.h"
 #include "connections/probeadvice.h"
 #include "connections/savedconnections.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/exportfields.h"
 
-#include "base/bytetext.h"
-#include "base/truthword.h"
+#include "base/text/bytetext.h"
+#include "base/text/truthword.h"
 
 #include <QJsonArray>
 

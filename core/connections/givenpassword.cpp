@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/givenpassword.h"
 
-#include "base/secretfile.h"
+#include "base/files/secretfile.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/savedconnections.h"
 

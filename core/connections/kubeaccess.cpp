@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/kubeaccess.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubectl.h"
 #include "redis/kube/kuberoute.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/passwordcommand.h"
 
-#include "base/bytetext.h"
+#include "base/config/typedduration.h"
 #include "base/platform/childprocess.h"
-#include "base/typedduration.h"
+#include "base/text/bytetext.h"
 #include "connections/savedconnections.h"
 
 #include <QRegularExpression>

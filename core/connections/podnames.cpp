@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/podnames.h"
 
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
 #include "redis/kube/kubectl.h"
 
 namespace lockscope {

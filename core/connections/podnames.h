@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/uniquefunction.h"
-#include "locks/tracerequest.h"
+#include "locks/evidence/tracerequest.h"
 #include "redis/kube/kubeinventory.h"
 #include "redis/kube/kubetarget.h"
 

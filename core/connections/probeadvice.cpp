@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/probeadvice.h"
 
-#include "base/bytetext.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/certificatefault.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/savedconnections.h"
 
-#include "base/addresssecrets.h"
-#include "base/bytetext.h"
-#include "base/closestword.h"
-#include "base/textfile.h"
-#include "base/truthword.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/files/textfile.h"
+#include "base/text/addresssecrets.h"
+#include "base/text/bytetext.h"
+#include "base/text/closestword.h"
+#include "base/text/truthword.h"
 #include "connections/kubeaccess.h"
 
 #include <QDateTime>

@@ -3,8 +3,8 @@
 
 #include "base/result.h"
 #include "connections/passwordcommand.h"
-#include "locks/databasechoice.h"
-#include "locks/listenmode.h"
+#include "locks/status/databasechoice.h"
+#include "locks/status/listenmode.h"
 #include "redis/connectionuri.h"
 #include "redis/environment.h"
 

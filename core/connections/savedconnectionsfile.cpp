@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/savedconnections.h"
 
-#include "base/savefile.h"
-#include "base/textfile.h"
+#include "base/files/savefile.h"
+#include "base/files/textfile.h"
 
 #include <QDateTime>
 #include <QFileInfo>

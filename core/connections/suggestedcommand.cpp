@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/suggestedcommand.h"
 
-#include "base/bytetext.h"
-#include "base/shellword.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "base/text/shellword.h"
 #include "connections/kubeaccess.h"
 
 #include <QUrl>

@@ -2,7 +2,7 @@
 #include "demo/democlient.h"
 
 #include "base/randomtoken.h"
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 
 #include <QDateTime>
 #include <QPointer>

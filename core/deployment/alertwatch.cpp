@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/alertwatch.h"
 
-#include "base/answerbox.h"
+#include "base/async/answerbox.h"
+#include "base/async/objectthread.h"
+#include "base/async/workerpool.h"
 #include "base/errortext.h"
-#include "base/objectthread.h"
 #include "base/platform/tuning.h"
-#include "base/workerpool.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
-#include "locks/deltaqueue.h"
+#include "locks/changes/deltaqueue.h"
 
 #include <QTemporaryDir>
 

@@ -2,8 +2,8 @@
 #include "deployment/auditbook.h"
 
 #include "audit/auditlog.h"
-#include "base/savefile.h"
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
+#include "base/files/savefile.h"
 #include "reports/audittext.h"
 #include "reports/csvfield.h"
 

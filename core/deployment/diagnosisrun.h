@@ -4,7 +4,7 @@
 #include "alerts/expirystreaks.h"
 #include "assessment/problemfinder.h"
 #include "deployment/deployment.h"
-#include "locks/lockmirror.h"
+#include "locks/changes/lockmirror.h"
 
 namespace lockscope {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/objectthread.h"
+#include "base/async/objectthread.h"
 #include "deployment/engineworker.h"
 
 namespace lockscope {

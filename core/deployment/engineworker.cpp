@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/engineworker.h"
 
-#include "base/bytetext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/platform/tuning.h"
+#include "base/text/bytetext.h"
 #include "demo/demoworkload.h"
 #include "deployment/evidencekeeper.h"
 #include "deployment/forcedendings.h"

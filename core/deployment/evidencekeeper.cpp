@@ -2,13 +2,13 @@
 #include "deployment/evidencekeeper.h"
 
 #include "assessment/evidencejson.h"
+#include "base/async/workerpool.h"
 #include "base/errortext.h"
+#include "base/files/savefile.h"
+#include "base/files/textfile.h"
 #include "base/logging.h"
-#include "base/savefile.h"
-#include "base/textfile.h"
-#include "base/workerpool.h"
 #include "deployment/recordingplace.h"
-#include "operations/inspectionrecord.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "watch/watchengine.h"
 
 #include <QFileInfo>

@@ -2,8 +2,8 @@
 #include "deployment/forcedendings.h"
 
 #include "audit/forcedrelease.h"
-#include "base/bytetext.h"
 #include "base/platform/filesystem.h"
+#include "base/text/bytetext.h"
 
 namespace lockscope {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/auditbook.h"
-#include "locks/lockdelta.h"
+#include "locks/changes/lockdelta.h"
 
 #include <QMultiHash>
 #include <QSet>

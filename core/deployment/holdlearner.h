@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/forcedendings.h"
-#include "watch/state/holdhistory.h"
+#include "watch/holds/holdhistory.h"
 
 namespace lockscope {
 

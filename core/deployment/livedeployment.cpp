@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/livedeployment.h"
 
+#include "base/async/plainthread.h"
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "base/plainthread.h"
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
@@ -12,7 +12,7 @@
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
-#include "watch/state/holdhistory.h"
+#include "watch/holds/holdhistory.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/deployment.h"
-#include "operations/releasereview.h"
+#include "operations/release/releasereview.h"
 
 #include <QPointer>
 #include <QSet>

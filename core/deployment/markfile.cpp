@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/markfile.h"
 
-#include "base/bytetext.h"
-#include "base/savefile.h"
-#include "base/textfile.h"
+#include "base/files/savefile.h"
+#include "base/files/textfile.h"
+#include "base/text/bytetext.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

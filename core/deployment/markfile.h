@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/result.h"
-#include "locks/keymarks.h"
-#include "operations/lockoperation.h"
+#include "locks/names/keymarks.h"
+#include "operations/model/lockoperation.h"
 #include "redis/connectionuri.h"
 
 #include <QList>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/completion.h"
+#include "base/async/completion.h"
 #include "deployment/livedeployment.h"
 
 namespace lockscope {

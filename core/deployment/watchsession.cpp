@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/watchsession.h"
 
+#include "base/async/workerpool.h"
 #include "base/errortext.h"
+#include "base/files/textfile.h"
 #include "base/logging.h"
-#include "base/textfile.h"
-#include "base/workerpool.h"
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
 #include "recording/recording.h"
-#include "watch/state/holdhistory.h"
+#include "watch/holds/holdhistory.h"
 #include "watch/watchoptions.h"
 
 #include <QDeadlineTimer>

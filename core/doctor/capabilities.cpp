@@ -4,7 +4,7 @@
 #include "doctor/check.h"
 #include "doctor/doctortext.h"
 #include "doctor/rights.h"
-#include "operations/rightsneeded.h"
+#include "operations/inspect/rightsneeded.h"
 #include "watch/listening/notifyflags.h"
 
 namespace lockscope {

@@ -3,7 +3,7 @@
 
 #include "base/clock.h"
 #include "base/error.h"
-#include "locks/coverage.h"
+#include "locks/status/coverage.h"
 
 #include <QByteArray>
 #include <QList>

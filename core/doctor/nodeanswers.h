@@ -3,7 +3,7 @@
 
 #include "base/clock.h"
 #include "base/result.h"
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 #include "redis/connectionuri.h"
 #include "redis/link/reply.h"
 #include "redis/serverfacts.h"

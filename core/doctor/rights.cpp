@@ -2,7 +2,7 @@
 #include "doctor/rights.h"
 
 #include "families/familyregistry.h"
-#include "operations/rightsneeded.h"
+#include "operations/inspect/rightsneeded.h"
 #include "watch/listening/notifyflags.h"
 
 namespace lockscope {

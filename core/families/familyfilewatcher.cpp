@@ -2,7 +2,7 @@
 #include "families/familyfilewatcher.h"
 
 #include "base/errortext.h"
-#include "base/textfile.h"
+#include "base/files/textfile.h"
 #include "families/familyregistry.h"
 
 #include <QFileInfo>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/filefollower.h"
+#include "base/files/filefollower.h"
 #include "base/result.h"
-#include "families/familyfile.h"
+#include "families/declared/familyfile.h"
 
 #include <QObject>
 

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 
-#include "base/bytetext.h"
-#include "families/countednumber.h"
-#include "families/declaredfamily.h"
-#include "families/elements.h"
-#include "families/families.h"
-#include "families/familyfile.h"
+#include "base/text/bytetext.h"
+#include "families/declared/declaredfamily.h"
+#include "families/declared/familyfile.h"
 #include "families/fieldttl.h"
-#include "families/ownerhints.h"
-#include "families/plainfamily.h"
-#include "families/redissonnames.h"
-#include "families/serialisedtext.h"
-#include "families/stringfamily.h"
-#include "families/tokenshape.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/model/countednumber.h"
+#include "families/model/elements.h"
+#include "families/model/families.h"
+#include "families/model/ownerhints.h"
+#include "families/model/redissonnames.h"
+#include "families/model/serialisedtext.h"
+#include "families/model/stringfamily.h"
+#include "families/model/tokenshape.h"
 
 #include <QCoreApplication>
 #include <QFile>

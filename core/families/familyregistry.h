@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/result.h"
-#include "families/familydeclaration.h"
-#include "families/nameindex.h"
+#include "families/declared/familydeclaration.h"
+#include "families/declared/nameindex.h"
 
 #include <array>
 #include <memory>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "families/familyregistry.h"
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 #include "redis/link/connection.h"
 
 namespace lockscope {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "families/declaredfamily.h"
-#include "families/elements.h"
-#include "families/families.h"
-#include "families/valuekind.h"
-#include "locks/namewords.h"
+#include "families/declared/declaredfamily.h"
+#include "families/model/elements.h"
+#include "families/model/families.h"
+#include "families/model/valuekind.h"
+#include "locks/names/namewords.h"
 
 #include <QCoreApplication>
 

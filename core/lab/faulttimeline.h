@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/fault.h"
-#include "lab/runplan.h"
+#include "lab/model/fault.h"
+#include "lab/model/runplan.h"
 
 #include <QTimer>
 

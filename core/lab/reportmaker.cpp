@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/reportmaker.h"
-#include "lab/labtime.h"
+#include "lab/model/labtime.h"
 
-#include "base/jsonwriter.h"
-#include "base/savefile.h"
-#include "lab/ednhistory.h"
-#include "lab/linearizability.h"
+#include "base/files/savefile.h"
+#include "base/text/jsonwriter.h"
+#include "lab/check/ednhistory.h"
+#include "lab/check/linearizability.h"
+#include "lab/model/stresstext.h"
 #include "lab/runrecording.h"
-#include "lab/stresstext.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,8 +2,8 @@
 #include "lab/runrecording.h"
 
 #include "families/familyregistry.h"
-#include "lab/labtime.h"
-#include "lab/stresstext.h"
+#include "lab/model/labtime.h"
+#include "lab/model/stresstext.h"
 #include "recording/wholerecording.h"
 
 #include <algorithm>

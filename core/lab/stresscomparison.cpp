@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stresscomparison.h"
 
-#include "base/jsonwriter.h"
-#include "lab/stressjson.h"
+#include "base/text/jsonwriter.h"
+#include "lab/report/stressjson.h"
 
 #include <QRandomGenerator>
 

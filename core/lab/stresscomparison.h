@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/comparison.h"
+#include "lab/report/comparison.h"
 #include "lab/stressrun.h"
 
 namespace lockscope {

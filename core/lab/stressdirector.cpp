@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressdirector.h"
-#include "lab/labtime.h"
+#include "lab/model/labtime.h"
 
 #include "base/randomtoken.h"
 #include "lab/adapters/adapterhabits.h"
 #include "lab/adapters/adapterpreflight.h"
+#include "lab/model/strategyregistry.h"
+#include "lab/model/stresstext.h"
 #include "lab/reportmaker.h"
-#include "lab/strategyregistry.h"
-#include "lab/stresstext.h"
 
 #include <QRandomGenerator>
 #include <QThread>

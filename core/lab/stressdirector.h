@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "lab/check/lanehistory.h"
+#include "lab/clients/workerthread.h"
 #include "lab/faulttimeline.h"
-#include "lab/labservers.h"
-#include "lab/lanehistory.h"
-#include "lab/runprogress.h"
-#include "lab/workerthread.h"
+#include "lab/model/runprogress.h"
+#include "lab/servers/labservers.h"
 
 #include <deque>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressrun.h"
 
-#include "lab/fault.h"
-#include "lab/strategyregistry.h"
+#include "lab/model/fault.h"
+#include "lab/model/strategyregistry.h"
+#include "lab/model/stresstext.h"
 #include "lab/stressrunthread.h"
-#include "lab/stresstext.h"
 
 #include <algorithm>
 

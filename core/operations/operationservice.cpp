@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/operationservice.h"
 
-#include "base/bytetext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "families/lockscripts.h"
-#include "operations/askflow.h"
-#include "operations/forcereleasebatch.h"
-#include "operations/operationtext.h"
-#include "operations/restoretask.h"
-#include "operations/valuereader.h"
+#include "base/text/bytetext.h"
+#include "families/model/lockscripts.h"
+#include "operations/execute/askflow.h"
+#include "operations/inspect/valuereader.h"
+#include "operations/model/operationtext.h"
+#include "operations/release/forcereleasebatch.h"
+#include "operations/restore/restoretask.h"
 #include "redis/serverprobe.h"
 
 #include <QPointer>

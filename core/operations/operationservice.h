@@ -2,13 +2,13 @@
 #pragma once
 
 #include "audit/auditwriter.h"
-#include "base/completion.h"
+#include "base/async/completion.h"
 #include "locks/valuepage.h"
-#include "operations/actcontext.h"
-#include "operations/holderask.h"
-#include "operations/lockrouter.h"
+#include "operations/execute/lockrouter.h"
+#include "operations/model/actcontext.h"
+#include "operations/model/holderask.h"
+#include "operations/model/restorerequest.h"
 #include "operations/release/holdguards.h"
-#include "operations/restorerequest.h"
 #include "redis/serverfacts.h"
 
 namespace lockscope {

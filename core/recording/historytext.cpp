@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/historytext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "families/ownerhints.h"
+#include "base/text/bytetext.h"
+#include "families/model/ownerhints.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingtext.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/holdstatistics.h"
 
-#include "families/ownerhints.h"
-#include "locks/keypattern.h"
+#include "families/model/ownerhints.h"
+#include "locks/names/keypattern.h"
 #include "recording/tokennumbers.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #include "recording/lockhistory.h"
 
 #include "audit/forcedrelease.h"
-#include "base/workahead.h"
-#include "families/ownerhints.h"
+#include "base/async/workahead.h"
+#include "families/model/ownerhints.h"
 #include "recording/historymaker.h"
 
 #include <QThread>

@@ -3,8 +3,8 @@
 
 #include "audit/auditentry.h"
 #include "base/largevector.h"
-#include "locks/coverage.h"
 #include "locks/holdend.h"
+#include "locks/status/coverage.h"
 #include "recording/recording.h"
 
 #include <functional>

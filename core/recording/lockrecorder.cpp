@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/lockrecorder.h"
 
-#include "base/savefile.h"
+#include "base/files/savefile.h"
 
 namespace lockscope {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/plainthread.h"
+#include "base/async/plainthread.h"
 #include "recording/deltawriter.h"
 
 #include <condition_variable>

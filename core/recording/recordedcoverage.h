@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/coverage.h"
+#include "locks/status/coverage.h"
 #include "recording/lockhistory.h"
 
 namespace lockscope {

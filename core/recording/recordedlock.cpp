@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordedlock.h"
 
-#include "base/bytetext.h"
-#include "families/ownerhints.h"
+#include "base/text/bytetext.h"
+#include "families/model/ownerhints.h"
 
 #include <QCryptographicHash>
 #include <QHash>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/lockfamily.h"
+#include "families/model/lockfamily.h"
 #include "locks/lockdoubts.h"
 #include "locks/lockevent.h"
 

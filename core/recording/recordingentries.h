@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/slottable.h"
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 #include "recording/packedbytes.h"
 #include "recording/recordedlock.h"
 #include "recording/recordedscope.h"

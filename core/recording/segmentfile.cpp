@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/segmentfile.h"
 
+#include "base/async/workahead.h"
 #include "base/diagnosis.h"
+#include "base/files/savefile.h"
 #include "base/platform/filesystem.h"
-#include "base/savefile.h"
-#include "base/workahead.h"
 #include "recording/packedbytes.h"
 #include "recording/recordingtext.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/connectionuri.h"
 
-#include "base/truthword.h"
+#include "base/text/truthword.h"
 #include "redis/ipv6literal.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/sshdestination.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/pastedaddress.h"
 
-#include "base/truthword.h"
+#include "base/text/truthword.h"
 #include "redis/addressparts.h"
 #include "redis/clientcommand.h"
 #include "redis/pastedsettings.h"

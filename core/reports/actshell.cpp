@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/actshell.h"
 
-#include "base/shellword.h"
+#include "base/text/shellword.h"
 #include "families/familyregistry.h"
-#include "operations/actanswer.h"
-#include "operations/acttext.h"
+#include "operations/model/actanswer.h"
+#include "operations/release/acttext.h"
 
 namespace lockscope {
 

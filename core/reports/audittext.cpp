@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/audittext.h"
 
-#include "base/bytetext.h"
 #include "base/clock.h"
 #include "base/errortext.h"
-#include "base/jsonwriter.h"
+#include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
 #include "reports/csvfield.h"
 #include "reports/lockjson.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "audit/auditentry.h"
-#include "operations/restorerequest.h"
+#include "operations/model/restorerequest.h"
 
 namespace lockscope {
 

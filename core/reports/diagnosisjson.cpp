@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"

@@ -2,9 +2,9 @@
 #include "reports/diagnosisreport.h"
 
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
-#include "base/plural.h"
-#include "families/ownerhints.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/tracehtml.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/jsonwriter.h"
+#include "base/text/jsonwriter.h"
 #include "reports/coveragejson.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"

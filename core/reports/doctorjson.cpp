@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/doctorjson.h"
 
-#include "base/jsonwriter.h"
+#include "base/text/jsonwriter.h"
 #include "reports/coveragejson.h"
 
 namespace lockscope {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/familyjson.h"
 
-#include "base/jsonwriter.h"
-#include "families/declaredfamily.h"
+#include "base/text/jsonwriter.h"
+#include "families/declared/declaredfamily.h"
 
 namespace lockscope {
 

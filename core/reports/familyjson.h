@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/familyfile.h"
+#include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 
 namespace lockscope {
 

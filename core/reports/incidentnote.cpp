@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/incidentnote.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "base/urlpasswords.h"
+#include "base/text/bytetext.h"
+#include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
-#include "operations/acttext.h"
+#include "operations/release/acttext.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/tracetext.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "audit/auditentry.h"
-#include "operations/lockoperation.h"
+#include "operations/model/lockoperation.h"
 #include "recording/lockhistory.h"
 
 namespace lockscope {

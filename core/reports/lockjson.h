@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/jsonwriter.h"
-#include "locks/coverage.h"
-#include "locks/discovery.h"
-#include "locks/lockdelta.h"
-#include "operations/lockoperation.h"
+#include "base/text/jsonwriter.h"
+#include "locks/changes/lockdelta.h"
+#include "locks/status/coverage.h"
+#include "locks/status/discovery.h"
+#include "operations/model/lockoperation.h"
 #include "recording/recording.h"
 
 #include <QJsonObject>

@@ -4,8 +4,8 @@
 #include "assessment/assessment.h"
 #include "base/version.h"
 #include "families/familyregistry.h"
-#include "locks/coverage.h"
 #include "locks/holdend.h"
+#include "locks/status/coverage.h"
 
 #include <algorithm>
 

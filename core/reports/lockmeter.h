@@ -3,7 +3,7 @@
 
 #include "alerts/alertjudge.h"
 #include "alerts/hookrunner.h"
-#include "locks/lockmirror.h"
+#include "locks/changes/lockmirror.h"
 #include "recording/lockrecorder.h"
 #include "reports/metricswriter.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/jsonwriter.h"
+#include "base/text/jsonwriter.h"
 #include "recording/holdstatistics.h"
 
 namespace lockscope {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/releasereport.h"
 
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "base/jsonwriter.h"
+#include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
 #include "families/familyregistry.h"
 #include "reports/csvfield.h"
 

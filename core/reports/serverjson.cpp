@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/serverjson.h"
 
-#include "base/bytetext.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
-#include "locks/coverage.h"
-#include "locks/listenmode.h"
+#include "locks/status/coverage.h"
+#include "locks/status/listenmode.h"
 
 #include <cmath>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/jsonwriter.h"
-#include "locks/watchstatus.h"
+#include "base/text/jsonwriter.h"
+#include "locks/status/watchstatus.h"
 
 namespace lockscope {
 

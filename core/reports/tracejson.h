@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/jsonwriter.h"
-#include "locks/tracereport.h"
+#include "base/text/jsonwriter.h"
+#include "locks/evidence/tracereport.h"
 
 namespace lockscope {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 
 #include <QCoreApplication>
 #include <QLocale>

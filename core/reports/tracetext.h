@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/tracereport.h"
-#include "locks/tracerequest.h"
+#include "locks/evidence/tracereport.h"
+#include "locks/evidence/tracerequest.h"
 
 namespace lockscope {
 

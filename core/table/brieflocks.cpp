@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/brieflocks.h"
 
-#include "locks/keypattern.h"
+#include "locks/names/keypattern.h"
 #include "table/lockorder.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/filterremarks.h"
 
-#include "base/bytetext.h"
-#include "base/closestword.h"
+#include "base/text/bytetext.h"
+#include "base/text/closestword.h"
 #include "locks/lockrecord.h"
 #include "table/filtersyntax.h"
 

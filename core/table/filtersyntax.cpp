@@ -2,7 +2,7 @@
 #include "table/filtersyntax.h"
 
 #include "assessment/assessment.h"
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/lockrecord.h"
 #include "locks/suspicion.h"

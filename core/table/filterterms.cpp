@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/filterterms.h"
 
-#include "base/bytetext.h"
-#include "base/letters.h"
-#include "base/typedbytes.h"
-#include "base/urlpasswords.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "base/text/letters.h"
+#include "base/text/urlpasswords.h"
 
 #include <QCryptographicHash>
 

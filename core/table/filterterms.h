@@ -13,7 +13,7 @@ namespace lockscope {
 [[nodiscard]] QString exactKeyTerm(const QByteArray& key);
 /// `key==orders:*`
 [[nodiscard]] QString keyPrefixTerm(const QByteArray& prefix);
-/// For a pattern of locks/keypattern.h, in which only `*` is special.
+/// For a pattern of locks/names/keypattern.h, in which only `*` is special.
 [[nodiscard]] QString keyPatternTerm(const QByteArray& pattern);
 /// `holder==worker-7`: a whole token or owner.
 [[nodiscard]] QString exactHolderTerm(const QByteArray& holder);

@@ -2,9 +2,9 @@
 #include "table/holdermatch.h"
 
 #include "families/familyregistry.h"
-#include "families/jobname.h"
-#include "families/lockholders.h"
-#include "families/ownerhints.h"
+#include "families/model/jobname.h"
+#include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 
 namespace lockscope {

@@ -2,9 +2,9 @@
 #include "table/lockcolumn.h"
 
 #include "assessment/assessment.h"
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
+#include "families/model/lockholders.h"
 #include "locks/lockage.h"
 #include "locks/suspicion.h"
 

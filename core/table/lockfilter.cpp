@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockfilter.h"
 
-#include "base/letters.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/text/letters.h"
 #include "families/familyregistry.h"
-#include "families/ownerhints.h"
+#include "families/model/ownerhints.h"
 #include "locks/suspicion.h"
 #include "table/brieflocks.h"
 #include "table/filtersyntax.h"

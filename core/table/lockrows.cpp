@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockrows.h"
 
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
 #include "table/lockorder.h"
 
 #include <thread>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/locksearch.h"
 
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
 #include "locks/suspicion.h"
 #include "table/filtersyntax.h"
 #include "table/lockfilter.h"

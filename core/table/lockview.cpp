@@ -2,7 +2,7 @@
 #include "table/lockview.h"
 
 #include "base/heap.h"
-#include "locks/lockprefetch.h"
+#include "locks/changes/lockprefetch.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockdelta.h"
+#include "locks/changes/lockdelta.h"
 #include "table/brieflocks.h"
 #include "table/lockarranger.h"
 #include "table/lockfilter.h"

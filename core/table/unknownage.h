@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/coverage.h"
-#include "locks/lockdelta.h"
+#include "locks/changes/lockdelta.h"
+#include "locks/status/coverage.h"
 #include "table/lockfilter.h"
 
 namespace lockscope {

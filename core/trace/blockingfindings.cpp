@@ -3,7 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/tracedevidence.h"
-#include "families/ownerhints.h"
+#include "families/model/ownerhints.h"
 #include "trace/findingtext.h"
 
 #include <algorithm>

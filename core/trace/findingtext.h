@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "trace/tracepeer.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/tracereport.h"
+#include "locks/evidence/tracereport.h"
 #include "trace/lockeffect.h"
 #include "trace/tokenfacts.h"
 

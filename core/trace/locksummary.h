@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/clientlist.h"
+#include "locks/evidence/clientlist.h"
 #include "trace/nodetrace.h"
 
 namespace lockscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/monitorparser.h"
 
-#include "base/letters.h"
+#include "base/text/letters.h"
 
 #include <algorithm>
 #include <charconv>

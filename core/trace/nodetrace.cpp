@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/nodetrace.h"
 
-#include "base/plural.h"
+#include "base/text/plural.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/scriptcall.h"
 
-#include "locks/tracereport.h"
+#include "locks/evidence/tracereport.h"
 #include "trace/tokenfacts.h"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tokenfacts.h"
 
-#include "base/letters.h"
-#include "families/tokenshape.h"
-#include "families/valuekind.h"
+#include "base/text/letters.h"
+#include "families/model/tokenshape.h"
+#include "families/model/valuekind.h"
+#include "locks/evidence/tracereport.h"
 #include "locks/keysample.h"
-#include "locks/tracereport.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceanalysis.h"
 
-#include "base/globpattern.h"
+#include "base/text/globpattern.h"
 #include "trace/tracefindings.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracedkeys.h"
 
-#include "locks/namewords.h"
+#include "locks/names/namewords.h"
 
 #include <algorithm>
 

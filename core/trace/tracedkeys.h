@@ -2,7 +2,7 @@
 #pragma once
 
 #include "families/familyregistry.h"
-#include "locks/tracerequest.h"
+#include "locks/evidence/tracerequest.h"
 #include "trace/keytrace.h"
 
 namespace lockscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/tracerequest.h"
+#include "locks/evidence/tracerequest.h"
 
 namespace lockscope {
 

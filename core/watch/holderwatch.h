@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/clientlist.h"
-#include "locks/watchstatus.h"
+#include "locks/evidence/clientlist.h"
+#include "locks/status/watchstatus.h"
 #include "redis/link/connection.h"
 #include "watch/load/loadbudget.h"
 #include "watch/state/locktracker.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
+#include "families/model/lockholders.h"
 #include "watch/scanning/keyreading.h"
 
 namespace lockscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/state/holdending.h"
+#include "watch/holds/holdending.h"
 #include "watch/state/watchedlocks.h"
 
 #include <unordered_map>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "locks/lockdelta.h"
+#include "locks/changes/lockdelta.h"
 #include "redis/topology/servertopology.h"
 #include "watch/watchoptions.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/awaitedwork.h"
+#include "base/async/awaitedwork.h"
 #include "base/clock.h"
-#include "locks/databasechoice.h"
-#include "locks/keymarks.h"
-#include "locks/listenmode.h"
 #include "locks/lockrecord.h"
-#include "locks/watchstatus.h"
+#include "locks/names/keymarks.h"
+#include "locks/status/databasechoice.h"
+#include "locks/status/listenmode.h"
+#include "locks/status/watchstatus.h"
 #include "watch/load/pace.h"
 
 namespace lockscope {

@@ -34,9 +34,9 @@ static void writeHeaders(const QDir& root)
     const QStringList headers { QStringLiteral("core/base/clock.h"), QStringLiteral("core/redis/link/connection.h"),
         QStringLiteral("core/redis/connectionuri.h"), QStringLiteral("core/locks/lockrecord.h"),
         QStringLiteral("core/watch/watchengine.h"), QStringLiteral("core/watch/watchoptions.h"),
-        QStringLiteral("core/operations/lockoperation.h"), QStringLiteral("core/operations/locktarget.h"),
+        QStringLiteral("core/operations/model/lockoperation.h"), QStringLiteral("core/operations/execute/locktarget.h"),
         QStringLiteral("core/table/lockview.h"), QStringLiteral("core/deployment/deployment.h"),
-        QStringLiteral("ui/tab/deploymenttab.h"), QStringLiteral("app/cli/command.h") };
+        QStringLiteral("ui/tab/deploymenttab.h"), QStringLiteral("app/cli/options/command.h") };
     for (const QString& header : headers)
         write(root, header, licence + QStringLiteral("#pragma once\n"));
 }
@@ -88,12 +88,12 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
     row("blanks around", "core/base/bad.h", "  #  include  \"redis/link/connection.h\"", "base may not include redis");
     row("between neighbours", "core/watch/bad.cpp", "#include \"table/lockview.h\"", "watch may not include table");
     row("core of ui", "core/deployment/bad.cpp", "#include \"tab/deploymenttab.h\"", "deployment may not include ui");
-    row("ui of app", "ui/tab/bad.cpp", "#include \"cli/command.h\"", "ui may not include app");
+    row("ui of app", "ui/tab/bad.cpp", "#include \"cli/options/command.h\"", "ui may not include app");
     row("internals in ui", "ui/tab/bad.cpp", "#include \"redis/link/connection.h\"",
         "ui may not include redis/link/connection.h");
     row("engine in ui", "ui/tab/bad.cpp", "#include \"watch/watchengine.h\"", "ui may not include watch/watchengine.h");
-    row("internals in app", "app/cli/bad.cpp", "#include \"operations/locktarget.h\"",
-        "app may not include operations/locktarget.h");
+    row("internals in app", "app/cli/bad.cpp", "#include \"operations/execute/locktarget.h\"",
+        "app may not include operations/execute/locktarget.h");
     row("no such file", "core/watch/bad.cpp", "#include \"watch/nothing.h\"", "watch/nothing.h names no file");
     row("room of its own making", "core/misc/bad.cpp", "#include <QObject>", "core/misc is no room");
     row("widgets by module", "core/base/bad.cpp", "#include <QtWidgets/QWidget>", "core may not use QtWidgets");
@@ -106,9 +106,9 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
     row("text that lupdate misses", "ui/tab/bad.cpp", "auto t = tr(QT_TRANSLATE_NOOP(\"A\", \"b\"));", "lupdate");
     row("tip that may be HTML", "ui/tab/bad.cpp", "void f() { w->setToolTip(displayText(key)); }", "plainTip()");
     row("a file written in a way of its own", "ui/tab/bad.cpp", "void f() { QSaveFile file(path); }",
-        "base/savefile.h");
+        "base/files/savefile.h");
     row("icon that needs a plugin", "ui/tab/bad.cpp", "QIcon icon(QStringLiteral(\":/icons/lock.svg\"));",
-        "common/icons.h");
+        "common/style/icons.h");
     row("Linux header", "core/lab/bad.cpp", "#include <sys/epoll.h>", "core/base/platform: sys/epoll.h");
     row("Linux call", "app/cli/bad.cpp", "void f() { ::pipe2(ends, 0); }", "core/base/platform: pipe2");
     row("Linux path", "core/base/bad.cpp", "QFile f(QStringLiteral(\"/proc/self/stat\"));", "core/base/platform");

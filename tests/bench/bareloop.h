@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 
 #include <QByteArray>
 

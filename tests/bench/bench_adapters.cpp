@@ -3,7 +3,7 @@
 // How many operations per second the lab drives through adapter processes, with all checks and MONITOR on. The adapter
 // is this program: a SET NX PX lock on a blocking connection, so that the figure shows the harness, not a runtime.
 #include "bench/benchreport.h"
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 #include "lab/stressrun.h"
 
 #include <QCoreApplication>

@@ -3,8 +3,8 @@
 // against hiredis in a plain loop (one command at a time, and a pipeline of 256), and against redis-benchmark running
 // the same two commands. All on one server in turn, several rounds, medians.
 #include "bench/benchreport.h"
-#include "families/lockscripts.h"
-#include "operations/locktarget.h"
+#include "families/model/lockscripts.h"
+#include "operations/execute/locktarget.h"
 #include "redis/sandboxserver.h"
 
 #include <QCoreApplication>

@@ -5,7 +5,7 @@
 // it.
 #include "bench/bareloop.h"
 #include "bench/benchreport.h"
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 #include "lab/stressrun.h"
 #include "redis/sandboxserver.h"
 

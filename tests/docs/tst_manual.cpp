@@ -2,7 +2,7 @@
 #include "base/errortext.h"
 #include "cli/commandline.h"
 #include "cli/run.h"
-#include "cli/sharedoptions.h"
+#include "cli/session/sharedoptions.h"
 #include "support/testsupport.h"
 
 #include <QBuffer>

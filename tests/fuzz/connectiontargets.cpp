@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "connections/connectionimport.h"
 #include "connections/savedconnections.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
 
-#include "families/declaredfamily.h"
-#include "families/familyfile.h"
+#include "families/declared/declaredfamily.h"
+#include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
+#include "families/model/lockholders.h"
 
 #include <cstring>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
 
-#include "base/bytetext.h"
-#include "base/globpattern.h"
-#include "base/jsonwriter.h"
-#include "base/typedbytes.h"
-#include "locks/clientlist.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "base/text/globpattern.h"
+#include "base/text/jsonwriter.h"
+#include "locks/evidence/clientlist.h"
 #include "recording/recordingentries.h"
 #include "redis/connectionuri.h"
 #include "redis/link/respreader.h"

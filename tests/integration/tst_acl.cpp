@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "operations/locktarget.h"
-#include "operations/rightsneeded.h"
+#include "operations/execute/locktarget.h"
+#include "operations/inspect/rightsneeded.h"
 #include "redis/sandboxserver.h"
 #include "support/accessrights.h"
 #include "support/blockingclient.h"

@@ -3,7 +3,7 @@
 // What the users of docs/access-rights.md can do beyond watching: list, discover, be examined, and end other libraries'
 // locks.
 #include "families/familyregistry.h"
-#include "operations/locktarget.h"
+#include "operations/execute/locktarget.h"
 #include "redis/sandboxserver.h"
 #include "support/accessrights.h"
 #include "support/blockingclient.h"

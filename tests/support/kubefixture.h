@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/savefile.h"
+#include "base/files/savefile.h"
 #include "support/testfiles.h"
 
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/locktarget.h"
+#include "operations/execute/locktarget.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 

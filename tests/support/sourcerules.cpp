@@ -52,14 +52,15 @@ bool isOpenTo(const QString& include, const QString& target)
         QStringLiteral("redis/addressparts.h"), QStringLiteral("redis/urioption.h"),
         QStringLiteral("redis/environment.h"), QStringLiteral("redis/serverfacts.h"),
         QStringLiteral("redis/writeaccess.h"), QStringLiteral("watch/watchoptions.h"),
-        QStringLiteral("audit/auditentry.h"), QStringLiteral("operations/acttext.h"),
+        QStringLiteral("audit/auditentry.h"), QStringLiteral("operations/release/acttext.h"),
         QStringLiteral("operations/lease/ownlease.h"), QStringLiteral("operations/release/releaseselection.h"),
-        QStringLiteral("operations/holderask.h"), QStringLiteral("operations/inspectionrecord.h"),
-        QStringLiteral("operations/lockoperation.h"), QStringLiteral("operations/releasereview.h"),
-        QStringLiteral("operations/restorable.h"), QStringLiteral("operations/restorerequest.h"),
-        QStringLiteral("operations/safetysettings.h"), QStringLiteral("doctor/doctorreport.h") };
+        QStringLiteral("operations/model/holderask.h"), QStringLiteral("operations/inspect/inspectionrecord.h"),
+        QStringLiteral("operations/model/lockoperation.h"), QStringLiteral("operations/release/releasereview.h"),
+        QStringLiteral("operations/model/restorable.h"), QStringLiteral("operations/model/restorerequest.h"),
+        QStringLiteral("operations/model/safetysettings.h"), QStringLiteral("doctor/doctorreport.h") };
     return openRooms.contains(target) || openHeaders.contains(include)
-        || include.startsWith(QLatin1String("lab/stress")); // its configuration, run and reports
+        || (target == QLatin1String("lab")
+            && include.contains(QLatin1String("/stress"))); // its configuration, run and reports
 }
 
 struct Exception {
@@ -267,12 +268,12 @@ void SourceRules::checkWrites(const File& file)
     for (auto matches = words.globalMatch(code); matches.hasNext() && !exceptions.contains(file.path);) {
         const QRegularExpressionMatch match = matches.next();
         const auto line = QStringView(code).left(match.capturedStart()).count(QLatin1Char('\n')) + 1;
-        complain(file, int(line), QStringLiteral("files are written with base/savefile.h: ") + match.captured());
+        complain(file, int(line), QStringLiteral("files are written with base/files/savefile.h: ") + match.captured());
     }
     static const QRegularExpression saveDialog(QStringLiteral(R"(\b(AcceptSave|getSaveFileName)\b)"));
-    if (const qsizetype at = code.indexOf(saveDialog); at >= 0 && !file.path.endsWith(u"common/savedialog.cpp"))
+    if (const qsizetype at = code.indexOf(saveDialog); at >= 0 && !file.path.endsWith(u"common/widgets/savedialog.cpp"))
         complain(file, int(QStringView(code).left(at).count(u'\n')) + 1,
-            QStringLiteral("output files are chosen with common/savedialog.h"));
+            QStringLiteral("output files are chosen with common/widgets/savedialog.h"));
 }
 
 /// Qt reads SVG files by a plugin, which Debian 13 has in a package of its own.
@@ -282,7 +283,7 @@ void SourceRules::checkIcons(const File& file)
         QStringLiteral(R"RX(\bQ(?:Icon|Pixmap|Image)(?: \w+)?\((?:QStringLiteral\()?"[^"]*\.svg")RX"));
     for (auto matches = read.globalMatch(file.text); matches.hasNext();) {
         const auto line = QStringView(file.text).left(matches.next().capturedStart()).count(QLatin1Char('\n')) + 1;
-        complain(file, int(line), QStringLiteral("icons are painted with common/icons.h"));
+        complain(file, int(line), QStringLiteral("icons are painted with common/style/icons.h"));
     }
 }
 

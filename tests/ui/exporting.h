@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "support/savetrials.h"
 
 namespace lockscope {

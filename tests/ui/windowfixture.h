@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/settings.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "support/fakedeployment.h"

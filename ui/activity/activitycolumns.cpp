@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "activity/activitycolumns.h"
 
-#include "common/bytesview.h"
 #include "common/locktext.h"
+#include "common/widgets/bytesview.h"
 
 #include <QWidget>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "activity/activitymodel.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "common/bytesview.h"
-#include "common/icons.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
+#include "common/style/icons.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/plaintip.h"
 #include "locks/holdend.h"
 
 #include <QFont>

@@ -2,10 +2,10 @@
 #include "activity/activitypanel.h"
 
 #include "activity/activitycolumns.h"
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/figure.h"
-#include "common/listkeys.h"
+#include "common/widgets/listkeys.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "alerts/alertrules.h"
-#include "common/entersafedialog.h"
+#include "common/widgets/entersafedialog.h"
 
 #include <QTimer>
 

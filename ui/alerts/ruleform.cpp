@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ruleform.h"
 
-#include "common/formrow.h"
-#include "common/labels.h"
-#include "common/taborder.h"
+#include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/taborder.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rulestext.h"
 
-#include "base/conftext.h"
+#include "base/config/conftext.h"
 
 #include <QRegularExpression>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/silencesdialog.h"
 
-#include "common/labels.h"
 #include "common/locktext.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 #include "deployment/alertwatch.h"
 #include "table/filterterms.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/entersafedialog.h"
+#include "common/widgets/entersafedialog.h"
 
 #include <optional>
 

@@ -2,10 +2,10 @@
 #include "audit/auditdetails.h"
 
 #include "audit/auditlabels.h"
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "common/environmentstrip.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "common/widgets/environmentstrip.h"
 
 #include <QGridLayout>
 #include <QLabel>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "audit/auditentry.h"
-#include "common/theme.h"
-#include "operations/restorerequest.h"
+#include "common/style/theme.h"
+#include "operations/model/restorerequest.h"
 #include "reports/auditwords.h"
 
 namespace lockscope {

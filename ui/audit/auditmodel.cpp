@@ -2,7 +2,7 @@
 #include "audit/auditmodel.h"
 
 #include "audit/auditlabels.h"
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "deployment/auditbook.h"
 
 #include <QDateTime>

@@ -3,15 +3,15 @@
 
 #include "audit/auditlabels.h"
 #include "audit/sendrestore.h"
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "base/plural.h"
-#include "common/icons.h"
-#include "common/labels.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "common/session.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 
 #include <QFormLayout>
 #include <QHeaderView>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/entersafedialog.h"
-#include "operations/restorerequest.h"
+#include "common/widgets/entersafedialog.h"
+#include "operations/model/restorerequest.h"
 
 class QLabel;
 class QLineEdit;

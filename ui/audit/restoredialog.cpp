@@ -3,15 +3,15 @@
 
 #include "audit/auditlabels.h"
 #include "audit/sendrestore.h"
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/labels.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/messagestrip.h"
 #include "common/sentacts.h"
 #include "common/session.h"
+#include "common/style/icons.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
 #include "reports/audittext.h"
 
 #include <QCheckBox>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "audit/auditentry.h"
-#include "common/entersafedialog.h"
-#include "operations/restorerequest.h"
+#include "common/widgets/entersafedialog.h"
+#include "operations/model/restorerequest.h"
 
 #include <QPointer>
 

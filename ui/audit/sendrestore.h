@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/restorerequest.h"
+#include "operations/model/restorerequest.h"
 
 #include <functional>
 

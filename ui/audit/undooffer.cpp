@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/undooffer.h"
 
-#include "base/bytetext.h"
-#include "common/messagestrip.h"
+#include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/session.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QPushButton>
 

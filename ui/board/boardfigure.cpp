@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "board/boardfigure.h"
 
-#include "common/icons.h"
-#include "common/messagestrip.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QPainter>
 

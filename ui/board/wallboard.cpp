@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "board/wallboard.h"
 
-#include "base/bytetext.h"
+#include "base/async/workerpool.h"
 #include "base/durationtext.h"
-#include "base/workerpool.h"
+#include "base/text/bytetext.h"
 #include "board/boardfigure.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
-#include "locks/coverage.h"
-#include "locks/health.h"
+#include "locks/status/coverage.h"
+#include "locks/status/health.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 

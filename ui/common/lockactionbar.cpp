@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/lockactionbar.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
 #include "common/presentation.h"
+#include "common/style/icons.h"
 
 #include <QCoreApplication>
 #include <QHBoxLayout>

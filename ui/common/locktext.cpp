@@ -2,8 +2,8 @@
 #include "common/locktext.h"
 
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/presentation.h"
 #include "families/familyregistry.h"

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "base/durationtext.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "locks/lockevent.h"
+#include "locks/status/watchstatus.h"
 #include "locks/suspicion.h"
-#include "locks/watchstatus.h"
 
 #include <QString>
 

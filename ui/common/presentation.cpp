@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/presentation.h"
 
-#include "locks/holdevidence.h"
+#include "locks/evidence/holdevidence.h"
 
 #include <memory>
 

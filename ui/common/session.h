@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/deployment.h"
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 #include "recording/recordedlock.h"
 
 #include <QPointer>

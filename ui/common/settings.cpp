@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
 
-#include "base/addresssecrets.h"
-#include "base/conftext.h"
+#include "base/config/conftext.h"
+#include "base/config/inifile.h"
 #include "base/errortext.h"
-#include "base/inifile.h"
+#include "base/files/savefile.h"
+#include "base/files/textfile.h"
 #include "base/logging.h"
-#include "base/savefile.h"
-#include "base/textfile.h"
-#include "base/truthword.h"
+#include "base/text/addresssecrets.h"
+#include "base/text/truthword.h"
 #include "connections/kubeaccess.h"
-#include "operations/safetysettings.h"
+#include "operations/model/safetysettings.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

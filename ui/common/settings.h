@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/theme.h"
-#include "locks/listenmode.h"
+#include "common/style/theme.h"
+#include "locks/status/listenmode.h"
 #include "redis/connectionuri.h"
 #include "redis/environment.h"
 

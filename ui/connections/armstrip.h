@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/environmentstrip.h"
+#include "common/widgets/environmentstrip.h"
 #include "redis/writeaccess.h"
 
 class QAction;

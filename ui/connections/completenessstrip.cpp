@@ -2,15 +2,15 @@
 #include "connections/completenessstrip.h"
 
 #include "base/durationtext.h"
-#include "base/plural.h"
-#include "common/badge.h"
+#include "base/text/plural.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
-#include "locks/coverage.h"
-#include "locks/health.h"
-#include "locks/listentext.h"
-#include "locks/omissiontext.h"
-#include "locks/scantext.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/plaintip.h"
+#include "locks/status/coverage.h"
+#include "locks/status/health.h"
+#include "locks/status/listentext.h"
+#include "locks/status/omissiontext.h"
+#include "locks/status/scantext.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

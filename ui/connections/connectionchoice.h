@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/result.h"
-#include "locks/databasechoice.h"
-#include "locks/listenmode.h"
+#include "locks/status/databasechoice.h"
+#include "locks/status/listenmode.h"
 #include "redis/connectionuri.h"
 #include "redis/environment.h"
 

@@ -2,9 +2,9 @@
 // The parts of the connection form that reach a server: Connect and Test.
 #include "connections/connectioneditor.h"
 
-#include "common/formarea.h"
-#include "common/messagestrip.h"
-#include "common/taborder.h"
+#include "common/widgets/formarea.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/taborder.h"
 #include "connections/connectionfields.h"
 #include "connections/connectiontest.h"
 

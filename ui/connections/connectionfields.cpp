@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionfields.h"
 
-#include "common/formrow.h"
-#include "common/icons.h"
-#include "common/labels.h"
-#include "common/plaintip.h"
 #include "common/settings.h"
+#include "common/style/icons.h"
+#include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/plaintip.h"
 #include "connections/kubefields.h"
 #include "connections/masterpasswords.h"
 

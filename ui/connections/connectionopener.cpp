@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionopener.h"
 
+#include "base/async/workerpool.h"
 #include "base/errortext.h"
-#include "base/workerpool.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/masterpasswords.h"
 #include "connections/passwordcommand.h"

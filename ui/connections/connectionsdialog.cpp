@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionsdialog.h"
 
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/labels.h"
-#include "common/messagestrip.h"
-#include "common/screenroom.h"
-#include "common/windowframe.h"
+#include "common/style/icons.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/screenroom.h"
+#include "common/widgets/windowframe.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectiontest.h"

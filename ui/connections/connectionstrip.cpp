@@ -3,11 +3,11 @@
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "base/plural.h"
-#include "common/badge.h"
-#include "common/elidedlabel.h"
-#include "common/plaintip.h"
+#include "base/text/plural.h"
 #include "common/presentation.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/plaintip.h"
 
 #include <QFileInfo>
 #include <QHBoxLayout>

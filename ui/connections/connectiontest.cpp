@@ -2,10 +2,10 @@
 #include "connections/connectiontest.h"
 
 #include "base/errortext.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
 #include "connections/kubeaccess.h"
 #include "connections/wrappingdelegate.h"
 

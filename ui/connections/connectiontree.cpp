@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectiontree.h"
 
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/plaintip.h"
 
 #include <QDateTime>
 #include <QDropEvent>

@@ -2,10 +2,10 @@
 #include "connections/connector.h"
 
 #include "base/diagnosis.h"
-#include "common/environmentstrip.h"
-#include "common/messagestrip.h"
 #include "common/session.h"
 #include "common/settings.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/messagestrip.h"
 #include "connections/connectionopener.h"
 #include "connections/kubeaccess.h"
 #include "connections/locklink.h"

@@ -2,7 +2,7 @@
 #include "connections/credentialsstrip.h"
 
 #include "base/errortext.h"
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/importdialog.h"
 
-#include "common/environmentstrip.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 #include "connections/secretstore.h"
 #include "connections/wrappingdelegate.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/keypatterntext.h"
 
-#include "base/bytetext.h"
-#include "base/textfile.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/files/textfile.h"
+#include "base/text/bytetext.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 
 #include "base/errortext.h"
 #include "common/locktext.h"
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/masterpasswords.h"
 
-#include "common/formrow.h"
+#include "common/widgets/formrow.h"
 #include "connections/dialogspacing.h"
 
 #include <QCheckBox>

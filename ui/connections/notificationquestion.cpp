@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/notificationquestion.h"
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>

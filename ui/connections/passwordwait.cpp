@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/passwordwait.h"
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "discovery/confidencebar.h"
 
-#include "common/theme.h"
+#include "common/style/theme.h"
 
 #include <QApplication>
 #include <QPainter>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "discovery/findlocksdialog.h"
 
-#include "base/bytetext.h"
-#include "base/plural.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 #include "deployment/deployment.h"
 #include "discovery/confidencebar.h"
 #include "families/familyregistry.h"

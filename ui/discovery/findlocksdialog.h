@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 
 #include <QDialog>
 #include <QPointer>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/capabilitycard.h"
 
-#include "common/badge.h"
-#include "common/labels.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/labels.h"
 #include "doctor/findingcard.h"
 #include "reports/doctorreporttext.h"
 

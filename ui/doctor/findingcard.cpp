@@ -2,9 +2,9 @@
 #include "doctor/findingcard.h"
 
 #include "common/clipboard.h"
-#include "common/icons.h"
-#include "common/labels.h"
 #include "common/lockactionbar.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "reports/doctorreporttext.h"
 
 #include <QFontDatabase>

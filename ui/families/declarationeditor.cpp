@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/declarationeditor.h"
 
-#include "common/bytesview.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/plaintip.h"
 
 #include <QHelpEvent>
 #include <QPainter>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familiesdialog.h"
 
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "base/savefile.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
+#include "base/files/savefile.h"
+#include "base/text/bytetext.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 #include "families/declarationeditor.h"
-#include "families/declaredfamily.h"
+#include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
 #include "families/familypreview.h"
 #include "families/familyregistry.h"
@@ -355,5 +355,5 @@ void FamiliesDialog::reject()
 
 } // namespace lockscope
 
-#include "common/labels.h"
+#include "common/widgets/labels.h"
 #include "moc_familiesdialog.cpp"

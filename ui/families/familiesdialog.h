@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/familyfile.h"
+#include "families/declared/familyfile.h"
 
 #include <QDialog>
 #include <QPointer>

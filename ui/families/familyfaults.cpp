@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyfaults.h"
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "families/familyfilewatcher.h"
 
 #include <QCoreApplication>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familypreview.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "base/plural.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "common/style/icons.h"
+#include "common/widgets/plaintip.h"
 #include "deployment/deployment.h"
-#include "families/declaredfamily.h"
+#include "families/declared/declaredfamily.h"
 
 #include <QCoreApplication>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 #include "base/result.h"
 #include "common/session.h"
 #include "families/familyregistry.h"
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 
 #include <QTimer>
 #include <QWidget>

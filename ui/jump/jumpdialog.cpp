@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "jump/jumpdialog.h"
 
-#include "base/bytetext.h"
-#include "base/typedbytes.h"
-#include "base/workerpool.h"
-#include "common/icons.h"
+#include "base/async/workerpool.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 #include "connections/locklink.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
-#include "operations/inspectionrecord.h"
+#include "operations/inspect/inspectionrecord.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>

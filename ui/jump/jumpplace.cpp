@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "jump/jumpplace.h"
 
-#include "common/icons.h"
+#include "common/style/icons.h"
 #include "connections/savedconnections.h"
 #include "tab/actionregistry.h"
 

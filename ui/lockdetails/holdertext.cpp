@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/holdertext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "families/lockholders.h"
+#include "families/model/lockholders.h"
 
 #include <QCoreApplication>
 #include <QLocale>

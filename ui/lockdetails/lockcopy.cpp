@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockcopy.h"
 
-#include "base/bytetext.h"
-#include "base/shellword.h"
+#include "base/text/bytetext.h"
+#include "base/text/shellword.h"
 #include "connections/kubeaccess.h"
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
+#include "families/model/lockholders.h"
 #include "reports/lockjson.h"
 
 #include <QJsonDocument>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/lockrecord.h"
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 
 #include <QString>
 

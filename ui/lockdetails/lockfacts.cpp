@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockfacts.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "base/plural.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"

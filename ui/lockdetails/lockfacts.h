@@ -2,8 +2,8 @@
 #pragma once
 
 #include "locks/lockrecord.h"
-#include "locks/watchstatus.h"
-#include "operations/lockoperation.h"
+#include "locks/status/watchstatus.h"
+#include "operations/model/lockoperation.h"
 
 #include <QWidget>
 

@@ -3,11 +3,11 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
-#include "base/bytetext.h"
-#include "common/elidedlabel.h"
-#include "common/labels.h"
+#include "base/text/bytetext.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/labels.h"
 #include "table/lockorder.h"
 
 #include <QGridLayout>

@@ -3,8 +3,8 @@
 
 #include "base/durationtext.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 
 #include <QHelpEvent>
 #include <QPainter>

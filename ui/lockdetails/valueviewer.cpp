@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/valueviewer.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "base/plural.h"
-#include "base/urlpasswords.h"
-#include "common/bytesview.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "base/text/urlpasswords.h"
 #include "common/clipboard.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
-#include "common/screenroom.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/screenroom.h"
 #include "lockdetails/hextext.h"
 
 #include <QDialogButtonBox>

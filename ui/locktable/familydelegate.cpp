@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/familydelegate.h"
 
-#include "common/familyicon.h"
-#include "common/icons.h"
+#include "common/style/familyicon.h"
+#include "common/style/icons.h"
 #include "locktable/lockcolumns.h"
 
 #include <QPainter>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/groupspanel.h"
 
-#include "base/bytetext.h"
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/listkeys.h"
-#include "common/plaintip.h"
+#include "common/widgets/listkeys.h"
+#include "common/widgets/plaintip.h"
 #include "locktable/groupitem.h"
 #include "locktable/locktablemodel.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktablelayout.h"
 
-#include "common/characterwidth.h"
-#include "common/themestyle.h"
+#include "common/style/characterwidth.h"
+#include "common/style/themestyle.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/lockcolumns.h"

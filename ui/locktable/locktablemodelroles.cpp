@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktablemodel.h"
 
-#include "common/plaintip.h"
+#include "common/widgets/plaintip.h"
 #include "locktable/lockcolumns.h"
 
 // What views ask the model for, cell by cell.

@@ -3,7 +3,7 @@
 
 #include "base/logging.h"
 #include "common/clipboard.h"
-#include "common/motion.h"
+#include "common/style/motion.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/evenrowheader.h"
 #include "locktable/familydelegate.h"

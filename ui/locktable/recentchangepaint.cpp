@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/recentchangepaint.h"
 
-#include "common/motion.h"
-#include "common/theme.h"
+#include "common/style/motion.h"
+#include "common/style/theme.h"
 
 #include <QPainter>
 

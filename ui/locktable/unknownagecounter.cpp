@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/unknownagecounter.h"
 
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
 #include "locktable/locktablemodel.h"
 #include "table/locksearch.h"
 

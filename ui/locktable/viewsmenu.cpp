@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/viewsmenu.h"
 
-#include "common/plaindialog.h"
-#include "common/plaintip.h"
+#include "common/widgets/plaindialog.h"
+#include "common/widgets/plaintip.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -2,10 +2,10 @@
 #include "operations/acquiredialog.h"
 
 #include "base/durationtext.h"
-#include "common/formrow.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
 #include "common/sentacts.h"
+#include "common/style/icons.h"
+#include "common/widgets/formrow.h"
+#include "common/widgets/messagestrip.h"
 #include "operations/durationedit.h"
 #include "operations/grantpanel.h"
 #include "operations/keyfield.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/actchoice.h"
 
-#include "base/bytetext.h"
-#include "common/formrow.h"
-#include "common/plaintip.h"
-#include "operations/acttext.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/formrow.h"
+#include "common/widgets/plaintip.h"
 #include "operations/durationedit.h"
+#include "operations/release/acttext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

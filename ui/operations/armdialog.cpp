@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/armdialog.h"
 
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
+#include "common/style/icons.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/deployment.h"
 
 #include <QComboBox>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "operations/holderask.h"
+#include "operations/model/holderask.h"
 
 #include <QFuture>
 #include <QWidget>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasecontroller.h"
 
-#include "base/bytetext.h"
-#include "base/readyfuture.h"
+#include "base/async/readyfuture.h"
+#include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/entersafedialog.h"
+#include "common/widgets/entersafedialog.h"
 #include "deployment/lockrelease.h"
-#include "locks/coverage.h"
+#include "locks/status/coverage.h"
 #include "operations/askstrip.h"
 #include "redis/environment.h"
 

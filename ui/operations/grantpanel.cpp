@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/grantpanel.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "common/badge.h"
-#include "common/bytesview.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
+#include "common/style/icons.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
 
 #include <QCheckBox>
 #include <QFormLayout>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/heldlocks.h"
-#include "base/readyfuture.h"
+#include "base/async/readyfuture.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/heldlocksquestion.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
+#include "base/text/bytetext.h"
 #include "common/sentacts.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

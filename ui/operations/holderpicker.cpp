@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/holderpicker.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
+#include "common/widgets/plaintip.h"
 #include "families/familyregistry.h"
-#include "families/ownerhints.h"
-#include "operations/releasereview.h"
+#include "families/model/ownerhints.h"
+#include "operations/release/releasereview.h"
 
 #include <QCheckBox>
 #include <QListWidget>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/holdingspanel.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
-#include "common/listkeys.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/listkeys.h"
+#include "common/widgets/plaintip.h"
 #include "operations/grantpanel.h"
 
 #include <QHBoxLayout>

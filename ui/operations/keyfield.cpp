@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/keyfield.h"
 
-#include "base/bytetext.h"
-#include "base/textfile.h"
-#include "base/typedbytes.h"
+#include "base/config/typedbytes.h"
+#include "base/files/textfile.h"
+#include "base/text/bytetext.h"
 
 #include <QLabel>
 #include <QLineEdit>

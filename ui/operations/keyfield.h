@@ -15,8 +15,9 @@ class QTimer;
 
 namespace lockscope {
 
-/// A line for a lock's key, which may be typed in any form in which it is shown (base/typedbytes.h). Where that is more
-/// than one key, the server says which of them is there; exact bytes win. A line below tells how it was understood.
+/// A line for a lock's key, which may be typed in any form in which it is shown (base/config/typedbytes.h). Where that
+/// is more than one key, the server says which of them is there; exact bytes win. A line below tells how it was
+/// understood.
 class KeyField final : public QWidget {
     Q_OBJECT
 public:

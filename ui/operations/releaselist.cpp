@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaselist.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/figure.h"
-#include "common/plaintip.h"
-#include "operations/acttext.h"
+#include "common/widgets/plaintip.h"
+#include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
 #include <QHeaderView>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releasetext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "operations/acttext.h"
+#include "operations/release/acttext.h"
 
 #include <QCoreApplication>
 

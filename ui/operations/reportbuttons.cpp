@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/reportbuttons.h"
 
-#include "base/savefile.h"
+#include "base/files/savefile.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
-#include "common/savedialog.h"
+#include "common/style/icons.h"
+#include "common/widgets/savedialog.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
 

@@ -2,16 +2,16 @@
 #include "operations/targetcard.h"
 
 #include "assessment/assessment.h"
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "common/badge.h"
-#include "common/bytesview.h"
-#include "common/formrow.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "families/ownerhints.h"
-#include "operations/acttext.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/formrow.h"
+#include "families/model/ownerhints.h"
 #include "operations/holderpicker.h"
+#include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
 #include <QFormLayout>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/gototimedialog.h"
 
+#include "base/config/typedmoment.h"
 #include "base/durationtext.h"
-#include "base/typedmoment.h"
-#include "common/labels.h"
 #include "common/locktext.h"
+#include "common/widgets/labels.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

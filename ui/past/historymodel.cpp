@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/historymodel.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
+#include "common/widgets/plaintip.h"
 #include "past/pasttext.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
 
 #include <functional>
 #include <optional>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/pasttext.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/presentation.h"
-#include "families/ownerhints.h"
+#include "families/model/ownerhints.h"
 
 #include <QCoreApplication>
 

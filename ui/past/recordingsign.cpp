@@ -3,10 +3,10 @@
 
 #include "base/errortext.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
+#include "common/style/icons.h"
+#include "common/widgets/plaintip.h"
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/timeline.h"
 
-#include "base/bytetext.h"
-#include "common/icons.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
+#include "common/style/icons.h"
+#include "common/widgets/plaintip.h"
 #include "past/holdfilter.h"
 #include "past/pasttext.h"
 #include "past/timelinemeasures.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // How the time line is painted.
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "past/pasttext.h"
 #include "past/timeline.h"
 #include "past/timelinemeasures.h"

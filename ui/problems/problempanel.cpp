@@ -2,12 +2,12 @@
 #include "problems/problempanel.h"
 
 #include "assessment/problemtext.h"
-#include "common/elidedlabel.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/style/icons.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/plaintip.h"
 #include "problems/problemrow.h"
 #include "trace/traceconsent.h"
 

@@ -3,13 +3,13 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
-#include "common/badge.h"
-#include "common/elidedlabel.h"
 #include "common/lockactionbar.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
-#include "operations/safetysettings.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "operations/model/safetysettings.h"
 
 #include <QBoxLayout>
 #include <QPainter>

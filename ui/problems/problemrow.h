@@ -2,7 +2,7 @@
 #pragma once
 
 #include "assessment/problemreport.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "connections/suggestedcommand.h"
 
 #include <QWidget>

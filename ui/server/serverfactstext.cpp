@@ -2,12 +2,12 @@
 #include "server/serverfactstext.h"
 
 #include "base/durationtext.h"
-#include "base/plural.h"
+#include "base/text/plural.h"
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "families/familyregistry.h"
-#include "locks/health.h"
-#include "locks/scantext.h"
+#include "locks/status/health.h"
+#include "locks/status/scantext.h"
 
 #include <QCoreApplication>
 #include <QLocale>

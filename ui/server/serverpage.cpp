@@ -3,11 +3,11 @@
 
 #include "base/durationtext.h"
 #include "common/figure.h"
-#include "common/icons.h"
-#include "common/labels.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
-#include "common/messagestrip.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
 #include "server/rateplot.h"
 #include "server/serverfactstext.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/deploymenttabbar.h"
 
-#include "common/badge.h"
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
+#include "common/style/icons.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/plaintip.h"
 
 #include <QHBoxLayout>
 #include <QLocale>

@@ -2,9 +2,9 @@
 #include "shell/helpdialogs.h"
 
 #include "base/version.h"
-#include "common/icons.h"
-#include "common/plaindialog.h"
-#include "common/screenroom.h"
+#include "common/style/icons.h"
+#include "common/widgets/plaindialog.h"
+#include "common/widgets/screenroom.h"
 #include "tab/actionregistry.h"
 
 #include <QCoreApplication>

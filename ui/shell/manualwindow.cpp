@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/manualwindow.h"
 
-#include "common/labels.h"
-#include "common/screenroom.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/screenroom.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QDesktopServices>

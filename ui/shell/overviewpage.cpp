@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/overviewpage.h"
 
-#include "common/environmentstrip.h"
-#include "common/icons.h"
-#include "common/labels.h"
-#include "common/messagestrip.h"
-#include "common/plaintip.h"
 #include "common/presentation.h"
 #include "common/settings.h"
+#include "common/style/icons.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
 #include "connections/locklink.h"
 #include "tab/mainmenu.h"
 

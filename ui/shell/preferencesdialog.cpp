@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/preferencesdialog.h"
 
-#include "common/formarea.h"
-#include "common/labels.h"
-#include "common/messagestrip.h"
-#include "common/motion.h"
-#include "common/screenroom.h"
 #include "common/settings.h"
-#include "locks/watchstatus.h"
-#include "operations/safetysettings.h"
+#include "common/style/motion.h"
+#include "common/widgets/formarea.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/screenroom.h"
+#include "locks/status/watchstatus.h"
+#include "operations/model/safetysettings.h"
 #include "recording/recordedlock.h"
 #include "recording/segmentfile.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/shellwindow.h"
 
-#include "common/icons.h"
-#include "common/messagestrip.h"
 #include "common/presentation.h"
-#include "common/screenroom.h"
-#include "common/separatorline.h"
 #include "common/settings.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/screenroom.h"
+#include "common/widgets/separatorline.h"
 #include "connections/connectionopener.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connector.h"

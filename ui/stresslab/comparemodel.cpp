@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/comparemodel.h"
 
-#include "base/plural.h"
+#include "base/text/plural.h"
 #include "common/figure.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 #include "stresslab/labtext.h"
 
 #include <QLocale>

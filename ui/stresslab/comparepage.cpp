@@ -2,10 +2,10 @@
 #include "stresslab/comparepage.h"
 
 #include "base/errortext.h"
-#include "base/savefile.h"
-#include "common/icons.h"
-#include "common/messagestrip.h"
-#include "common/savedialog.h"
+#include "base/files/savefile.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/savedialog.h"
 #include "stresslab/compareplot.h"
 #include "stresslab/labsetupparts.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/compareplot.h"
 
-#include "common/theme.h"
+#include "common/style/theme.h"
 
 #include <QEvent>
 #include <QVBoxLayout>

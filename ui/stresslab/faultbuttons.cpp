@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/faultbuttons.h"
 
-#include "common/plaintip.h"
-#include "common/wraplayout.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/wraplayout.h"
 
 #include <QLabel>
 #include <QPushButton>

@@ -2,9 +2,9 @@
 #include "stresslab/faulteditor.h"
 
 #include "base/errortext.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 
 #include <QComboBox>
 #include <QGridLayout>

@@ -3,7 +3,7 @@
 
 #include "common/figure.h"
 #include "common/livetext.h"
-#include "common/wraplayout.h"
+#include "common/widgets/wraplayout.h"
 #include "stresslab/labtext.h"
 
 #include <QLabel>

@@ -2,7 +2,7 @@
 #include "stresslab/labplot.h"
 
 #include "common/figure.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

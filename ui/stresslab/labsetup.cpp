@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetup.h"
 
-#include "base/urlpasswords.h"
-#include "common/badge.h"
+#include "base/text/urlpasswords.h"
+#include "common/widgets/badge.h"
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labverdict.h"
 
-#include "base/plural.h"
+#include "base/text/plural.h"
 #include "stresslab/labtext.h"
 
 #include <QCoreApplication>

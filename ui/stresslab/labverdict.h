@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/stressreport.h"
+#include "lab/model/stressreport.h"
 
 namespace lockscope {
 

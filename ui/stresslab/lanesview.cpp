@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/lanesview.h"
 
-#include "base/bytetext.h"
-#include "common/plaintip.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/plaintip.h"
 #include "stresslab/labtext.h"
 #include "stresslab/lanesmeasures.h"
 

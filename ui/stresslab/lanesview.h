@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/timeaxis.h"
-#include "lab/stressreport.h"
+#include "lab/model/stressreport.h"
 
 #include <QAbstractScrollArea>
 

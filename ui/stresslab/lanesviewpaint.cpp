@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // How the lanes are painted.
-#include "base/bytetext.h"
-#include "base/plural.h"
-#include "common/theme.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "common/style/theme.h"
 #include "stresslab/labtext.h"
 #include "stresslab/lanesmeasures.h"
 #include "stresslab/lanesview.h"

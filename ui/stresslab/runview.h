@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "lab/stressreport.h"
+#include "lab/model/stressreport.h"
 
 #include <QWidget>
 

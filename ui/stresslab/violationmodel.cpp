@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/violationmodel.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "common/figure.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 #include "stresslab/labtext.h"
 
 namespace lockscope {

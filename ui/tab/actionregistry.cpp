@@ -2,7 +2,7 @@
 #include "tab/actionregistry.h"
 
 #include "common/addedkey.h"
-#include "common/icons.h"
+#include "common/style/icons.h"
 
 #include <QWidget>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/emptytext.h"
 
-#include "locks/coverage.h"
-#include "locks/health.h"
-#include "locks/omissiontext.h"
+#include "locks/status/coverage.h"
+#include "locks/status/health.h"
+#include "locks/status/omissiontext.h"
 #include "past/pasttext.h"
 
 #include <QCoreApplication>

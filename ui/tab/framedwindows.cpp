@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/framedwindows.h"
 
-#include "common/environmentstrip.h"
-#include "common/windowframe.h"
+#include "common/widgets/environmentstrip.h"
+#include "common/widgets/windowframe.h"
 #include "connections/connectioneditor.h"
 #include "jump/jumpdialog.h"
 

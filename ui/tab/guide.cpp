@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/guide.h"
 
-#include "base/bytetext.h"
-#include "base/typedbytes.h"
-#include "base/workerpool.h"
-#include "common/messagestrip.h"
+#include "base/async/workerpool.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/messagestrip.h"
 #include "connections/connector.h"
 #include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
@@ -13,7 +13,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "operations/inspectionrecord.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "tab/tablecontrol.h"
 #include "table/filterterms.h"
 

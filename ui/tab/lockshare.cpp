@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/lockshare.h"
 
-#include "base/bytetext.h"
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "connections/connector.h"
 #include "connections/locklink.h"
 #include "deployment/auditbook.h"
-#include "operations/inspectionrecord.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "reports/incidentnote.h"
 
 #include <QDateTime>

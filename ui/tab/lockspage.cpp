@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/lockspage.h"
 
-#include "common/icons.h"
-#include "common/labels.h"
 #include "common/settings.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "locktable/filterbar.h"
 #include "problems/problempanel.h"
 #include "tab/pagelist.h"

@@ -3,9 +3,9 @@
 
 #include "audit/auditwindow.h"
 #include "audit/undooffer.h"
-#include "base/bytetext.h"
 #include "base/errortext.h"
-#include "common/messagestrip.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pagebar.h"
 
-#include "common/icons.h"
+#include "common/style/icons.h"
 #include "tab/pagelist.h"
 
 #include <QAbstractButton>

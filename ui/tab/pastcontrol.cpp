@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pastcontrol.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/messagestrip.h"
 #include "common/session.h"
 #include "common/settings.h"
+#include "common/widgets/messagestrip.h"
 #include "past/gototimedialog.h"
 #include "past/historypage.h"
 #include "past/pasttext.h"

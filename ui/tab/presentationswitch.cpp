@@ -2,8 +2,8 @@
 #include "tab/presentationswitch.h"
 
 #include "board/wallboard.h"
-#include "common/messagestrip.h"
 #include "common/presentation.h"
+#include "common/widgets/messagestrip.h"
 #include "tab/pagelist.h"
 
 #include <QActionGroup>

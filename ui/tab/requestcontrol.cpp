@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/requestcontrol.h"
 
-#include "common/messagestrip.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"

@@ -3,7 +3,7 @@
 
 #include "base/durationtext.h"
 #include "common/figure.h"
-#include "locks/health.h"
+#include "locks/status/health.h"
 
 #include <QDateTime>
 #include <QLabel>

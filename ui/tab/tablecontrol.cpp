@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/tablecontrol.h"
 
-#include "base/bytetext.h"
-#include "common/messagestrip.h"
-#include "common/motion.h"
+#include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/settings.h"
-#include "locks/health.h"
+#include "common/style/motion.h"
+#include "common/widgets/messagestrip.h"
+#include "locks/status/health.h"
 #include "locktable/filterbar.h"
 #include "locktable/groupspanel.h"
 #include "locktable/locktablemodel.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/keymarks.h"
+#include "locks/names/keymarks.h"
 #include "locktable/savedviews.h"
 #include "tab/windowcontext.h"
 

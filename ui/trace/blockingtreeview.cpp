@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/blockingtreeview.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
-#include "common/icons.h"
-#include "common/listkeys.h"
-#include "common/plaintip.h"
+#include "common/style/icons.h"
+#include "common/widgets/listkeys.h"
+#include "common/widgets/plaintip.h"
 #include "reports/tracetext.h"
 #include "trace/tracecells.h"
 

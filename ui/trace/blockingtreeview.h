@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/lockrequest.h"
-#include "locks/tracereport.h"
+#include "locks/evidence/tracereport.h"
 
 #include <QTreeWidget>
 

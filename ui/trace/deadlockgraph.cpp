@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/deadlockgraph.h"
 
-#include "base/bytetext.h"
-#include "common/icons.h"
-#include "common/plaintip.h"
-#include "common/theme.h"
+#include "base/text/bytetext.h"
+#include "common/style/icons.h"
+#include "common/style/theme.h"
+#include "common/widgets/plaintip.h"
 #include "trace/tracecells.h"
 
 #include <QPainter>

@@ -2,11 +2,11 @@
 #include "trace/releasetrace.h"
 
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
-#include "common/icons.h"
-#include "common/labels.h"
-#include "common/messagestrip.h"
+#include "base/text/bytetext.h"
 #include "common/sessiontrace.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/lockrelease.h"
 #include "trace/traceconsent.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceconsent.h"
 
-#include "common/icons.h"
-#include "common/messagestrip.h"
+#include "common/style/icons.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "reports/tracetext.h"
 

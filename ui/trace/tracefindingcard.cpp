@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracefindingcard.h"
 
-#include "base/bytetext.h"
-#include "common/badge.h"
-#include "common/labels.h"
+#include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
-#include "common/messagestrip.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
 #include "reports/tracetext.h"
 #include "trace/deadlockgraph.h"
 

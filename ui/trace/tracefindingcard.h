@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/theme.h"
-#include "locks/tracereport.h"
+#include "common/style/theme.h"
+#include "locks/evidence/tracereport.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/platform/childprocess.h"
 
-#include "base/childenvironment.h"
+#include "base/platform/childenvironment.h"
 #include "base/platform/linuxcalls.h"
 
 #include <QSignalBlocker>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/platform/serverprocess.h"
 
-#include "base/childenvironment.h"
+#include "base/platform/childenvironment.h"
 
 #include <QFile>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/plural.h"
+#include "base/text/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "redis/servertroubles.h"

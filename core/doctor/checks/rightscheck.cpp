@@ -2,7 +2,7 @@
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "doctor/rights.h"
-#include "operations/rightsneeded.h"
+#include "operations/inspect/rightsneeded.h"
 
 namespace lockscope {
 

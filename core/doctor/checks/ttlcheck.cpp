@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/bytetext.h"
-#include "base/plural.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "families/familyregistry.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "lab/stressadaptercheck.h"
+#include "lab/model/stressadaptercheck.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/randomtoken.h"
+#include "base/text/bytetext.h"
 #include "lab/adapters/adapterprocess.h"
-#include "lab/labserver.h"
-#include "lab/stresstext.h"
+#include "lab/model/stresstext.h"
+#include "lab/servers/labserver.h"
 #include "redis/link/subscriber.h"
 
 #include <algorithm>

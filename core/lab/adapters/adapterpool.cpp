@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterpool.h"
 
-#include "base/bytetext.h"
-#include "lab/labtime.h"
+#include "base/text/bytetext.h"
+#include "lab/model/labtime.h"
 
 #include <QThread>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "lab/adapters/adapterprocess.h"
-#include "lab/runplan.h"
+#include "lab/model/runplan.h"
 
 namespace lockscope {
 

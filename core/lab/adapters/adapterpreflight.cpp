@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterpreflight.h"
 
-#include "lab/stresstext.h"
+#include "lab/model/stresstext.h"
 
 namespace lockscope {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/stressadaptercheck.h"
-#include "lab/stressreport.h"
+#include "lab/model/stressadaptercheck.h"
+#include "lab/model/stressreport.h"
 
 namespace lockscope {
 

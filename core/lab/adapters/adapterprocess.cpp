@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterprocess.h"
 
-#include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "base/jsonwriter.h"
-#include "base/urlpasswords.h"
-#include "lab/stresstext.h"
+#include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
+#include "base/text/urlpasswords.h"
+#include "lab/model/stresstext.h"
 #include "redis/link/passwordprovider.h"
 
 namespace lockscope {

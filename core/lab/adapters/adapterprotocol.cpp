@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterprotocol.h"
 
-#include "base/jsonwriter.h"
-#include "lab/stresstext.h"
+#include "base/text/jsonwriter.h"
+#include "lab/model/stresstext.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/strategy.h"
+#include "lab/model/strategy.h"
 #include "redis/connectionuri.h"
 
 namespace lockscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterstrategy.h"
 
-#include "lab/stressconfig.h"
+#include "lab/model/stressconfig.h"
 
 namespace lockscope {
 

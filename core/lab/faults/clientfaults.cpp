@@ -2,8 +2,8 @@
 
 // What befalls clients: a stop of the world, death, a clock that jumps, a broken connection.
 #include "lab/faults/faultlist.h"
-#include "lab/labtime.h"
-#include "lab/schedule.h"
+#include "lab/model/labtime.h"
+#include "lab/model/schedule.h"
 
 using namespace std::chrono_literals;
 

@@ -2,7 +2,7 @@
 
 // What befalls a server; only those that the lab has started itself.
 #include "lab/faults/faultlist.h"
-#include "lab/labtime.h"
+#include "lab/model/labtime.h"
 
 using namespace std::chrono_literals;
 

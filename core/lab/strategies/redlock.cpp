@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 #include "lab/strategies/singleserver.h"
 #include "lab/strategies/strategies.h"
 

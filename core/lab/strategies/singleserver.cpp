@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/strategies/singleserver.h"
 
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 
 namespace lockscope {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/lockoperation.h"
+#include "operations/model/lockoperation.h"
 
 #include <QFuture>
 #include <QObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/serveridentity.h"
+#include "operations/model/serveridentity.h"
 #include "redis/link/connection.h"
 
 #include <optional>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/holdguards.h"
 
-#include "operations/actanswer.h"
-#include "operations/holderselection.h"
-#include "operations/operationtext.h"
+#include "operations/inspect/holderselection.h"
+#include "operations/model/actanswer.h"
+#include "operations/model/operationtext.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QPointer>

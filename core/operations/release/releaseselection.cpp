@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releaseselection.h"
 
-#include "base/bytetext.h"
-#include "base/plural.h"
-#include "families/lockholders.h"
-#include "families/valuekind.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "families/model/lockholders.h"
+#include "families/model/valuekind.h"
 #include "locks/lockage.h"
 #include "table/holdermatch.h"
 #include "table/unknownage.h"

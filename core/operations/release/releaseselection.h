@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/coverage.h"
-#include "operations/releasereview.h"
-#include "operations/safetysettings.h"
+#include "locks/status/coverage.h"
+#include "operations/model/safetysettings.h"
+#include "operations/release/releasereview.h"
 #include "table/lockfilter.h"
 
 namespace lockscope {

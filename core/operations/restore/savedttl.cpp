@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/savedttl.h"
 
-#include "operations/actanswer.h"
-#include "operations/holderselection.h"
-#include "operations/lockinspector.h"
+#include "operations/inspect/holderselection.h"
+#include "operations/inspect/lockinspector.h"
+#include "operations/model/actanswer.h"
 #include "redis/luascript.h"
 
 namespace lockscope {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/kube/kubectl.h"
 
-#include "base/bytetext.h"
 #include "base/logging.h"
 #include "base/platform/childprocess.h"
+#include "base/text/bytetext.h"
 #include "redis/redistext.h"
 
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/awaitedwork.h"
+#include "base/async/awaitedwork.h"
 #include "base/clock.h"
 #include "base/result.h"
 #include "base/uniquefunction.h"

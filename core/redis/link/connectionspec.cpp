@@ -2,8 +2,8 @@
 // What is shown and kept of an address.
 #include "redis/connectionuri.h"
 
-#include "base/addresssecrets.h"
-#include "base/bytetext.h"
+#include "base/text/addresssecrets.h"
+#include "base/text/bytetext.h"
 #include "redis/kube/kubetarget.h"
 
 #include <QUrl>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/hostdialer.h"
 
-#include "base/workerpool.h"
+#include "base/async/workerpool.h"
 #include "redis/link/tcptransport.h"
 
 #include <QNetworkProxy>

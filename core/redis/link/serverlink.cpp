@@ -2,8 +2,8 @@
 #include "redis/link/serverlink.h"
 
 #include "base/diagnosis.h"
+#include "base/files/secretfile.h"
 #include "base/logging.h"
-#include "base/secretfile.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/handshake.h"
 #include "redis/link/linkcredentials.h"

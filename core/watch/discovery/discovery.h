@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 #include "redis/link/connection.h"
 #include "redis/serverfacts.h"
 #include "watch/discovery/patterngrouper.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/discovery/keytemplate.h"
 
-#include "base/bytetext.h"
-#include "base/letters.h"
+#include "base/text/bytetext.h"
+#include "base/text/letters.h"
 
 #include <algorithm>
 

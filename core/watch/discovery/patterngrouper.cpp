@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/discovery/patterngrouper.h"
 
-#include "base/globpattern.h"
+#include "base/text/globpattern.h"
 
 #include <QHash>
 #include <QSet>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "families/familyregistry.h"
-#include "locks/discovery.h"
+#include "locks/status/discovery.h"
 #include "watch/discovery/keytemplate.h"
 
 #include <vector>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/uniquefunction.h"
-#include "locks/lockprefetch.h"
+#include "locks/changes/lockprefetch.h"
 #include "watch/listening/keyevent.h"
 
 #include <functional>

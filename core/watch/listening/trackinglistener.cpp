@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/trackinglistener.h"
 
-#include "base/globpattern.h"
+#include "base/text/globpattern.h"
 
 #include <algorithm>
 

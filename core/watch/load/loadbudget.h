@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 #include "watch/load/pace.h"
 
 #include <optional>

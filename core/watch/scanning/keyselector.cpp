@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/keyselector.h"
 
-#include "families/declaredfamily.h"
-#include "families/plainfamily.h"
-#include "families/tokenshape.h"
-#include "locks/namewords.h"
+#include "families/declared/declaredfamily.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/model/tokenshape.h"
+#include "locks/names/namewords.h"
 
 #include <bit>
 

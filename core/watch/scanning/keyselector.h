@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/nameindex.h"
+#include "families/declared/nameindex.h"
 #include "redis/notouch.h"
 #include "watch/scanning/keysampler.h"
 #include "watch/scanning/typeprobe.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scanner.h"
 
-#include "base/globpattern.h"
 #include "base/logging.h"
+#include "base/text/globpattern.h"
 
 #include <algorithm>
 

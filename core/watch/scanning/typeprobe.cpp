@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/typeprobe.h"
 
-#include "base/globpattern.h"
+#include "base/text/globpattern.h"
 
 namespace lockscope {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "watch/holds/announcedholds.h"
+#include "watch/holds/holdending.h"
 #include "watch/lockexaminer.h"
-#include "watch/state/announcedholds.h"
-#include "watch/state/holdending.h"
 #include "watch/state/lockstore.h"
 
 namespace lockscope {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/keyclassifier.h"
 
-#include "families/bytetests.h"
-#include "families/plainfamily.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/model/bytetests.h"
 
 #include <QCoreApplication>
 #include <QHash>

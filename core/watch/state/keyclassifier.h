@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/keymarks.h"
+#include "locks/names/keymarks.h"
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
 #include "watch/state/behaviourevidence.h"

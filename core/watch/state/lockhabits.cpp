@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/locktracker.h"
 
-#include "watch/state/holdreview.h"
+#include "watch/holds/holdreview.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/bringnear.h"
-#include "locks/lockdelta.h"
-#include "locks/lockprefetch.h"
+#include "locks/changes/lockdelta.h"
+#include "locks/changes/lockprefetch.h"
 
 #include <QVarLengthArray>
 

@@ -2,8 +2,8 @@
 #include "watch/state/locktracker.h"
 
 #include "base/heap.h"
-#include "families/jobname.h"
-#include "families/ownerhints.h"
+#include "families/model/jobname.h"
+#include "families/model/ownerhints.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "locks/lockage.h"
+#include "watch/holds/holdhistory.h"
 #include "watch/state/deadlinequeue.h"
 #include "watch/state/holdendings.h"
-#include "watch/state/holdhistory.h"
 #include "watch/state/idlememory.h"
 #include "watch/state/keyclassifier.h"
 #include "watch/state/watchedlocks.h"

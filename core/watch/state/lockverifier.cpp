@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockverifier.h"
 
-#include "families/plainfamily.h"
+#include "families/heuristics/plainfamily.h"
 
 #include <algorithm>
 

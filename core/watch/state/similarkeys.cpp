@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/similarkeys.h"
 
-#include "base/letters.h"
+#include "base/text/letters.h"
 
 namespace lockscope {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/watchstatus.h"
+#include "locks/status/watchstatus.h"
 
 namespace lockscope {
 

@@ -3,11 +3,11 @@
 
 #include "base/heap.h"
 #include "families/familyregistry.h"
-#include "families/jobname.h"
-#include "families/plainfamily.h"
-#include "families/tokenshape.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/model/jobname.h"
+#include "families/model/tokenshape.h"
+#include "locks/changes/lockprefetch.h"
 #include "locks/lockage.h"
-#include "locks/lockprefetch.h"
 
 namespace lockscope {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/addresssecrets.h"
+#include "base/text/addresssecrets.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/messagetexts.h"

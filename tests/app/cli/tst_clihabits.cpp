@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/bytetext.h"
-#include "cli/board/boardtexts.h"
+#include "base/text/bytetext.h"
 #include "cli/commandline.h"
+#include "cli/tui/boardtexts.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testauthority.h"

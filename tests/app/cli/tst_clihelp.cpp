@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
-#include "cli/sharedoptions.h"
+#include "cli/commands/commands.h"
+#include "cli/session/sharedoptions.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
+#include "cli/commands/commands.h"
 #include "connections/savedconnections.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"

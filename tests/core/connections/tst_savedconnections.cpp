@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/savefile.h"
+#include "base/files/savefile.h"
 #include "connections/connectionimport.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "support/await.h"
 #include "support/deploymentfixture.h"
 #include "support/testsupport.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "lab/stresshtml.h"
-#include "lab/stressjson.h"
+#include "lab/report/stresshtml.h"
+#include "lab/report/stressjson.h"
 #include "lab/stressrun.h"
 #include "recording/lockhistory.h"
 #include "redis/sandboxserver.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "locks/clientlist.h"
-#include "locks/keypattern.h"
+#include "locks/evidence/clientlist.h"
+#include "locks/names/keypattern.h"
 #include "locks/suspicion.h"
 #include "table/lockfilter.h"
 #include "table/lockorder.h"
-#include "watch/state/holdhistory.h"
+#include "watch/holds/holdhistory.h"
 
 #include <QTest>
 

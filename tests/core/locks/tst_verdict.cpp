@@ -2,8 +2,8 @@
 #include "locks/verdict.h"
 
 #include "families/familyregistry.h"
-#include "families/valuekind.h"
-#include "locks/namewords.h"
+#include "families/model/valuekind.h"
+#include "locks/names/namewords.h"
 #include "support/testsupport.h"
 
 using namespace lockscope;

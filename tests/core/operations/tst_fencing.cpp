@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/processname.h"
 #include "base/randomtoken.h"
+#include "base/text/processname.h"
 #include "families/familyregistry.h"
-#include "families/ownerhints.h"
+#include "families/model/ownerhints.h"
 #include "locks/fencing.h"
-#include "operations/locktarget.h"
+#include "operations/execute/locktarget.h"
 #include "support/redlockfixture.h"
 #include "support/scriptedserver.h"
 #include "support/testsupport.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
-#include "locks/clientlist.h"
+#include "families/model/lockholders.h"
+#include "locks/evidence/clientlist.h"
 #include "locks/lockage.h"
 #include "operations/release/releaseselection.h"
 #include "operations/restore/savedttl.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
-#include "operations/acquireflow.h"
-#include "operations/locktarget.h"
+#include "operations/execute/acquireflow.h"
+#include "operations/execute/locktarget.h"
 #include "redis/link/subscriber.h"
 #include "redis/sandboxserver.h"
 #include "support/structurefamilies.h"

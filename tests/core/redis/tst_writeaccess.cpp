@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "families/lockscripts.h"
+#include "families/model/lockscripts.h"
 #include "redis/commandflags.h"
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
@@ -306,9 +306,9 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
     // Who opens a gate: the desk, after the audit log has the reason, through the facade that CLI and window call.
     for (const QString& name : std::as_const(openers))
         QVERIFY2(
-            QStringList({ QStringLiteral("core/operations/operationservice.cpp"), QStringLiteral("app/cli/session.cpp"),
-                            QStringLiteral("app/cli/board/lockpage.cpp"), QStringLiteral("ui/operations/armdialog.cpp"),
-                            QStringLiteral("core/redis/commandgate.h") })
+            QStringList({ QStringLiteral("core/operations/operationservice.cpp"),
+                            QStringLiteral("app/cli/session/session.cpp"), QStringLiteral("app/cli/tui/lockpage.cpp"),
+                            QStringLiteral("ui/operations/armdialog.cpp"), QStringLiteral("core/redis/commandgate.h") })
                     .contains(name)
                 || name.startsWith(QLatin1StringView("ui/"))
                 || name.startsWith(QLatin1StringView("core/lab/")), // arms timers

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "locks/keypattern.h"
+#include "locks/names/keypattern.h"
 #include "table/lockview.h"
 
 #include <QTest>

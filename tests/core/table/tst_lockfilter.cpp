@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockfilter.h"
 
-#include "base/bytetext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "support/testsupport.h"
 

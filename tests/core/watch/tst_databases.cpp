@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/errortext.h"
-#include "locks/coverage.h"
-#include "locks/omissiontext.h"
+#include "locks/status/coverage.h"
+#include "locks/status/omissiontext.h"
 #include "support/groupfixture.h"
 #include "support/testsupport.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 
 #include "redis/connectionuri.h"
 #include "support/savetrials.h"

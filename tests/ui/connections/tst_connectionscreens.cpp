@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/theme.h"
+#include "common/style/theme.h"
 #include "connections/connectiontest.h"
 #include "connections/importdialog.h"
 #include "ui/connections/connectionsfixture.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/messagestrip.h"
-#include "common/theme.h"
+#include "common/style/theme.h"
+#include "common/widgets/messagestrip.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectiontest.h"
 #include "connections/connector.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/messagestrip.h"
 #include "common/settings.h"
+#include "common/widgets/messagestrip.h"
 #include "connections/connectionopener.h"
 #include "connections/secretstore.h"
 #include "deployment/livedeployment.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/doctorpage.h"
 
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "doctor/capabilitycard.h"
 #include "doctor/findingcard.h"
 #include "support/savetrials.h"

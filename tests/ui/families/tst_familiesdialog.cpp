@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "families/declarationeditor.h"
 #include "families/familiesdialog.h"
 #include "families/familyfilewatcher.h"

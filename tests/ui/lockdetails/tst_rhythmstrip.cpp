@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/familyicon.h"
-#include "common/icons.h"
+#include "common/style/familyicon.h"
+#include "common/style/icons.h"
 #include "families/familyregistry.h"
 #include "lockdetails/hextext.h"
 #include "lockdetails/rhythmstrip.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/filterbar.h"
 
-#include "families/familyfile.h"
+#include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "support/testsupport.h"
 

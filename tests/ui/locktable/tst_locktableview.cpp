@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktableview.h"
 
-#include "common/motion.h"
+#include "common/style/motion.h"
 #include "locktable/frameclock.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"

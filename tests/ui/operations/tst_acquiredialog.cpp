@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/acquiredialog.h"
 
-#include "base/bytetext.h"
-#include "common/bytesview.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/bytesview.h"
 #include "operations/durationedit.h"
 #include "support/fakedeployment.h"
 #include "support/testsupport.h"

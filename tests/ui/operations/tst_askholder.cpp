@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/askstrip.h"
 
-#include "base/readyfuture.h"
+#include "base/async/readyfuture.h"
 #include "ui/releasefixture.h"
 
 namespace lockscope {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/randomtoken.h"
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "locktable/filterbar.h"
 #include "operations/cautionbox.h"

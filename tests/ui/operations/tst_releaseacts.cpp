@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasedialog.h"
 
-#include "base/bytetext.h"
-#include "common/messagestrip.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/messagestrip.h"
 #include "operations/durationedit.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/releaselist.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
-#include "base/bytetext.h"
-#include "common/bytesview.h"
+#include "base/text/bytetext.h"
+#include "common/widgets/bytesview.h"
 #include "families/familyregistry.h"
 #include "operations/targetcard.h"
 #include "support/testsupport.h"

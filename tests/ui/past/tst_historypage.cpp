@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "past/historypage.h"
 #include "past/pasttext.h"

@@ -2,7 +2,7 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/alertrulesdialog.h"
 #include "alerts/alertspanel.h"
-#include "base/translations.h"
+#include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "doctor/doctorpage.h"

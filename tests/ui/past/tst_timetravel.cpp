@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/messagestrip.h"
+#include "common/widgets/messagestrip.h"
 #include "families/familyregistry.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "recording/wholerecording.h"

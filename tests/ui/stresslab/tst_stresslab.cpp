@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/stresslabwindow.h"
 
-#include "common/badge.h"
-#include "common/messagestrip.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "redis/sandboxserver.h"
 #include "stresslab/comparepage.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/savefile.h"
-#include "common/messagestrip.h"
+#include "base/files/savefile.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasecontroller.h"

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/diagnosis.h"
+#include "base/durationtext.h"
+#include "base/randomtoken.h"
+#include "base/text/bytetext.h"
+#include "cli/commands/commands.h"
+#include "cli/output/granttext.h"
+#include "cli/session/lockedchild.h"
+#include "cli/session/progress.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/typedlock.h"
+#include "locks/fencing.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace lockscope::cli {
+
+namespace {
+
+/// One line for the mail of a cron job: which lock, who has it, until when.
+Error withHolder(Session& session, Error error)
+{
+    const Result<LockInspection> seen = session.await(session.deployment().inspect({ session.invocation().key() }));
+    error.detail = displayText(session.invocation().key());
+    if (!seen || !seen->exists)
+        return error;
+    if (seen->hasToken)
+        error.detail
+            += QStringLiteral(", ") + Cli::tr("held by %1").arg(displayText(signatureOf(withoutFence(seen->token))));
+    error.detail += QStringLiteral(", ")
+        + (seen->ttlMs < 0 ? Cli::tr("without TTL")
+                           : Cli::tr("for another %1").arg(durationText(Milliseconds(seen->ttlMs))));
+    return error;
+}
+
+/// Nobody can use this lock: it is given back before we go.
+void giveBack(Session& session, const AcquireGrant& grant)
+{
+    // Where this fails, the lease ends by itself; there is nobody to tell.
+    const Status released = session.await(session.deployment().release({ grant.key, grant.token }), 0ms, false);
+    Q_UNUSED(released)
+}
+
+/// Scripts renew the lock and give it back: who may not run them is given none. Nobody holds it with a token that was
+/// just made, so that asking to extend it changes nothing.
+Status checkScripts(Session& session, const QByteArray& key)
+{
+    const Result<AcquireGrant> tried = session.await(session.deployment().extend({ key, randomToken(), 1000ms }));
+    if (!tried && (tried.error().kind == ErrorKind::Cancelled || troubleOf(tried.error()) == Trouble::Sentinel))
+        return fail(tried.error());
+    if (tried || (tried.error().kind != ErrorKind::Permission && tried.error().kind != ErrorKind::NotSupported))
+        return {}; // anything else the acquire tells itself
+    Error refused = tried.error();
+    refused.trouble = troubleOf(refused);
+    refused.kind = ErrorKind::Permission;
+    const QString words = refused.detail.section(QStringLiteral(", with args"), 0, 0); // without the script's text
+    refused.detail = words.isEmpty() ? QString() : QString(words + QStringLiteral("; "));
+    refused.detail += Cli::tr("the lock was not acquired, because renewing and releasing it would require Lua scripts, "
+                              "which are not allowed");
+    return fail(refused);
+}
+
+/// Whether an argument is text: others cannot be given to a child as they are.
+bool isText(const QString& argument) { return isUtf8(argumentBytes(argument)); }
+
+class AcquireCommand final : public Command {
+public:
+    AcquireCommand()
+        : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
+            Cli::tr("acquire a lock, or hold one while a command runs"),
+            { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
+                  Cli::tr("run one backup at a time; the lock is renewed while the command runs and released when it "
+                          "exits") },
+                { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
+                    Cli::tr("keep the lock after lockscope-cli exits, and save the token to a file for the extend and "
+                            "release commands") } } })
+    {
+        invocation().isForOwnLock = true;
+        add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
+        add({ "wait", "TIME", Cli::tr("how long to wait if the lock is held (default: 0)"), duration(m_wait) });
+        add(tokenOptions(invocation(), m_token));
+        add({ "conflict-exit", "N", Cli::tr("exit code if the lock is held (default: 1)"),
+            number(m_conflictStatus, 0, 255) });
+        add({ "fence", "", Cli::tr("also issue a fencing token from a counter stored alongside the lock"),
+            flag(m_fence) });
+        add(reasonOption(invocation()));
+        add(oneDatabaseOption(invocation()));
+        add(armOption(invocation()));
+    }
+    [[nodiscard]] Status takeRest(const QStringList& rest) override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    std::optional<Milliseconds> m_ttl;
+    Milliseconds m_wait { 0 };
+    std::optional<QByteArray> m_token;
+    bool m_fence = false;
+    int m_conflictStatus = 1;
+    QStringList m_child; ///< the command that runs while the lock is held
+};
+
+Status AcquireCommand::takeRest(const QStringList& rest)
+{
+    if (!std::all_of(rest.begin(), rest.end(), isText))
+        return usage(Cli::tr("the command after -- is not valid UTF-8"));
+    if (rest.isEmpty())
+        return usage(Cli::tr("a command is required after --"));
+    m_child = rest;
+    return {};
+}
+
+Result<int> AcquireCommand::run(Session& session)
+{
+    invocation().deployment.watchLocks = false;
+    session.signalWatcher().catchUserSignals();
+    if (const Status opened = session.open(); !opened)
+        return fail(opened.error());
+    if (const Status found = findTypedKey(session); !found)
+        return fail(found.error());
+    AcquireRequest request;
+    request.key = invocation().key();
+    request.token = m_token.value_or(QByteArray());
+    // As redsync has it, where redsync may hold the same lock.
+    constexpr Milliseconds redlockTtl { 8000 };
+    const bool isRedlock = session.deployment().quorumMasters() > 1;
+    request.ttl = m_ttl.value_or(isRedlock ? redlockTtl : request.ttl);
+    request.fence = m_fence;
+    request.wait = m_wait;
+    request.audit = auditReason(invocation());
+    if (!m_child.isEmpty()) {
+        if (const Status possible = checkScripts(session, request.key); !possible)
+            return fail(possible.error());
+    }
+    const Result<AcquireGrant> grant = [&] {
+        const Progress progress(session, Cli::tr("Waiting for %1").arg(displayText(request.key, 40)), m_wait);
+        return session.awaitWrite(session.deployment().acquire(request));
+    }();
+    if (!grant && grant.error().kind == ErrorKind::Taken) {
+        (void)session.report(withHolder(session, grant.error()));
+        return session.exitStatus(m_conflictStatus);
+    }
+    if (!grant)
+        return fail(grant.error());
+    if (session.interrupted()) {
+        giveBack(session, *grant);
+        return session.exitStatus(0);
+    }
+    if (!m_child.isEmpty())
+        return LockedChild(session, *grant).run(m_child);
+    session.write(grantText(*grant, invocation().json));
+    if (session.outputClosed()) {
+        giveBack(session, *grant);
+        return fail(ErrorKind::Storage, QStringLiteral("standard output is closed, so the token could not be printed"));
+    }
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeAcquireCommand() { return std::make_unique<AcquireCommand>(); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/observation.h"
+#include "base/errortext.h"
+#include "base/files/savefile.h"
+#include "cli/commands/commands.h"
+#include "cli/options/commandtarget.h"
+#include "cli/session/progress.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/terminalprompt.h"
+#include "cli/session/tracesteps.h"
+#include "deployment/diagnosisrun.h"
+#include "deployment/incidenthistory.h"
+#include "operations/model/safetysettings.h"
+
+namespace lockscope::cli {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr int diagnoseFindingsStatus = 5;
+
+/// Runs the event loop until `isDone` returns true, the time is over, or a signal arrives.
+void observeUntil(Session& session, Milliseconds limit, const std::function<bool()>& isDone)
+{
+    const SteadyTime end = steadyNow() + limit;
+    QEventLoop loop;
+    QTimer check;
+    QObject::connect(&check, &QTimer::timeout, &loop, [&] {
+        if (steadyNow() >= end || isDone())
+            loop.quit();
+    });
+    check.start(250ms);
+    if (limit > 0ms && !isDone())
+        session.run(loop);
+}
+
+class DiagnoseCommand final : public Command {
+public:
+    DiagnoseCommand();
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] Status open(Session& session);
+    [[nodiscard]] Status scan(Session& session, const DiagnosisRun& run) const;
+    /// Whether the trace ran to its end. If not, the reason has been reported.
+    [[nodiscard]] bool trace(Session& session, DiagnosisRun& run);
+    [[nodiscard]] Result<int> present(Session& session, const ProblemReport& diagnosis) const;
+
+    TraceRequest m_request;
+    Milliseconds m_limit = defaultDiagnosisDuration;
+    std::optional<QString> m_names;
+    QString m_output;
+    bool m_isPassive = false;
+    bool m_failsOnFindings = false;
+};
+
+DiagnoseCommand::DiagnoseCommand()
+    : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
+        Cli::tr("find the problem lock, its holder, and what to do"),
+        { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
+              Cli::tr("list, watch and trace all locks, and report the problems") },
+            { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),
+                Cli::tr("diagnose one lock without running MONITOR") } } })
+{
+    add({ "duration", "DURATION", Cli::tr("the longest time to observe (default: 45s; at most 5m)"),
+        duration(m_limit, { 1000ms, 1000ms, longestTraceDuration }) });
+    add({ "yes", "", Cli::tr("run MONITOR without asking for confirmation"), flag(invocation().yes) });
+    add({ "no-trace", "", Cli::tr("do not run MONITOR"), flag(m_isPassive) });
+    add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
+        flag(m_request.force) });
+    add({ "names", "FILE", Cli::tr("look up host or pod names in this file, which uses the /etc/hosts format"),
+        text(m_names) });
+    add({ "out", "FILE",
+        Cli::tr("also save the incident to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
+        text(m_output) });
+    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
+        flag(m_failsOnFindings) });
+    add(databasesOption(invocation()));
+    add(budgetOption(invocation()));
+    add(deepOption(invocation()));
+    add(reasonOption(invocation()));
+}
+
+Status DiagnoseCommand::check()
+{
+    if (m_isPassive && (invocation().yes || m_request.force))
+        return usage(Cli::tr("--no-trace cannot be used with --yes or --force"));
+    return {};
+}
+
+Status DiagnoseCommand::open(Session& session)
+{
+    if (const Status prepared = prepareTrace(session, m_request, m_names); !prepared)
+        return prepared;
+    if (const Status possible = m_output.isEmpty() ? Status() : canSaveFile(m_output); !possible)
+        return possible;
+    WatchOptions& watch = invocation().deployment.watch;
+    // The command runs again if it follows another address, and must then start from what the operator typed.
+    const QList<QByteArray> matches = watch.matches;
+    DiagnosisRun::configure(watch, m_request.scope.key);
+    const Status opened = session.open();
+    watch.matches = matches;
+    return opened;
+}
+
+/// The scan would count as the server's load and flood MONITOR, so it gets a head start.
+Status DiagnoseCommand::scan(Session& session, const DiagnosisRun& run) const
+{
+    const Progress progress(session, Cli::tr("Scanning for locks"));
+    const QFuture<Result<LockSnapshot>> first = session.deployment().completeSnapshot();
+    observeUntil(session, m_limit / 3, [&] { return first.isFinished() || run.failure(); });
+    if (const std::optional<Error> failure = run.failure())
+        return fail(*failure);
+    return first.isFinished() && !first.result() ? fail(first.result().error()) : Status();
+}
+
+bool DiagnoseCommand::trace(Session& session, DiagnosisRun& run)
+{
+    if (m_isPassive || session.interrupted())
+        return false;
+    if (!invocation().yes && !TerminalPrompt::isPossible()) {
+        session.note(Cli::tr("no terminal is available to confirm MONITOR, so the diagnosis continues without it (add "
+                             "--yes to allow it)"));
+        return false;
+    }
+    m_request.duration = std::max<Milliseconds>(run.remaining(), 1s);
+    const SteadyTime askedAt = steadyNow();
+    const Result<bool> hasConsent = askForTrace(session, m_request);
+    if (!invocation().yes)
+        run.extend(std::chrono::duration_cast<Milliseconds>(steadyNow() - askedAt));
+    if (hasConsent && !*hasConsent) {
+        session.note(Cli::tr("the diagnosis continues without MONITOR"));
+        return false;
+    }
+    // The trace measures the load for about half a second before it starts.
+    m_request.duration = std::max<Milliseconds>(run.remaining() - 1s, 1s);
+    const Result<TraceReport> report = hasConsent.and_then([&](bool) {
+        const Progress progress(session, Cli::tr("Observing locks with MONITOR"), m_request.duration);
+        return runTrace(session, m_request);
+    });
+    if (report)
+        run.setTrace(*report);
+    if (session.interrupted() || (report && report->stop == TraceStop::None))
+        return true;
+    const QString reason = report       ? report->stopDetail
+        : isUnsafeTrace(report.error()) ? Cli::tr("%1 Use --force to accept the risk.").arg(report.error().detail)
+                                        : errorMessage(report.error());
+    session.note(Cli::tr("the diagnosis continues without MONITOR: %1").arg(reason));
+    return false;
+}
+
+Result<int> DiagnoseCommand::run(Session& session)
+{
+    if (const Status opened = open(session); !opened)
+        return fail(opened.error());
+    DiagnosisRun run(session.deployment(), m_limit, m_request.scope.key);
+    if (const Status scanned = scan(session, run); !scanned)
+        return fail(scanned.error());
+    if (!trace(session, run)) {
+        const Progress progress(session, Cli::tr("Observing locks"), run.remaining());
+        observeUntil(session, run.remaining(), [&run] { return run.isSettled() || run.failure(); });
+    }
+    // A holder's pod may have been deleted since a trace identified the holder.
+    HostNames names = m_request.scope.names;
+    names.complete(session.await(session.deployment().hostNames(), 5s).value_or(HostNames()));
+    session.deployment().useHostNames(names);
+    // Without a snapshot, the deltas still give a result, and its coverage says what is missing.
+    if (const Result<LockSnapshot> last = session.await(session.deployment().completeSnapshot(), 1s, false))
+        run.setSnapshot(*last);
+    else if (!run.wasConnected() && !session.interrupted())
+        return fail(run.failure().value_or(
+            last.error().kind == ErrorKind::Cancelled ? makeError(ErrorKind::Timeout) : last.error()));
+    return present(session, run.diagnosis());
+}
+
+Result<int> DiagnoseCommand::present(Session& session, const ProblemReport& diagnosis) const
+{
+    const DeploymentOptions& deployment = invocation().deployment;
+    Incident incident { diagnosis, session.deployment().title(),
+        commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
+    session.write(invocation().json ? QByteArray(incidentToJson(incident) + '\n')
+                                    : incidentToText(incident, invocation().verbose).toUtf8());
+    if (!m_output.isEmpty()) {
+        if (const Status read = addIncidentHistory(incident, deployment.specs, deployment.auditFile); !read)
+            session.complain(errorMessage(read.error()));
+        if (const Status saved = saveFile(m_output, incidentFileContents(incident, m_output)); !saved)
+            return fail(saved.error());
+    }
+    return session.exitStatus(m_failsOnFindings && diagnosis.hasWarnings() ? diagnoseFindingsStatus : 0);
+}
+
+} // namespace
+
+CommandPointer makeDiagnoseCommand() { return std::make_unique<DiagnoseCommand>(); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/commands.h"
+#include "cli/output/granttext.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/typedlock.h"
+
+namespace lockscope::cli {
+
+namespace {
+
+class ExtendCommand final : public Command {
+public:
+    ExtendCommand()
+        : Command({ "extend", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("extend a lock using its token"),
+            { { QStringLiteral("lockscope-cli extend lock:deploy --token-file token.txt --ttl 5m"),
+                  Cli::tr(
+                      "set the lock to expire five minutes from now, using the token saved by the acquire command") },
+                { QStringLiteral("lockscope-cli extend lock:deploy --token-file - --ttl 5m < token.txt"),
+                    Cli::tr("read the token from standard input") } } })
+    {
+        invocation().isForOwnLock = true;
+        add(tokenOptions(invocation(), m_token));
+        add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, counted from now")));
+        add(reasonOption(invocation()));
+        add(oneDatabaseOption(invocation()));
+        add(armOption(invocation()));
+    }
+    [[nodiscard]] Status check() override
+    {
+        if (!m_token)
+            return usage(Cli::tr("%1 requires --token T or --token-file FILE").arg(name()));
+        return m_ttl ? Status() : usage(Cli::tr("extend requires --ttl TIME"));
+    }
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    std::optional<QByteArray> m_token;
+    std::optional<Milliseconds> m_ttl;
+};
+
+Result<int> ExtendCommand::run(Session& session)
+{
+    invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return fail(opened.error());
+    if (const Status found = findTypedKey(session); !found)
+        return fail(found.error());
+    findTypedToken(session, *m_token);
+    const ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
+    const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));
+    if (!grant)
+        return fail(grant.error());
+    session.write(grantText(*grant, invocation().json));
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeExtendCommand() { return std::make_unique<ExtendCommand>(); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/config/typedbytes.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "cli/commands/commands.h"
+#include "cli/output/locktext.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "deployment/markfile.h"
+#include "families/declared/declaredfamily.h"
+#include "families/familyfilewatcher.h"
+#include "reports/familyjson.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr int widestFamilyCell = 60;
+constexpr int faultyStatus = 2;
+
+QString familyTable(const std::vector<QStringList>& rows)
+{
+    std::vector<int> widths(size_t(rows.front().size()));
+    for (const QStringList& row : rows) {
+        for (size_t i = 0; i < widths.size(); ++i)
+            widths[i] = std::max(widths[i], cellWidth(row[qsizetype(i)]));
+    }
+    QString text;
+    for (const QStringList& row : rows) {
+        QString line;
+        for (size_t i = 0; i < widths.size(); ++i)
+            line += fitted(row[qsizetype(i)], widths[i]) + QStringLiteral("  ");
+        while (line.endsWith(QLatin1Char(' ')))
+            line.chop(1);
+        text += line + QLatin1Char('\n');
+    }
+    return text;
+}
+
+QString familiesText(const FamilyOverview& overview)
+{
+    const FamilyRegistry& registry = *overview.registry;
+    std::vector<QStringList> rows { { Cli::tr("FAMILY"), Cli::tr("FROM"), Cli::tr("KEYS") } };
+    for (const QByteArray& name : registry.names()) {
+        const FamilyId id = registry.byName(name);
+        const DeclaredFamily* declared = registry.declared(id);
+        const QString from = declared
+            ? QFileInfo(overview.file).fileName() + QLatin1Char(':') + QString::number(declared->declaration().line)
+            : Cli::tr("built in");
+        rows.push_back({ QString::fromLatin1(name), from, displayText(registry.family(id).facts().keys, 90) });
+    }
+    return familyTable(rows);
+}
+
+QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting)
+{
+    if (sighting.recognised)
+        return Cli::tr("yes");
+    if (*sighting.objection)
+        return QCoreApplication::translate("lockscope::FamilyFile", sighting.objection);
+    return sighting.takenBy == FamilyId::None
+        ? Cli::tr("no")
+        : Cli::tr("no: %1 is a better match").arg(registry.name(sighting.takenBy));
+}
+
+QString previewText(const FamilyOverview& overview)
+{
+    const FamilyRegistry& registry = *overview.registry;
+    std::vector<QStringList> rows { { Cli::tr("FAMILY"), Cli::tr("KEY"), Cli::tr("MATCHES"), Cli::tr("TOKEN"),
+        Cli::tr("OWNER"), Cli::tr("TTL") } };
+    for (const FamilySighting& sighting : overview.preview->sightings)
+        rows.push_back({ registry.name(sighting.family), displayText(sighting.key, widestFamilyCell),
+            verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
+            sighting.ttlMs < 0 ? QStringLiteral("-") : durationText(Milliseconds(sighting.ttlMs)) });
+    if (rows.size() == 1)
+        return Cli::tr("No key matches a declared family.") + QLatin1Char('\n');
+    return familyTable(rows);
+}
+
+QList<QByteArray> declaredGlobs(const FamilyRegistry& registry)
+{
+    QList<QByteArray> globs;
+    for (const FamilyId id : registry.declaredIds()) {
+        for (const NamePattern& pattern : registry.declared(id)->declaration().keys)
+            globs.append(pattern.glob());
+    }
+    return globs;
+}
+
+/// Declared families that no key of the server belongs to, where all of them were looked at.
+QList<FamilyFileFault> unmatched(const FamilyOverview& overview)
+{
+    QList<FamilyFileFault> lines;
+    if (!overview.preview || !overview.preview->server.completeness.complete
+        || overview.preview->sightings.size() >= mostSightings)
+        return lines;
+    const QList<FamilySighting>& sightings = overview.preview->sightings;
+    for (const FamilyId id : overview.registry->declaredIds()) {
+        const bool isSeen = std::any_of(
+            sightings.begin(), sightings.end(), [id](const FamilySighting& sighting) { return sighting.family == id; });
+        const FamilyDeclaration& declared = overview.registry->declared(id)->declaration();
+        if (!isSeen)
+            lines.append({ declared.line,
+                Cli::tr("no key on this server matches %1")
+                    .arg(displayText(declared.keyTexts.join(", "), widestFamilyCell)) });
+    }
+    return lines;
+}
+
+Status lookAtServer(Session& session, FamilyOverview& overview)
+{
+    DiscoveryOptions options;
+    options.registry = overview.registry;
+    options.sightDeclared = true;
+    options.matches = session.invocation().deployment.watch.matches;
+    if (options.matches.isEmpty())
+        options.matches = declaredGlobs(*overview.registry);
+    session.invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return opened;
+    Result<DiscoveryReport> report = session.await(session.deployment().discover(options));
+    if (!report)
+        return fail(report.error());
+    overview.preview = std::move(*report);
+    return {};
+}
+
+/// Where a key of this name lies: the file has no server to ask.
+qint32 markedDatabase(const Invocation& invocation)
+{
+    return invocation.deployment.watch.databases.numbers.value(0, invocation.deployment.specs.first().database);
+}
+
+class FamiliesCommand final : public Command {
+public:
+    FamiliesCommand();
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] Result<FamilyOverview> readOverview() const;
+    [[nodiscard]] Result<int> markKey(Session& session) const;
+
+    QString m_checkFile;
+    bool m_preview = false;
+    std::optional<QByteArray> m_markedKey;
+    std::optional<KeyMark> m_mark; ///< nothing: forget
+};
+
+FamiliesCommand::FamiliesCommand()
+    : Command({ "families", CommandGroup::Deployment, Argument::None, "",
+        Cli::tr("list lock libraries and check your family declarations"),
+        { { QStringLiteral("lockscope-cli families --check families.conf"),
+              Cli::tr("check your families file for errors") },
+            { QStringLiteral("lockscope-cli families --mark lock:orders:42 lock"),
+                Cli::tr("always treat this key as a lock") } } })
+{
+    invocation().needsGoodFamilies = false;
+    add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
+    add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
+    add({ "mark", "KEY",
+        Cli::tr("mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the "
+                "database"),
+        bytes(m_markedKey) });
+    add(databasesOption(invocation()));
+}
+
+/// `--mark KEY lock|none|forget`: the word is an argument.
+Status FamiliesCommand::check()
+{
+    if (!m_markedKey)
+        return {};
+    // The key is taken as a list prints it; a literal escape is written with \x5c.
+    m_markedKey = bytesOfEscaped(*m_markedKey);
+    QStringList& arguments = invocation().arguments;
+    const QString word = arguments.isEmpty() ? QString() : arguments.takeFirst();
+    m_mark = keyMarkByName(word);
+    if (m_markedKey->isEmpty() || (!m_mark && word != QLatin1StringView("forget")))
+        return usage(Cli::tr("usage: --mark KEY lock|none|forget"));
+    return {};
+}
+
+Result<FamilyOverview> FamiliesCommand::readOverview() const
+{
+    FamilyOverview overview;
+    const bool named = !m_checkFile.isEmpty();
+    overview.file = named ? m_checkFile : invocation().families->path();
+    const Result<std::optional<QByteArray>> text = readFamilyFile(overview.file);
+    if (!text)
+        return fail(text.error());
+    overview.fileExists = text->has_value();
+    if (named && !overview.fileExists)
+        return fail(ErrorKind::Unreadable, Cli::tr("%1: no such file").arg(overview.file));
+    FamilyFileContents contents = parseFamilyFile(text->value_or(QByteArray()), QFileInfo(overview.file).fileName());
+    overview.faults = contents.faults;
+    overview.doubts = contents.doubts;
+    if (!overview.faults.isEmpty())
+        contents.families.clear();
+    Result<std::shared_ptr<const FamilyRegistry>> registry
+        = FamilyRegistry::builtIn().withDeclared(contents.families, contents.owners);
+    if (!registry)
+        return fail(registry.error());
+    overview.registry = *registry;
+    return overview;
+}
+
+Result<int> FamiliesCommand::markKey(Session& session) const
+{
+    const QString server = MarkFile::serverName(invocation().deployment.specs);
+    const qint32 database = markedDatabase(invocation());
+    const Status marked = MarkFile().mark(server, database, *m_markedKey, m_mark);
+    if (!marked)
+        return fail(marked.error());
+    const char* text = !m_mark ? QT_TRANSLATE_NOOP("lockscope::Cli",
+                           "%1 in db %2 of %3 is no longer marked and will be classified automatically")
+        : m_mark == KeyMark::Lock
+        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is now listed as a lock")
+        : QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is no longer treated as a lock");
+    session.note(Cli::tr(text).arg(displayText(*m_markedKey)).arg(database).arg(server));
+    return 0;
+}
+
+Result<int> FamiliesCommand::run(Session& session)
+{
+    if (m_markedKey)
+        return markKey(session);
+    Result<FamilyOverview> overview = readOverview();
+    if (!overview)
+        return fail(overview.error());
+    const bool wantsPreview = m_preview && overview->faults.isEmpty() && !overview->registry->declaredIds().isEmpty();
+    if (wantsPreview) {
+        if (const Status looked = lookAtServer(session, *overview); !looked)
+            return fail(looked.error());
+    }
+    if (invocation().json) {
+        session.write(familiesToJson(*overview) + '\n');
+    } else {
+        if (m_checkFile.isEmpty() && !m_preview)
+            session.write(familiesText(*overview).toUtf8());
+        if (overview->preview)
+            session.write(previewText(*overview).toUtf8());
+    }
+    for (const FamilyFileFault& fault : overview->faults + overview->doubts + unmatched(*overview))
+        session.complain(faultText(fault, overview->file));
+    if (!overview->faults.isEmpty())
+        return faultyStatus;
+    if (overview->preview) {
+        const Completeness& whole = overview->preview->server.completeness;
+        const char* text = whole.complete
+            ? QT_TRANSLATE_N_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
+            : QT_TRANSLATE_N_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
+        session.note(Cli::tr(text, nullptr, pluralCount(whole.keysExpected))
+                         .arg(whole.keysScanned)
+                         .arg(whole.keysExpected)
+                         .arg(overview->preview->keysRead)
+                         .arg(durationText(whole.passTime)));
+    } else if (overview->doubts.isEmpty() && (!m_checkFile.isEmpty() || m_preview)) {
+        session.note(Cli::tr(
+            "%1: %2 families declared, no errors", nullptr, pluralCount(overview->registry->declaredIds().size()))
+                         .arg(overview->file)
+                         .arg(overview->registry->declaredIds().size()));
+    }
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeFamiliesCommand() { return std::make_unique<FamiliesCommand>(); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,546 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/errortext.h"
+#include "base/files/savefile.h"
+#include "base/text/bytetext.h"
+#include "cli/commands/commands.h"
+#include "cli/options/commandtarget.h"
+#include "cli/options/rawargument.h"
+#include "cli/options/tablechoice.h"
+#include "cli/output/releaseplan.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/terminalprompt.h"
+#include "cli/session/typedlock.h"
+#include "deployment/lockrelease.h"
+#include "deployment/markfile.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "operations/release/acttext.h"
+#include "reports/csvfield.h"
+#include "reports/releasereport.h"
+#include "table/filterremarks.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace lockscope::cli {
+
+namespace {
+
+/// A bare number below this is more likely meant as seconds, as with EXPIRE.
+constexpr Milliseconds shortestPlausibleTtl { 10'000 };
+
+/// What was selected, and the action on it.
+struct Selection {
+    ReleaseSelection holds;
+    std::unique_ptr<LockRelease> release {};
+};
+
+/// Runs until `isDone`; false where a signal came before.
+template <typename Condition> bool awaitRelease(Session& session, LockRelease& release, Condition isDone)
+{
+    QEventLoop loop;
+    QObject::connect(&release, &LockRelease::changed, &loop, [&] {
+        if (isDone())
+            loop.quit();
+    });
+    if (!isDone())
+        session.run(loop);
+    return isDone();
+}
+
+Status lookAtLocks(Session& session, LockRelease& release)
+{
+    for (qsizetype i = 0; i < release.review().count(); ++i) {
+        if (release.review().at(i).look == ReleaseCandidate::Look::Pending)
+            release.lookAt(i);
+    }
+    if (!awaitRelease(session, release, [&] { return release.review().allLooked(); }))
+        return fail(ErrorKind::Cancelled);
+    return {};
+}
+
+/// Closing a connection needs evidence whose it is.
+void chooseClient(LockRelease& release, qint64 wanted)
+{
+    const ReleaseCandidate& candidate = release.review().at(0);
+    const QList<ClientSeen> clients = candidate.impact ? candidate.impact->evidence.clients : QList<ClientSeen>();
+    for (const ClientSeen& client : clients) {
+        if (client.id != wanted && (wanted != 0 || clients.size() > 1))
+            continue;
+        release.decide([&client](ReleaseReview& review) {
+            ReleaseAct act = review.act();
+            act.client = client;
+            review.setAct(act);
+        });
+    }
+}
+
+/// A listing has only a sample of the holders of a large lock, and the selected holder can be any of them.
+Result<QList<LockRecord>> locksWithAllHolders(Session& session, const LockSnapshot& snapshot)
+{
+    QList<LockRecord> locks(snapshot.locks.begin(), snapshot.locks.end());
+    for (LockRecord& lock : locks) {
+        if (lock.extras->holderCount == 0)
+            continue;
+        const Result<LockInspection> seen
+            = session.await(session.deployment().inspect({ lock.key, { lock.database, {} } }));
+        if (!seen)
+            return fail(seen.error());
+        lock = ReleaseSelection::withAllHolders(lock, *seen);
+    }
+    return locks;
+}
+
+/// Without these notes, "no lock matches" would pass for proof that no lock is stuck.
+void noteOmissions(Session& session, const ReleaseSelection& selection)
+{
+    if (selection.possibleCount() > 0)
+        session.note(leftOutText(selection.possibleCount()));
+    const Coverage& coverage = selection.coverage();
+    for (const BlindSpot& spot : coverage.blindSpots()) {
+        if (spot.couldChangeAnswer)
+            session.complain(Cli::tr("the selection is incomplete: %1").arg(spot.message));
+        else if (spot.kind == BlindSpot::Kind::SampledKeys)
+            session.note(Cli::tr("%1 (use --deep to read these keys)").arg(spot.message));
+        else
+            session.note(spot.message);
+    }
+    if (selection.skippedCount() > 0)
+        session.note(Cli::tr(
+            "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
+    if (selection.usesIdleTime() && session.invocation().dryRun)
+        session.note(
+            Cli::tr("this dry run determined the age of locks from their idle time. Reading a key resets its idle time "
+                    "if the server is older than Redis 7.2 (in a cluster, Redis 8.4 or Valkey 9) or the user lacks the "
+                    "+client|no-touch permission, so the real run may skip these locks. If that happens, pass each KEY "
+                    "and --expect-token TOKEN."));
+}
+
+/// Replaces each typed key with the key that it shows.
+Status findTypedKeys(Session& session)
+{
+    QStringList& keys = session.invocation().arguments;
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        keys.swapItemsAt(0, i);
+        const Status found = findTypedKey(session);
+        keys.swapItemsAt(0, i);
+        if (!found)
+            return found;
+    }
+    return {};
+}
+
+/// Too many locks to read each again. One lock of each family shows what the server would refuse.
+void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot& snapshot)
+{
+    QList<FamilyId> assessed;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const LockRecord lock = review.at(i).seen;
+        if (!review.isGuarded(i))
+            review.setLook(i, inspectionOf(lock, snapshot.status, snapshot.takenAt));
+        if (assessed.contains(lock.family))
+            continue;
+        assessed.append(lock.family);
+        if (const Result<ReleaseImpact> impact
+            = session.await(session.deployment().assess({ lock.key, { lock.database, {} } })))
+            review.setServerFacts(lock.family, *impact);
+    }
+}
+
+/// Each caution wants a yes of its own, before the one for the act. True: go on.
+bool isConfirmed(Session& session, LockRelease& release)
+{
+    TerminalPrompt prompt;
+    const ReleaseReview& review = release.review();
+    for (const QString& line : cautionLines(review)) {
+        const QString question = line + QLatin1Char(' ') + Cli::tr("Release it anyway? Type yes: ");
+        if (prompt.ask(session, session.environmentPrefix() + question, TerminalPrompt::Echo::On) != QByteArray("yes"))
+            return false;
+    }
+    const Confirmation last = confirmationOf(review, session.invocation().deployment.environment);
+    return prompt.ask(session, session.environmentPrefix() + last.question, TerminalPrompt::Echo::On) == last.expected;
+}
+
+void acceptAll(LockRelease& release)
+{
+    release.decide([](ReleaseReview& review) {
+        for (const ReleaseCaution caution : releaseCautions)
+            review.accept(caution, true);
+    });
+}
+
+class ForceReleaseCommand final : public Command {
+public:
+    ForceReleaseCommand();
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    void addActs();
+    [[nodiscard]] bool takesMany() const { return invocation().arguments.isEmpty(); }
+    /// Somebody is asked: then "whoever holds it" means those that he was shown.
+    [[nodiscard]] bool asks() const { return !invocation().yes; }
+    [[nodiscard]] Status checkAct() const;
+    [[nodiscard]] Status checkSelection() const;
+    /// Whatever forbids the act and is known without a server.
+    [[nodiscard]] Status checkBefore() const;
+    [[nodiscard]] Status checkWritable() const;
+    void aim(ReleaseReview& review) const;
+    [[nodiscard]] std::unique_ptr<LockRelease> releaseOf(Session& session, ReleaseReview review) const;
+    [[nodiscard]] Result<Selection> selectNamed(Session& session);
+    [[nodiscard]] Result<Selection> selectMany(Session& session);
+    [[nodiscard]] Result<int> showPlan(Session& session, const Selection& selection) const;
+    void send(Session& session, LockRelease& release) const;
+    [[nodiscard]] int conclude(Session& session, const Selection& selection) const;
+    void writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
+
+    std::optional<LockFilter> m_filter;
+    QString m_typedFilter;
+    QStringList m_expectTokens; ///< one for all keys, or one for each key
+    bool m_anyToken = false;
+    bool m_possible = false; ///< takes what may be a lock, too
+    bool m_unprovenAge = false;
+    bool m_isTtlBare = false; ///< --ttl has no unit
+    LockAct m_act = LockAct::Release;
+    std::optional<Milliseconds> m_ttl;
+    std::optional<QByteArray> m_newToken;
+    qint64 m_client = 0; ///< 0: not given
+    bool m_partly = false;
+    QString m_ticket;
+    double m_rate = 0; ///< locks a second; 0: as fast as it goes
+    QString m_reportFile;
+    Milliseconds m_watchAfter { 500 };
+};
+
+ForceReleaseCommand::ForceReleaseCommand()
+    : Command({ "force-release", CommandGroup::OthersLocks, Argument::Words, "KEY... | --match GLOB | --filter TEXT",
+        Cli::tr("force-release another client's locks"),
+        { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
+              Cli::tr("preview the holder, its recent activity, and the effect of a release") },
+            { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
+                Cli::tr("release all locks held by a failed host") } } })
+{
+    add(filterOption(m_filter, m_typedFilter));
+    add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
+        flag(m_possible) });
+    add({ "unproven-age", "", Cli::tr("let an age condition match the listed age, even if that age is unproven"),
+        flag(m_unprovenAge) });
+    add(deepOption(invocation()));
+    add({ "expect-token", "TOKEN",
+        Cli::tr("release only if the lock is still held with this token; give one for all keys, or one for each key"),
+        texts(m_expectTokens), true });
+    add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
+    add(reasonOption(invocation()));
+    add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
+    add(confirmationOptions(invocation()));
+    add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; Ctrl+C stops after the current lock"),
+        rate(m_rate) });
+    add({ "report", "FILE", Cli::tr("write the result for each lock as CSV, or as JSON if the file name ends in .json"),
+        text(m_reportFile) });
+    add({ "watch-after", "TIME", Cli::tr("how long to watch for the next holder (default: 500ms)"),
+        duration(m_watchAfter) });
+    addActs();
+    add(oneDatabaseOption(invocation()));
+    add(budgetOption(invocation()));
+    add(armOption(invocation()));
+}
+
+void ForceReleaseCommand::addActs()
+{
+    QStringList acts;
+    for (int i = 0; i < lockActCount; ++i)
+        acts += QString(lockActName(LockAct(i)));
+    add({ "act", "NAME",
+        Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
+                "also --ttl"),
+        oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
+    add({ "ttl", "TIME", Cli::tr("new TTL, for actions that set one"), [this](const QString& typed) {
+             m_isTtlBare = std::ranges::none_of(typed, [](QChar c) { return c.isLetter(); });
+             return duration(m_ttl, { Milliseconds(1), Milliseconds(1) })(typed);
+         } });
+    add({ "new-token", "TOKEN", Cli::tr("with hand-back: the token to restore"), bytes(m_newToken) });
+    add({ "client", "ID", Cli::tr("with kill-connection: the ID of the client to disconnect"),
+        number(m_client, 1, std::numeric_limits<qint64>::max()) });
+    add({ "partly", "", Cli::tr("in a cluster: skip related keys in other slots"), flag(m_partly) });
+}
+
+Status ForceReleaseCommand::checkAct() const
+{
+    const QString name = lockActName(m_act);
+    const bool handsBack = m_act == LockAct::HandBack;
+    if (needsTtl(m_act) && !m_ttl && !handsBack)
+        return usage(Cli::tr("--act %1 requires --ttl TIME").arg(name));
+    if (!needsTtl(m_act) && m_ttl)
+        return usage(Cli::tr("--act %1 does not accept --ttl").arg(name));
+    if (handsBack && (m_expectTokens.isEmpty() || !m_newToken || m_newToken->isEmpty()))
+        return usage(Cli::tr(
+            "--act hand-back requires --expect-token (the operator's token) and --new-token (the token to restore)"));
+    if (!handsBack && m_newToken)
+        return usage(Cli::tr("--new-token requires --act hand-back"));
+    if (m_act != LockAct::KillConnection && m_client != 0)
+        return usage(Cli::tr("--client requires --act kill-connection"));
+    if (invocation().arguments.size() != 1 && (handsBack || m_act == LockAct::KillConnection))
+        return usage(Cli::tr("--act %1 requires a single KEY").arg(name));
+    return {};
+}
+
+Status ForceReleaseCommand::checkSelection() const
+{
+    const bool selects = !invocation().deployment.watch.matches.isEmpty() || m_filter;
+    if (takesMany() != selects)
+        return usage(Cli::tr("force-release requires either a KEY, --match GLOB or --filter TEXT"));
+    const qsizetype tokens = m_expectTokens.size();
+    if (tokens > 0 && m_anyToken)
+        return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
+    if (takesMany() && tokens > 0)
+        return usage(Cli::tr("--expect-token requires a KEY; with --match, each lock is checked against the "
+                             "token that the scan found"));
+    if (!takesMany() && tokens == 0 && !m_anyToken)
+        return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
+    // With a single key, the last --expect-token counts, as for any other option.
+    if (const qsizetype keys = invocation().arguments.size(); keys > 1 && tokens > 1 && tokens != keys)
+        return usage(Cli::tr("%1 keys require one --expect-token for all keys or one for each key, but %2 were given")
+                         .arg(keys)
+                         .arg(tokens));
+    if (m_unprovenAge && !m_filter)
+        return usage(Cli::tr("--unproven-age requires --filter"));
+    if (!takesMany() && m_possible)
+        return usage(Cli::tr("--possible requires --match"));
+    return {};
+}
+
+Status ForceReleaseCommand::check()
+{
+    if (const Status selection = checkSelection(); !selection)
+        return selection;
+    // As negated text, a misspelled field would select every lock.
+    if (const QString remark = misspelledFieldRemark(m_typedFilter); !remark.isEmpty())
+        return usage(QStringLiteral("--filter: ") + remark);
+    invocation().remarks += filterRemarks(m_typedFilter);
+    if (invocation().reason.isEmpty() && !invocation().dryRun)
+        return usage(Cli::tr("force-release requires --reason TEXT"));
+    return checkAct();
+}
+
+void ForceReleaseCommand::aim(ReleaseReview& review) const
+{
+    ReleaseAct act;
+    act.act = m_act;
+    act.ttlMs = m_ttl ? m_ttl->count() : -1;
+    act.partly = m_partly;
+    act.newToken = m_newToken.value_or(QByteArray());
+    review.setAct(act);
+    // Only a release may end whoever holds it; anything else means the holder that was shown.
+    if (m_anyToken && m_act == LockAct::Release)
+        review.setAim(asks() ? ReleaseAim::AllShown : ReleaseAim::Whoever);
+}
+
+std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, ReleaseReview review) const
+{
+    return std::make_unique<LockRelease>(
+        session.deployment(), std::move(review), LockRelease::Options { false, m_watchAfter });
+}
+
+Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
+{
+    invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return fail(opened.error());
+    if (const Status found = findTypedKeys(session); !found)
+        return fail(found.error());
+    QList<NamedHold> holds;
+    const QStringList& keys = invocation().arguments;
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        holds.append({ argumentBytes(keys.at(i)) });
+        if (!m_expectTokens.isEmpty())
+            holds.last().token = argumentBytes(
+                m_expectTokens.size() == keys.size() ? m_expectTokens.at(i) : m_expectTokens.constLast());
+    }
+    Selection named { ReleaseSelection::ofKeys(holds) };
+    ReleaseReview unread = named.holds.all();
+    aim(unread);
+    named.release = releaseOf(session, std::move(unread));
+    if (const Status looked = lookAtLocks(session, *named.release); !looked)
+        return fail(looked.error());
+    if (const ReleaseCandidate& first = named.release->review().at(0); first.error && keys.size() == 1)
+        return fail(*first.error);
+    named.release->decide([server = MarkFile::serverName(invocation().deployment.specs)](ReleaseReview& review) {
+        for (qsizetype i = 0; i < review.count(); ++i) {
+            const ReleaseCandidate lock = review.at(i);
+            if (lock.isTokenGiven)
+                review.expect(i, heldTokenMeant(lock.found, lock.seen.token));
+            else if (lock.found.holders.size() > 1)
+                review.choose(i, holderTokens(lock.found.holders));
+            if (const std::optional<KeyMark> mark = MarkFile().markOf(server, lock.found))
+                review.setMark(i, *mark);
+            // A fingerprint has only now turned out to stand for a shared token.
+            if (review.lacksWatch(i) && review.forecast(i).isSent())
+                review.setPending(i);
+        }
+    });
+    if (const Status looked = lookAtLocks(session, *named.release); !looked)
+        return fail(looked.error());
+    named.holds.noteUnreadHolders(named.release->review());
+    if (m_act == LockAct::KillConnection)
+        chooseClient(*named.release, m_client);
+    return named;
+}
+
+Result<Selection> ForceReleaseCommand::selectMany(Session& session)
+{
+    invocation().deployment.watch.possible = true; // what is left out is counted
+    invocation().deployment.watch.maySplitScan = false;
+    invocation().deployment.watch.isDeepIfHarmless = true;
+    const Result<LockSnapshot> snapshot = session.listOnce();
+    if (!snapshot)
+        return fail(snapshot.error());
+    const Result<QList<LockRecord>> locks = locksWithAllHolders(session, *snapshot);
+    if (!locks)
+        return fail(locks.error());
+    Selection many { ReleaseSelection::ofListing(*locks, snapshot->status,
+        { m_filter.value_or(LockFilter()), m_possible, m_unprovenAge }, SystemClock::instance().now()) };
+    // An empty selection means nothing if the server does not have its locks.
+    if (const Error* hiding = snapshot->status.hidingTrouble(); hiding && many.holds.count() == 0)
+        return fail(*hiding);
+    ReleaseReview review = many.holds.all();
+    aim(review);
+    if (review.count() > LockRelease::mostWeighed)
+        useListedLocks(session, review, *snapshot);
+    many.release = releaseOf(session, std::move(review));
+    if (const Status looked = lookAtLocks(session, *many.release); !looked)
+        return fail(looked.error());
+    return many;
+}
+
+/// All at once is not interruptible: what was sent has an outcome, and the operator must see it. At a pace, a signal
+/// stops between two parts. A signal also ends the wait for the next holder.
+void ForceReleaseCommand::send(Session& session, LockRelease& release) const
+{
+    QEventLoop loop;
+    const auto isDone = [&release] {
+        const bool isUnderWay = release.step() == LockRelease::Step::Sending
+            || release.step() == LockRelease::Step::Checking || release.isFollowing();
+        return !isUnderWay;
+    };
+    QObject::connect(&release, &LockRelease::changed, &loop, [&] {
+        if (m_rate > 0 && release.step() == LockRelease::Step::Sending && release.sentCount() > 0)
+            session.note(Cli::tr("%1 of %2").arg(release.sentCount()).arg(release.review().targets().size()));
+        if (session.interrupted() && release.isFollowing())
+            release.stop();
+        if (isDone())
+            loop.quit();
+    });
+    QObject::connect(
+        &session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, [&release] { release.stop(); });
+    release.confirm({ invocation().reason, m_ticket, m_rate });
+    if (!isDone())
+        loop.exec();
+}
+
+/// What was done is done: a report that fails now is said, and leaves the status to the act.
+void ForceReleaseCommand::writeReport(Session& session, const QList<ForceReleaseResult>& results) const
+{
+    if (m_reportFile.isEmpty())
+        return;
+    const ForceReleaseRequest request { {}, invocation().reason, m_ticket };
+    const bool isJson = m_reportFile.endsWith(QLatin1StringView(".json"));
+    const Status written = saveFile(
+        m_reportFile, isJson ? releaseReportJson(request, results) : csvFile(releaseReportCsv(request, results)));
+    if (!written)
+        session.complain(Cli::tr("the actions above were completed, but %1").arg(errorMessage(written.error())));
+}
+
+int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const
+{
+    const QList<ForceReleaseResult> results = selection.release->review().outcomes();
+    session.write(
+        invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
+    writeReport(session, results);
+    return session.exitStatus(statusOf(results, selection.holds));
+}
+
+Status ForceReleaseCommand::checkWritable() const
+{
+    const Invocation& typed = invocation();
+    if (typed.deployment.readOnly)
+        return fail(withReadOnlySource(makeError(ErrorKind::ReadOnly), typed));
+    if (typed.deployment.environment == Environment::Production && !typed.arm)
+        return fail(ErrorKind::NotArmed);
+    return {};
+}
+
+Status ForceReleaseCommand::checkBefore() const
+{
+    const Invocation& typed = invocation();
+    if (const Status writable = checkWritable(); !writable && !typed.dryRun)
+        return writable;
+    if (!typed.dryRun && !typed.yes && !TerminalPrompt::isPossible())
+        return usage(Cli::tr("force-release requires --yes when no terminal is available for confirmation"));
+    return m_reportFile.isEmpty() ? Status() : canSaveFile(m_reportFile);
+}
+
+Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& selection) const
+{
+    const ReleaseReview& review = selection.release->review();
+    if (invocation().json) {
+        session.write(planJson(review, selection.holds));
+    } else {
+        session.write(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole));
+        for (const QString& line : cautionLines(review) + warningLines(review, PlanDetail::Whole))
+            session.writeLine(line);
+    }
+    // A dry run is allowed where writes are not, so it has to mention this refusal itself.
+    if (const Status writable = checkWritable(); !writable)
+        session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));
+    if (const Status count = selection.holds.checkLimit(review); !count)
+        return fail(count.error());
+    return statusOf(review.expectedOutcomes(), selection.holds);
+}
+
+Result<int> ForceReleaseCommand::run(Session& session)
+{
+    if (const Status possible = checkBefore(); !possible)
+        return fail(possible.error());
+    const Result<Selection> selection = takesMany() ? selectMany(session) : selectNamed(session);
+    if (!selection)
+        return fail(selection.error());
+    LockRelease& release = *selection->release;
+    noteOmissions(session, selection->holds);
+    if (m_isTtlBare && m_ttl < shortestPlausibleTtl)
+        session.complain(Cli::tr(
+            "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")
+                             .arg(m_ttl->count()));
+    if (invocation().dryRun)
+        return showPlan(session, *selection);
+    if (const Status count = selection->holds.checkLimit(release.review()); !count)
+        return fail(count.error());
+    // Nobody is asked about what was not shown, nor about nothing.
+    const bool isAsked = asks() && release.review().targetCount() > 0;
+    if (isAsked || (!invocation().json && !invocation().quiet))
+        session.streams().err->write(planText(release.review(),
+            invocation().verbose ? PlanDetail::Commands
+                : isAsked        ? PlanDetail::Whole
+                                 : PlanDetail::Brief));
+    if (release.review().targetCount() == 0)
+        return conclude(session, *selection);
+    for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
+        session.complain(line);
+    if (isAsked && !isConfirmed(session, release)) {
+        session.note(Cli::tr("nothing was done"));
+        return session.exitStatus(1);
+    }
+    // --yes covers all that would have been asked; it is said all the same, also with --quiet.
+    for (const QString& line : isAsked ? QStringList() : cautionLines(release.review()))
+        session.complain(line);
+    acceptAll(release);
+    send(session, release);
+    if (release.failure())
+        return fail(*release.failure());
+    return conclude(session, *selection);
+}
+
+} // namespace
+
+CommandPointer makeForceReleaseCommand() { return std::make_unique<ForceReleaseCommand>(); }
+
+} // namespace lockscope::cli

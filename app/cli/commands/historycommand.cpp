@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "cli/commands/commands.h"
+#include "cli/options/recordednames.h"
+#include "cli/output/locktext.h"
+#include "cli/session/pastoptions.h"
+#include "cli/session/session.h"
+#include "deployment/auditbook.h"
+#include "locks/lockage.h"
+#include "recording/recordedcoverage.h"
+#include "recording/recordingcut.h"
+#include "reports/recordingjson.h"
+
+#include <algorithm>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr int longestHistoryCell = 60;
+using HistoryRow = std::vector<QString>;
+
+/// Writes what may be a million lines, until a signal comes.
+class Lines {
+public:
+    explicit Lines(Session& session)
+        : m_session(session)
+    {
+    }
+    ~Lines() { m_session.write(m_text); }
+    Q_DISABLE_COPY_MOVE(Lines)
+
+    /// False: no more are wanted.
+    [[nodiscard]] bool write(const QByteArray& line)
+    {
+        constexpr qsizetype pieceSize = 64 * 1024;
+        m_text += line + '\n';
+        if (m_text.size() < pieceSize)
+            return true;
+        m_session.write(std::exchange(m_text, {}));
+        return !m_session.hearsSignal() && !m_session.outputClosed();
+    }
+
+private:
+    Session& m_session;
+    QByteArray m_text;
+};
+
+void writeTable(Session& session, const std::vector<HistoryRow>& rows)
+{
+    if (rows.size() == 1) // the titles
+        return;
+    std::vector<int> widths(rows.front().size(), 0);
+    for (const HistoryRow& row : rows) {
+        for (size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], cellWidth(row[i]));
+    }
+    Lines lines(session);
+    for (const HistoryRow& row : rows) {
+        QString line;
+        for (size_t i = 0; i < row.size(); ++i)
+            line += fitted(row[i], widths[i]) + QStringLiteral("  ");
+        while (line.endsWith(QLatin1Char(' ')))
+            line.chop(1);
+        if (!lines.write(line.toUtf8()))
+            return;
+    }
+}
+
+/// The fingerprint stands beside what is known: --holder takes both.
+QString holderCell(const HistoryHolder& holder)
+{
+    const QString print = QString::fromLatin1(shownPrint(holder.token));
+    const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
+    return known.isEmpty() ? print : QString(known + QLatin1Char(' ') + print);
+}
+
+HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
+{
+    const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
+    return { from,
+        heldSign(held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast)
+            + durationText(Milliseconds(held.untilMs - held.fromMs)),
+        displayText(history.locks[held.lock].key, longestHistoryCell),
+        held.isUnread          ? Cli::tr("unknown")
+            : held.holder == 0 ? QStringLiteral("-")
+                               : holderCell(history.holderOf(held)),
+        holdEndText(history, held), QString::number(held.renewals),
+        held.waitersMax < 0 ? QStringLiteral("-") : QString::number(held.waitersMax) };
+}
+
+/// Nobody reads thousands: the first few say what to look at.
+void tellOverlaps(Session& session, const LockHistory& history)
+{
+    constexpr size_t mostTold = 5;
+    const size_t told = std::min(history.overlaps.size(), mostTold);
+    for (size_t i = 0; i < told; ++i) {
+        const HoldOverlap& overlap = history.overlaps[i];
+        session.note(displayText(history.locks[overlap.lock].key, longestHistoryCell) + QStringLiteral(": ")
+            + overlapText(history, overlap));
+    }
+    if (told < history.overlaps.size())
+        session.note(Cli::tr("%1 more overlapping holds", nullptr, pluralCount(history.overlaps.size() - told))
+                         .arg(history.overlaps.size() - told));
+}
+
+void writeCoverage(Session& session, const LockHistory& history, const Coverage& coverage)
+{
+    Lines lines(session);
+    for (const RecordedGap& gap : history.gaps)
+        (void)lines.write(gapToJson(gap));
+    if (history.gaps.empty() ? !coverage.blindSpots().isEmpty() : !limitTexts(history).isEmpty())
+        (void)lines.write(coverageToJson(history, coverage));
+}
+
+/// The periods of a few gaps are part of the answer; more are summarized.
+void noteBlindSpots(Session& session, const Coverage& coverage)
+{
+    constexpr qsizetype mostListed = 4;
+    const QList<BlindSpot> spots = coverage.blindSpots();
+    if (session.invocation().quiet || spots.size() > mostListed)
+        return session.noteCoverage(coverage);
+    for (const BlindSpot& spot : spots)
+        session.note(spot.message);
+}
+
+/// States what the answer covers. "Nobody" is said only of a time and of locks that were recorded.
+void noteCoverage(Session& session, const LockHistory& history, const HistoryQuery& query, const Coverage& coverage)
+{
+    noteBlindSpots(session, coverage);
+    if (!history.databases.isEmpty())
+        session.note(recordedDatabasesText(history.databases));
+    if (history.firstMs == 0) {
+        if (!history.gaps.empty())
+            session.note(Cli::tr("nothing was recorded at that time"));
+        return;
+    }
+    if (history.intervals.empty() && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
+        return session.note(
+            Cli::tr("no holds were recorded from %1 to %2")
+                .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
+    if (history.intervals.empty())
+        session.note(Cli::tr("no matching holds in the recorded period"));
+    if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
+        session.note(Cli::tr(
+            "--holder can match part of a token only if the recording was made with the --token-prefix option"));
+    session.note(coveredText(history, query.sinceMs));
+}
+
+class HistoryCommand final : public Command {
+public:
+    HistoryCommand();
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] Result<int> cut(Session& session, Recording& recording, const HistoryQuery& query) const;
+    void writeHolds(Session& session, const LockHistory& history) const;
+    void writeStatistics(Session& session, const LockHistory& history) const;
+    void noteForced(Session& session, LockHistory& history) const;
+
+    QString m_file;
+    QString m_out;
+    QString m_holder;
+    std::optional<qint64> m_since;
+    std::optional<qint64> m_until;
+    QString m_by = QStringLiteral("lock");
+    bool m_statistics = false;
+    bool m_hidesNames = false;
+};
+
+HistoryCommand::HistoryCommand()
+    : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
+        Cli::tr("show who held each lock, when, and how each hold ended"),
+        { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
+              Cli::tr("show the history of one lock since 03:00") },
+            { QStringLiteral("lockscope-cli history --stats --by prefix"),
+                Cli::tr("show which locks were held the longest and which expired without being released") },
+            { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
+                Cli::tr("export the last hour of history to attach to a ticket") } } })
+{
+    add({ "holder", "TEXT",
+        Cli::tr("show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host"),
+        text(m_holder) });
+    add({ "since", "WHEN", Cli::tr("start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z"), moment(m_since) });
+    add({ "until", "WHEN", Cli::tr("end time"), moment(m_until) });
+    add(recordingOption(m_file));
+    add({ "stats", "", Cli::tr("show totals instead of individual holds, longest first"), flag(m_statistics) });
+    add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups the holds (default: lock)"),
+        oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
+    add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
+    add({ "hide-names", "", Cli::tr("with --out: anonymize keys, holders and servers"), flag(m_hidesNames) });
+}
+
+Status HistoryCommand::check()
+{
+    if (m_since && m_until && *m_since > *m_until)
+        return usage(Cli::tr("--since is later than --until"));
+    if (m_hidesNames && m_out.isEmpty())
+        return usage(Cli::tr("--hide-names requires --out"));
+    return {};
+}
+
+Result<int> HistoryCommand::cut(Session& session, Recording& recording, const HistoryQuery& query) const
+{
+    if (const Status written = cutRecording(recording, { query, m_hidesNames }, m_out); !written)
+        return fail(written.error());
+    session.note(Cli::tr("written to %1").arg(m_out));
+    session.noteCoverage(coverageOf(historyOf(recording, query), query));
+    return 0;
+}
+
+void HistoryCommand::noteForced(Session& session, LockHistory& history) const
+{
+    AuditQuery query;
+    query.action = QString::fromLatin1(auditaction::forceRelease);
+    query.sinceMs = history.firstMs;
+    const AuditBook book(invocation().deployment.auditFile);
+    const Result<QList<AuditEntry>> entries = book.entriesNow(query);
+    if (entries)
+        noteForcedEnds(history, *entries);
+    else
+        session.note(Cli::tr("cannot determine who force-released the locks: %1").arg(entries.error().detail));
+}
+
+void HistoryCommand::writeHolds(Session& session, const LockHistory& history) const
+{
+    if (invocation().json) {
+        Lines lines(session);
+        for (const HoldOverlap& overlap : history.overlaps)
+            (void)lines.write(overlapToJson(history, overlap));
+        for (const HeldInterval& held : history.intervals) {
+            if (!lines.write(heldToJson(history, held)))
+                return;
+        }
+        return;
+    }
+    std::vector<HistoryRow> rows { { Cli::tr("FROM"), Cli::tr("HELD"), Cli::tr("KEY"), Cli::tr("HOLDER"),
+        Cli::tr("ENDED"), Cli::tr("RENEWALS"), Cli::tr("WAITERS") } };
+    for (const HeldInterval& held : history.intervals)
+        rows.push_back(rowOf(history, held));
+    writeTable(session, rows);
+}
+
+void HistoryCommand::writeStatistics(Session& session, const LockHistory& history) const
+{
+    const HistoryGrouping grouping = m_by == QLatin1StringView("lock") ? HistoryGrouping::Lock
+        : m_by == QLatin1StringView("prefix")                          ? HistoryGrouping::Prefix
+                                                                       : HistoryGrouping::Holder;
+    std::vector<HistoryRow> rows { { Cli::tr("NAME"), Cli::tr("HOLDS"), Cli::tr("IN ALL"), Cli::tr("LONGEST"),
+        Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE"), Cli::tr("LOST") } };
+    Lines lines(session);
+    const LargeVector<HoldStatistics> sums = statisticsOf(history, grouping);
+    for (const quint32 index : longestFirst(sums)) {
+        const HoldStatistics& sum = sums[index];
+        if (invocation().json && !lines.write(statisticsToJson(sum)))
+            return;
+        const QString sign = QString(heldSign(sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact))
+            + QLatin1StringView(sum.isUncertain ? "~" : "");
+        const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
+        if (!invocation().json)
+            rows.push_back({ isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
+                QString::number(sum.holds), sign + durationText(Milliseconds(sum.totalMs)),
+                sign + durationText(Milliseconds(sum.longestMs)),
+                sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
+                QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
+    }
+    writeTable(session, rows);
+}
+
+Result<int> HistoryCommand::run(Session& session)
+{
+    Result<Recording> recording = openRecording(session, m_file);
+    if (!recording)
+        return fail(recording.error());
+    HistoryQuery query = pastQuery(invocation());
+    query.holder = m_holder;
+    query.sinceMs = m_since.value_or(0);
+    query.untilMs = m_until.value_or(query.untilMs);
+    if (!invocation().arguments.isEmpty())
+        query.key = invocation().key();
+    if (const Status resolved = resolveRecordedNames(*recording, query, invocation().isKeyExact); !resolved)
+        return fail(resolved.error());
+    if (!m_out.isEmpty())
+        return cut(session, *recording, query);
+    LockHistory history = historyOf(*recording, query);
+    if (recording->wasEnded())
+        return fail(ErrorKind::Cancelled);
+    noteForced(session, history);
+    const Coverage coverage = coverageOf(history, query);
+    if (invocation().json)
+        writeCoverage(session, history, coverage);
+    if (m_statistics)
+        writeStatistics(session, history);
+    else
+        writeHolds(session, history);
+    for (const RecordedTakeover& takeover : history.takeovers)
+        session.note(takeoverText(takeover));
+    tellOverlaps(session, history);
+    noteCoverage(session, history, query, coverage);
+    return session.exitStatus(0);
+}
+
+} // namespace
+
+CommandPointer makeHistoryCommand() { return std::make_unique<HistoryCommand>(); }
+
+} // namespace lockscope::cli

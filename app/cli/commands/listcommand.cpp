@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "base/text/globpattern.h"
+#include "base/text/plural.h"
+#include "cli/commands/commands.h"
+#include "cli/options/tablechoice.h"
+#include "cli/output/locklisting.h"
+#include "cli/output/locktext.h"
+#include "cli/session/pastoptions.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/waitercounts.h"
+#include "families/familyregistry.h"
+#include "locks/status/omissiontext.h"
+#include "recording/recordedcoverage.h"
+#include "reports/lockjson.h"
+#include "table/filterremarks.h"
+#include "table/unknownage.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace lockscope::cli {
+
+namespace {
+
+/// Without what may be none.
+qsizetype lockCount(const LockSnapshot& snapshot)
+{
+    return std::count_if(
+        snapshot.locks.begin(), snapshot.locks.end(), [](const LockRecord& record) { return !isPossible(record); });
+}
+
+/// What somebody needs to know who expected locks.
+QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& invocation)
+{
+    QStringList texts;
+    if (const QByteArray pattern = invocation.key(); !pattern.isEmpty() && !pattern.contains('*'))
+        texts += Cli::tr("a pattern must match the whole key. To search within keys, use '*%1*'")
+                     .arg(displayText(pattern));
+    if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
+        texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
+    if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
+        texts += elsewhere + QStringLiteral(" (--db all)");
+    texts += snapshot.status.completeness.keysScanned > 0
+        ? Cli::tr("short-lived locks are easier to see with the watch command. If you know a lock's name, inspect the "
+                  "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'")
+        : Cli::tr("there were no keys to scan");
+    return texts;
+}
+
+class ListCommand final : public Command {
+public:
+    ListCommand();
+    [[nodiscard]] QString moreHelp() const override;
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] bool isWatched() const { return m_duration.count() > 0; }
+    [[nodiscard]] Coverage ageCoverage(const LockSnapshot& snapshot) const;
+    void arrange(LockSnapshot& snapshot, bool isOnTerminal) const;
+    void writeLocks(Session& session, const LockSnapshot& snapshot) const;
+    [[nodiscard]] QString summary(const LockSnapshot& snapshot, qsizetype locks) const;
+    void tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const;
+
+    TableChoice m_choice;
+    [[nodiscard]] Result<int> tellPast(Session& session);
+
+    bool m_stuck = false;
+    Milliseconds m_duration { 0 }; ///< of watching before the list is made
+    std::optional<qint64> m_at; ///< the moment of the past that is asked for
+    QString m_recording;
+};
+
+ListCommand::ListCommand()
+    : Command({ "list", CommandGroup::Look, Argument::Pattern, "[PATTERN]", Cli::tr("list the current locks"),
+        { { QStringLiteral("lockscope-cli list --filter 'ttl<5m' --sort -held"),
+              Cli::tr("list locks that expire within five minutes, oldest first") },
+            { QStringLiteral("lockscope-cli list --stuck --duration 30s"),
+                Cli::tr("list possibly stuck locks after watching for 30 seconds") } } })
+{
+    add(tableOptions(m_choice));
+    add({ "stuck", "",
+        Cli::tr("list only possibly stuck locks and the evidence for each, starting with the most suspicious"),
+        flag(m_stuck) });
+    add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
+        flag(invocation().deployment.watch.possible) });
+    add({ "duration", "TIME", Cli::tr("how long to watch before listing (in seconds if no unit is given)"),
+        duration(m_duration, { Milliseconds(1000) }) });
+    add({ "at", "WHEN",
+        Cli::tr("list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
+        moment(m_at) });
+    add(recordingOption(m_recording));
+    add(databasesOption(invocation()));
+    add(budgetOption(invocation()));
+    add(deepOption(invocation()));
+}
+
+QString ListCommand::moreHelp() const
+{
+    return u'\n'
+        + hangingLines({},
+            Cli::tr("PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is "
+                    "fitted to the width unless you add -o wide. Other commands accept a key or token that is "
+                    "truncated with …; show KEY and --json print the full values."),
+            0, 80);
+}
+
+Status ListCommand::check()
+{
+    invocation().remarks += filterRemarks(m_choice.typedFilter);
+    if (!m_recording.isEmpty() && !m_at)
+        return usage(Cli::tr("--in requires --at to select a time within the recording"));
+    if (m_at && isWatched())
+        return usage(Cli::tr("--at and --duration cannot be used together"));
+    return invocation().json && !m_choice.columns.empty()
+        ? usage(Cli::tr("--columns applies only to the table; --json always includes all fields"))
+        : Status();
+}
+
+/// An empty result of `held>10m` must not pass for proof that no lock is old.
+Coverage ListCommand::ageCoverage(const LockSnapshot& snapshot) const
+{
+    return m_choice.filter ? filterCoverage(*m_choice.filter, snapshot) : Coverage::complete();
+}
+
+/// What was asked for, in its order.
+void ListCommand::arrange(LockSnapshot& snapshot, bool isOnTerminal) const
+{
+    std::erase_if(snapshot.locks, [&](const LockRecord& lock) {
+        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && stuckScore(lock) == 0);
+    });
+    if (invocation().json && !m_stuck && !m_choice.sort)
+        return;
+    const bool hasProblemsFirst = !m_choice.sort && (m_stuck || isOnTerminal);
+    std::sort(snapshot.locks.begin(), snapshot.locks.end(), [&](const LockRecord& one, const LockRecord& other) {
+        const int difference = hasProblemsFirst ? stuckScore(one) - stuckScore(other) : 0;
+        if (difference != 0)
+            return difference > 0;
+        if (!m_stuck || m_choice.sort)
+            return m_choice.isBefore(one, other);
+        // Whole seconds, so that the order in which keys were read does not decide.
+        const auto age = [&snapshot](const LockRecord& lock) { return lock.heldFor(snapshot.takenAt).count() / 1000; };
+        return age(one) != age(other) ? age(one) > age(other) : one.key < other.key;
+    });
+}
+
+void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) const
+{
+    const bool isOnTerminal = session.streams().outIsTerminal;
+    TerminalStyle style = TerminalStyle::of(session.streams().out);
+    if (invocation().isWide)
+        style.width = 0;
+    const LockListing listing(snapshot, style, [&session](const QByteArray& piece) { session.write(piece); });
+    if (!m_choice.columns.empty() && !isOnTerminal)
+        listing.writeTabbed(m_choice.columns, !invocation().quiet);
+    else if (m_stuck && m_choice.columns.empty())
+        listing.writeSuspects(isOnTerminal);
+    else
+        listing.writeTable(m_choice.columns);
+}
+
+/// `locks`: how many there were before any was left out.
+QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) const
+{
+    const QString all = completenessText(snapshot.status, locks);
+    if (m_stuck)
+        return Cli::tr("%1 possibly stuck (total: %2)").arg(snapshot.locks.size()).arg(all);
+    if (!m_choice.filter)
+        return all;
+    return Cli::tr("%1 matching (total: %2)").arg(lockCount(snapshot)).arg(all);
+}
+
+void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const
+{
+    session.note(summary(snapshot, locks) + scanSourceText(snapshot.status) + QStringLiteral(" - ")
+        + serverText(snapshot.status));
+    if (m_stuck && !isWatched())
+        session.note(Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to observe them first"));
+    const auto problems
+        = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
+    if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
+        session.note(Cli::tr("possibly stuck locks: %1. Add --stuck to see the evidence").arg(problems));
+    for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
+        session.note(omission);
+    if (snapshot.status.sampledOut > 0)
+        session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(snapshot.status)));
+    for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
+        session.note(text);
+    for (const Error& trouble : snapshot.status.troubles)
+        session.note(errorNote(trouble));
+}
+
+Result<int> ListCommand::tellPast(Session& session)
+{
+    Result<Recording> recording = openRecording(session, m_recording);
+    if (!recording)
+        return fail(recording.error());
+    PastLocks past = recording->at(*m_at);
+    if (recording->wasEnded())
+        return fail(ErrorKind::Cancelled);
+    const HistoryQuery query = pastQuery(invocation());
+    std::erase_if(past.snapshot.locks, [&](const LockRecord& lock) {
+        const QLatin1StringView family = FamilyRegistry::instance().name(lock.family);
+        return (!query.matches.isEmpty() && !globsMatch(query.matches, lock.key))
+            || (!query.families.isEmpty() && !query.families.contains(QByteArray(family.data(), family.size())));
+    });
+    past.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
+    Coverage coverage = coverageOf(past);
+    coverage.merge(ageCoverage(past.snapshot));
+    arrange(past.snapshot, session.streams().outIsTerminal);
+    if (invocation().json) {
+        writePastJson(
+            past, [&session](const QByteArray& piece) { session.write(piece); }, coverage);
+        session.write("\n");
+        session.noteCoverage(coverage);
+        return 0;
+    }
+    if (!past.snapshot.locks.empty())
+        writeLocks(session, past.snapshot);
+    session.noteCoverage(coverage);
+    if (const WatchStatus& status = past.snapshot.status; status.link == LinkState::Ready)
+        session.note(recordedDatabasesText(status.databases.isEmpty() ? QList { status.database } : status.databases));
+    if (!past.gap || !past.snapshot.locks.empty())
+        session.note(Cli::tr("%1 locks at %2", nullptr, pluralCount(lockCount(past.snapshot)))
+                         .arg(lockCount(past.snapshot))
+                         .arg(wallTimeText(*m_at)));
+    return 0;
+}
+
+Result<int> ListCommand::run(Session& session)
+{
+    if (m_at)
+        return tellPast(session);
+    Result<LockSnapshot> snapshot = isWatched() ? session.listAfter(m_duration) : session.listOnce();
+    if (!snapshot)
+        return fail(snapshot.error());
+    if (const Status counted = countWaitersIfUsed(session, m_choice, *snapshot); !counted)
+        return fail(counted.error());
+    const qsizetype locks = lockCount(*snapshot);
+    const Coverage ages = ageCoverage(*snapshot);
+    Coverage coverage = coverageOf(snapshot->status);
+    coverage.merge(ages);
+    // Without --quiet, the JSON or tell() reports the blind spots of the scan.
+    session.noteCoverage(invocation().quiet ? coverage : ages);
+    arrange(*snapshot, session.streams().outIsTerminal);
+    if (invocation().json) {
+        writeSnapshotJson(
+            *snapshot, [&session](const QByteArray& piece) { session.write(piece); }, coverage);
+        session.write("\n");
+        return 0;
+    }
+    writeLocks(session, *snapshot);
+    const auto hasLongKey = [&snapshot](const LockRecord& lock) {
+        return columnText(lock, LockColumn::Key, snapshot->status, snapshot->takenAt).contains(u'\u2026');
+    };
+    if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
+        session.note(
+            Cli::tr("keys that contain … are truncated. show KEY accepts a truncated key and prints the full one"));
+    tell(session, *snapshot, locks);
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeListCommand() { return std::make_unique<ListCommand>(); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/jsonwriter.h"
+#include "cli/commands/commands.h"
+#include "cli/options/commandhints.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/typedlock.h"
+
+namespace lockscope::cli {
+
+namespace {
+
+class ReleaseCommand final : public Command {
+public:
+    ReleaseCommand()
+        : Command({ "release", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("release a lock using its token"),
+            { { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt"),
+                  Cli::tr("release a lock using the token saved by the acquire command") },
+                { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt --reason 'deploy is done'"),
+                    Cli::tr("also record the release in the audit log") } } })
+    {
+        invocation().isForOwnLock = true;
+        add(tokenOptions(invocation(), m_token));
+        add(reasonOption(invocation()));
+        add(oneDatabaseOption(invocation()));
+        add(armOption(invocation()));
+    }
+    [[nodiscard]] Status check() override { return m_token ? Status() : releaseWithoutToken(); }
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    std::optional<QByteArray> m_token;
+};
+
+Result<int> ReleaseCommand::run(Session& session)
+{
+    invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return fail(opened.error());
+    if (const Status found = findTypedKey(session); !found)
+        return fail(found.error());
+    findTypedToken(session, *m_token);
+    ReleaseRequest request { invocation().key(), *m_token, {}, auditReason(invocation()) };
+    request.asItsLibrary = true;
+    const Status released = session.awaitWrite(session.deployment().release(request));
+    if (!released)
+        return fail(released.error());
+    if (!invocation().json) {
+        session.writeLine(Cli::tr("released"));
+        return 0;
+    }
+    JsonWriter json;
+    json.beginObject();
+    json.bytes("key", invocation().key());
+    json.name("outcome");
+    json.string(QByteArrayView("released"));
+    json.endObject();
+    session.write(json.take() + '\n');
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeReleaseCommand() { return std::make_unique<ReleaseCommand>(); }
+
+} // namespace lockscope::cli

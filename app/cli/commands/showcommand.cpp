@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "cli/commands/commands.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/typedlock.h"
+#include "connections/locklink.h"
+#include "deployment/auditbook.h"
+#include "deployment/markfile.h"
+#include "deployment/recordingplace.h"
+#include "families/familyregistry.h"
+#include "locks/lockage.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "operations/release/acttext.h"
+#include "reports/incidentnote.h"
+#include "reports/lockjson.h"
+
+#include <QDateTime>
+
+namespace lockscope::cli {
+
+namespace {
+
+QString holderText(const LockHolder& holder)
+{
+    QString text = displayText(holder.token);
+    if (holder.count != 1)
+        text += QStringLiteral("  \u00d7%1").arg(holder.count);
+    if (holder.ttlMs >= 0)
+        text += QStringLiteral("  ") + durationText(Milliseconds(holder.ttlMs));
+    return text;
+}
+
+QString waitersText(const LockInspection& seen)
+{
+    if (seen.waiters < 0)
+        return Cli::tr("unknown: %1").arg(seen.waitersReason);
+    QStringList names;
+    for (const QByteArray& waiter : seen.firstWaiters)
+        names += displayText(waiter);
+    if (seen.waiters > seen.firstWaiters.size() && !names.isEmpty())
+        names += QStringLiteral("\u2026");
+    QString text = QString::number(seen.waiters);
+    if (!names.isEmpty())
+        text += QStringLiteral(": ") + names.join(QStringLiteral(", "));
+    return text;
+}
+
+QString auxiliaryText(const AuxiliaryFound& found)
+{
+    const QString ttl = found.ttlMs >= 0 ? QStringLiteral(", ") + durationText(Milliseconds(found.ttlMs)) : QString();
+    return QStringLiteral("%1  (%2, %3%4)").arg(displayText(found.key), found.role, QString::fromUtf8(found.type), ttl);
+}
+
+/// As a list has it: `held`, `quorum 2/3`, `minority 1/3 split`.
+QString looksStateText(const LockInspection& seen)
+{
+    QString text = lockStateName(lookedState(seen));
+    const LookedVotes votes = lookedVotes(seen);
+    if (votes.quorum > 0)
+        text += QStringLiteral(" %1/%2").arg(votes.winning).arg(seen.nodes.size());
+    if (votes.isSplit)
+        text += QLatin1Char(' ') + Cli::tr("split");
+    return text;
+}
+
+QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
+{
+    const LockInspection& seen = impact.seen;
+    QString text;
+    const auto line = [&text](const char* name, const QString& value) {
+        if (!value.isEmpty())
+            text += Cli::tr(name).leftJustified(12) + QLatin1Char(' ') + value + QLatin1Char('\n');
+    };
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
+        seen.node + QStringLiteral(" db ") + QString::number(seen.database));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "state"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock);
+    for (const NodeLook& node : seen.nodes)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family));
+    if (seen.family != FamilyId::None)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
+            QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
+    if (mark)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
+            mark == KeyMark::Lock ? Cli::tr("a lock: marked manually") : Cli::tr("not a lock: marked manually"));
+    else if (verdictAt(seen.confidence) != Verdict::Lock)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
+            seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
+                                          : Cli::tr("possible lock: listed only with --possible"));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt);
+    if (seen.mode != LockMode::Exclusive)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
+    if (seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1)) {
+        for (const LockHolder& holder : seen.holders) {
+            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder));
+            line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
+        }
+        if (seen.holderCount > seen.holders.size())
+            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holders"), QString::number(seen.holderCount));
+    } else if (seen.hasToken) {
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(seen.token));
+    } else if (!seen.held) {
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"));
+    } else if (seen.type == "string") {
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 bytes)", nullptr, pluralCount(seen.valueBytes)).arg(seen.valueBytes));
+    } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements));
+    }
+    if (seen.freePermits)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
+    for (const OwnerHint& hint : seen.owner)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
+            QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()));
+    if (seen.held && seen.heldMs >= 0)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
+            heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
+    const ImpactLines verdict = impactLines(impact);
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), verdict.problem.text);
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), verdict.client.text);
+    if (seen.held && (seen.family != FamilyId::None || !verdict.client.text.isEmpty()))
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), verdict.alive.text);
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
+        seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
+    if (seen.idleSeconds >= 0)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
+    if (seen.fence)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "fence"), QString::number(*seen.fence));
+    if (seen.waiters <= 0 && assess(assessedRecordOf(impact)).isContended)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), verdict.waiting.text);
+    else if (seen.family != FamilyId::None)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), waitersText(seen));
+    for (const QByteArray& key : seen.together)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key));
+    for (const AuxiliaryFound& found : seen.auxiliary)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
+    return text;
+}
+
+class ShowCommand final : public Command {
+public:
+    ShowCommand()
+        : Command({ "show", CommandGroup::Look, Argument::Key, "KEY", Cli::tr("show the details of one lock"),
+            { { QStringLiteral("lockscope-cli show lock:orders:42"), Cli::tr("show the holder and expiry time") },
+                { QStringLiteral("lockscope-cli show lock:orders:42 --json | jq .owner"),
+                    Cli::tr("extract the holder's details from the token for use in a script") },
+                { QStringLiteral("lockscope-cli show lock:orders:42 --note > ticket.md"),
+                    Cli::tr("write an incident note with the holder, evidence and actions") } } })
+    {
+        add(oneDatabaseOption(invocation()));
+        add({ "note", "", Cli::tr("print a Markdown incident note, including the lock's audit log entries"),
+            flag(m_isNote) });
+    }
+    [[nodiscard]] Status check() override
+    {
+        return m_isNote && invocation().json ? usage(Cli::tr("--note and --json cannot be used together")) : Status();
+    }
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] Result<int> writeNote(Session& session, const ReleaseImpact& impact) const;
+
+    bool m_isNote = false;
+};
+
+/// Also of a lock that is gone: what was done to it is what the ticket wants.
+Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact) const
+{
+    const DeploymentOptions& deployment = invocation().deployment;
+    const Result<QList<AuditEntry>> acts = AuditBook(deployment.auditFile).entriesNow(incidentActs(impact.seen.key));
+    if (!acts)
+        return fail(acts.error());
+    const LockLink link = lockLink(deployment.specs, impact.seen.database, impact.seen.key, deployment.environment);
+    IncidentFacts facts { impact, link.servers.isEmpty() ? QString() : link.text(), 0, *acts,
+        QDateTime::currentMSecsSinceEpoch() };
+    facts.holds
+        = recordedHolds(standardRecording(deployment.specs), impact.seen.key, impact.seen.database, facts.nowMs);
+    session.write(incidentNote(facts).toUtf8());
+    return 0;
+}
+
+Result<int> ShowCommand::run(Session& session)
+{
+    invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return fail(opened.error());
+    if (const Status found = findTypedKey(session); !found)
+        return fail(found.error());
+    const Result<ReleaseImpact> impact = session.await(session.deployment().assess({ invocation().key() }));
+    if (!impact)
+        return fail(impact.error());
+    if (m_isNote)
+        return writeNote(session, *impact);
+    const LockInspection* const seen = &impact->seen;
+    if (!seen->exists) {
+        // Unlike weighing, a plain look asks whether this server can tell at all.
+        const Result<LockInspection> again = session.await(session.deployment().inspect({ invocation().key() }));
+        return again ? fail(ErrorKind::NoSuchKey, displayText(seen->key)) : fail(again.error());
+    }
+    if (invocation().json) {
+        session.write(inspectionToJson(*seen, impact->known) + '\n');
+        return 0;
+    }
+    const QString server = MarkFile::serverName(invocation().deployment.specs);
+    session.write(lookText(*impact, MarkFile().markOf(server, *seen)).toUtf8());
+    return 0;
+}
+
+} // namespace
+
+CommandPointer makeShowCommand() { return std::make_unique<ShowCommand>(); }
+
+} // namespace lockscope::cli

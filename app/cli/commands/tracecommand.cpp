@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
+#include "base/files/savefile.h"
+#include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
+#include "cli/commands/commands.h"
+#include "cli/options/commandtarget.h"
+#include "cli/session/session.h"
+#include "cli/session/sharedoptions.h"
+#include "cli/session/terminalprompt.h"
+#include "cli/session/tracesteps.h"
+#include "deployment/tracecapture.h"
+#include "reports/tracehtml.h"
+#include "reports/tracejson.h"
+#include "reports/tracetext.h"
+
+#include <QSet>
+
+#include <unistd.h>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr int traceRefusedStatus = 3;
+constexpr int traceFindingsStatus = 5;
+/// The scan only adds the locks that no client uses during the trace, so it must not delay the trace for long.
+constexpr Milliseconds longestScanBeforeTrace { 3000 };
+
+/// The safety check's refusal, in the form of an error.
+int refuseTrace(Session& session, const QString& risks)
+{
+    const QString hint = Cli::tr("run the trace when the load is lower, or use --force to accept the risk");
+    if (!session.invocation().json) {
+        session.complain(Cli::tr("trace refused: %1 (%2)").arg(risks, hint));
+        return traceRefusedStatus;
+    }
+    JsonWriter json;
+    json.beginObject();
+    json.name("error");
+    json.beginObject();
+    json.name("code");
+    json.string(QLatin1StringView("trace_unsafe"));
+    json.name("message");
+    json.string(risks);
+    json.name("hint");
+    json.string(hint);
+    json.endObject();
+    json.endObject();
+    session.streams().err->write(json.take() + '\n');
+    return traceRefusedStatus;
+}
+
+/// Keeps a status line on the terminal, and prints each problem when it first appears.
+class TraceProgress {
+public:
+    TraceProgress(Session& session, Milliseconds duration)
+        : m_session(session)
+    {
+        if (session.invocation().quiet || ::isatty(STDERR_FILENO) != 1)
+            return;
+        m_connection = QObject::connect(&session.deployment(), &Deployment::traceProgressed, &session,
+            [this, duration](const TraceReport& report) { show(report, duration); });
+    }
+    ~TraceProgress()
+    {
+        if (QObject::disconnect(m_connection))
+            m_session.streams().err->write("\r\x1b[K");
+    }
+    Q_DISABLE_COPY_MOVE(TraceProgress)
+
+private:
+    void show(const TraceReport& report, Milliseconds duration)
+    {
+        QString text = QStringLiteral("\r\x1b[K");
+        for (const TraceFinding& finding : report.findings) {
+            const QString line
+                = QStringLiteral("%1: %2\n").arg(traceFindingHeading(finding), displayText(finding.keys.value(0), 60));
+            if (finding.severity != TraceSeverity::Info && !m_shown.contains(line))
+                text += *m_shown.insert(line);
+        }
+        text += Cli::tr("Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.")
+                    .arg(durationText(Milliseconds(report.durationMs)), durationText(duration),
+                        QString::number(report.locks.size()));
+        m_session.streams().err->write(text.toUtf8());
+    }
+
+    Session& m_session;
+    QMetaObject::Connection m_connection;
+    QSet<QString> m_shown;
+};
+
+class TraceCommand final : public Command {
+public:
+    TraceCommand();
+    [[nodiscard]] Status check() override;
+    [[nodiscard]] Result<int> run(Session& session) override;
+
+private:
+    [[nodiscard]] Status prepare(const Session& session);
+    [[nodiscard]] Result<int> traceServer(Session& session);
+    [[nodiscard]] Status connectAndScan(Session& session);
+    [[nodiscard]] Result<int> present(Session& session, const TraceReport& report);
+    void offerLocks(Session& session, const TraceReport& report);
+
+    TraceRequest m_request;
+    std::optional<Milliseconds> m_duration;
+    qint64 m_maxMebibytes = 0;
+    std::optional<QString> m_input;
+    std::optional<QString> m_names;
+    QString m_output;
+    bool m_failsOnFindings = false;
+};
+
+TraceCommand::TraceCommand()
+    : Command({ "trace", CommandGroup::Look, Argument::Own, "[KEY]",
+        Cli::tr("find holders, waiters and locking bugs with MONITOR"),
+        { { QStringLiteral("lockscope-cli trace lock:orders:42 --duration 3s --yes"),
+              Cli::tr("show who holds this lock and who is waiting for it") },
+            { QStringLiteral("lockscope-cli trace --duration 3s --yes --fail-on-findings"),
+                Cli::tr("check an application's locking during its integration tests") } } })
+{
+    add({ "duration", "DURATION", Cli::tr("how long to run MONITOR (default: 10s; at most 5m)"),
+        duration(m_duration, { Milliseconds(1000), Milliseconds(100), longestTraceDuration }) });
+    add({ "max-size", "MIB", Cli::tr("stop after this many MiB of MONITOR output (default: 256)"),
+        number(m_maxMebibytes, 1, 65'536) });
+    add({ "yes", "", Cli::tr("start without asking for confirmation"), flag(invocation().yes) });
+    add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
+        flag(m_request.force) });
+    add({ "in", "FILE",
+        Cli::tr("analyze saved output of redis-cli MONITOR instead of tracing a server (use - for standard input)"),
+        text(m_input) });
+    add({ "names", "FILE", Cli::tr("look up host or pod names in this file, which uses the /etc/hosts format"),
+        text(m_names) });
+    add({ "out", "FILE", Cli::tr("also save the report to this file (HTML if the name ends in .html, otherwise JSON)"),
+        text(m_output) });
+    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
+        flag(m_failsOnFindings) });
+    add(databasesOption(invocation()));
+    add(reasonOption(invocation()));
+}
+
+Status TraceCommand::check()
+{
+    if (m_input && (m_duration || m_maxMebibytes > 0))
+        return usage(Cli::tr("--duration and --max-size apply to a live trace, not to --in"));
+    if (m_names == u"-" && m_input == u"-")
+        return usage(Cli::tr("--names and --in cannot both read standard input"));
+    return {};
+}
+
+Status TraceCommand::prepare(const Session& session)
+{
+    if (const Status prepared = prepareTrace(session, m_request, m_names); !prepared)
+        return prepared;
+    m_request.duration = m_duration.value_or(defaultTraceDuration);
+    m_request.maxBytes = m_maxMebibytes > 0 ? m_maxMebibytes * 1024 * 1024 : defaultTraceBytes;
+    return m_output.isEmpty() ? Status() : canSaveFile(m_output);
+}
+
+Result<int> TraceCommand::run(Session& session)
+{
+    if (const Status prepared = prepare(session); !prepared)
+        return fail(prepared.error());
+    if (!m_input)
+        return traceServer(session);
+    const Result<TraceReport> report
+        = analyseCapture(*m_input, m_request.scope, [&session] { return session.hearsSignal(); });
+    return report ? present(session, *report) : fail(report.error());
+}
+
+Status TraceCommand::connectAndScan(Session& session)
+{
+    DeploymentOptions& options = invocation().deployment;
+    options.watchLocks = !m_request.scope.key;
+    options.watch.follow = false;
+    options.watch.keepEvents = false;
+    if (const Status opened = session.open(); !opened)
+        return opened;
+    if (!options.watchLocks)
+        return {};
+    const Result<LockSnapshot> scan = session.await(session.deployment().completeSnapshot(), longestScanBeforeTrace);
+    // A user who may run MONITOR but not SCAN can still trace.
+    if (scan || isRefusal(scan.error()) || (scan.error().kind == ErrorKind::Cancelled && !session.interrupted()))
+        return {};
+    return fail(scan.error());
+}
+
+Result<int> TraceCommand::traceServer(Session& session)
+{
+    if (!invocation().yes && !TerminalPrompt::isPossible())
+        return usage(
+            Cli::tr("MONITOR slows the server down, and no terminal is available for confirmation; add --yes"));
+    if (const Status connected = connectAndScan(session); !connected)
+        return fail(connected.error());
+    const Result<bool> hasConsent = askForTrace(session, m_request);
+    if (hasConsent && !*hasConsent) {
+        session.note(Cli::tr("the trace was not started"));
+        return session.exitStatus(exitStatus(ErrorKind::Usage));
+    }
+    const Result<TraceReport> report = hasConsent.and_then([&](bool) {
+        const TraceProgress progress(session, m_request.duration);
+        return runTrace(session, m_request);
+    });
+    if (!report && isUnsafeTrace(report.error()))
+        return refuseTrace(session, report.error().detail);
+    return report ? present(session, *report) : fail(report.error());
+}
+
+void TraceCommand::offerLocks(Session& session, const TraceReport& report)
+{
+    int offered = 0;
+    for (const TracedLock& lock : report.locks) {
+        if (lock.isRecognised || !lock.hasActivity() || ++offered > 3)
+            continue;
+        const QString command = SuggestedCommand("families")
+                                    .option("mark", lock.key)
+                                    .argument("lock")
+                                    .database(lock.database)
+                                    .text(commandTarget(invocation()));
+        session.note(Cli::tr(
+            "%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2")
+                         .arg(displayText(lock.key, 120), command));
+    }
+}
+
+Result<int> TraceCommand::present(Session& session, const TraceReport& report)
+{
+    Status saved;
+    if (!m_output.isEmpty()) {
+        const bool isHtml
+            = m_output.endsWith(u".html", Qt::CaseInsensitive) || m_output.endsWith(u".htm", Qt::CaseInsensitive);
+        saved = saveFile(m_output, isHtml ? traceToHtml(report) : QByteArray(traceToJson(report) + '\n'));
+    }
+    if (invocation().json) {
+        session.write(traceToJson(report) + '\n');
+    } else {
+        session.write(traceToText(report).toUtf8());
+        if (!m_input)
+            offerLocks(session, report);
+    }
+    if (!saved)
+        return fail(saved.error());
+    if (report.refusal) {
+        Error error
+            = makeError(report.refusal->kind == ErrorKind::Permission ? ErrorKind::Permission : ErrorKind::NotSupported,
+                report.stopDetail, report.refusal->endpoint);
+        error.command = report.refusal->command;
+        session.streams().err->write(errorText(error, name(), invocation().json));
+        return traceRefusedStatus;
+    }
+    // The text report has a line for this.
+    if (invocation().json || invocation().quiet || invocation().verbose)
+        session.noteCoverage(report.coverage);
+    return session.exitStatus(m_failsOnFindings && report.hasWarnings() ? traceFindingsStatus : 0);
+}
+
+} // namespace
+
+CommandPointer makeTraceCommand() { return std::make_unique<TraceCommand>(); }
+
+} // namespace lockscope::cli

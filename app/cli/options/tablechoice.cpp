@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/options/tablechoice.h"
+
+#include "table/lockorder.h"
+
+#include <algorithm>
+
+namespace lockscope::cli {
+
+namespace {
+
+Result<LockColumn> columnOf(const QString& typed)
+{
+    if (const std::optional<LockColumn> column = lockColumnByName(typed.trimmed()))
+        return *column;
+    return unknownWord(typed.trimmed(), lockColumnNames());
+}
+
+Status readSort(const QString& typed, std::optional<LockSort>& sort)
+{
+    const bool isDescending = typed.startsWith(u'-');
+    const Result<LockColumn> column = columnOf(isDescending ? typed.mid(1) : typed);
+    if (!column)
+        return fail(column.error());
+    sort = LockSort { *column, isDescending ? Qt::DescendingOrder : Qt::AscendingOrder };
+    return {};
+}
+
+Status readColumns(const QString& typed, std::vector<LockColumn>& columns)
+{
+    columns.clear();
+    for (const QString& word : typed.split(u',')) {
+        const Result<LockColumn> column = columnOf(word);
+        if (!column)
+            return fail(column.error());
+        columns.push_back(*column);
+    }
+    return {};
+}
+
+} // namespace
+
+bool TableChoice::isBefore(const LockRecord& one, const LockRecord& other) const
+{
+    const auto order = LockOrder(sort.value_or(LockSort {})).compareColumn(one, other);
+    return std::is_neq(order) ? std::is_lt(order) : one.key < other.key;
+}
+
+Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
+{
+    const auto read = [&filter, &typedFilter](const QString& typed) -> Status {
+        const LockFilter parsed = LockFilter::parse(typed);
+        if (parsed.isEmpty())
+            return usage(Cli::tr("expected a filter such as 'holder:web-3 ttl<5m'"));
+        if (!parsed.errors().isEmpty())
+            return usage(parsed.errors().first());
+        filter = parsed;
+        typedFilter = typed;
+        return {};
+    };
+    Option option { "filter", "TEXT",
+        Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m' (see help filter)"), read };
+    option.needsTargets = true;
+    return option;
+}
+
+std::vector<Option> tableOptions(TableChoice& choice)
+{
+    return { filterOption(choice.filter, choice.typedFilter),
+        { "sort", "[-]COLUMN", Cli::tr("sort by this column; prefix it with - for descending order"),
+            [&choice](const QString& typed) -> Status { return readSort(typed, choice.sort); } },
+        { "columns", "A,B,...",
+            Cli::tr("state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, "
+                    "suspicion"),
+            [&choice](const QString& typed) -> Status { return readColumns(typed, choice.columns); } } };
+}
+
+} // namespace lockscope::cli

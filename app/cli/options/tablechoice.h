@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/options/option.h"
+#include "table/lockcolumn.h"
+#include "table/lockfilter.h"
+
+#include <vector>
+
+namespace lockscope::cli {
+
+/// Which locks a list shows, in which order, and what of them. `held>10m`, `remaining` and `owner` mean what they mean
+/// in the window.
+struct TableChoice {
+    std::optional<LockFilter> filter; ///< none: all
+    QString typedFilter; ///< the same, to be typed on
+    std::optional<LockSort> sort; ///< none: the list's own order
+    std::vector<LockColumn> columns; ///< none: the list's own
+
+    [[nodiscard]] bool accepts(const LockRecord& lock, SteadyTime now) const
+    {
+        return !filter || filter->accepts(lock, now);
+    }
+    /// By `sort`, else what ends soonest first; equals by key.
+    [[nodiscard]] bool isBefore(const LockRecord& one, const LockRecord& other) const;
+};
+
+/// `--filter TEXT`; an empty one is refused, for it would mean all.
+[[nodiscard]] Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter);
+/// `--filter`, `--sort` and `--columns`.
+[[nodiscard]] std::vector<Option> tableOptions(TableChoice& choice);
+
+} // namespace lockscope::cli

@@ -1,0 +1,428 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/output/releaseplan.h"
+#include "cli/output/clitext.h"
+
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
+#include "cli/output/releaseimpact.h"
+#include "families/familyregistry.h"
+#include "families/model/ownerhints.h"
+#include "operations/release/acttext.h"
+#include "reports/actshell.h"
+#include "reports/cautiontext.h"
+#include "reports/coveragejson.h"
+#include "reports/lockjson.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr int refusedStatus = 3;
+
+QString outcomeText(ReleaseOutcome outcome)
+{
+    switch (outcome) {
+    case ReleaseOutcome::Released:
+        return Cli::tr("released");
+    case ReleaseOutcome::Done:
+        return Cli::tr("done");
+    case ReleaseOutcome::Unneeded:
+        return Cli::tr("no change needed: the lock already has a suitable TTL");
+    case ReleaseOutcome::NotSent:
+        return Cli::tr("not sent: the batch was stopped before it reached this lock");
+    case ReleaseOutcome::AlreadyGone:
+        return Cli::tr("already gone");
+    case ReleaseOutcome::HolderChanged:
+        return Cli::tr("not released: the holder has changed");
+    case ReleaseOutcome::Refused:
+        return Cli::tr("nothing was done");
+    case ReleaseOutcome::OutcomeUnknown:
+        break;
+    }
+    return Cli::tr("outcome unknown, not retried");
+}
+
+QString plannedText(const ForceReleaseResult& expected)
+{
+    switch (expected.outcome) {
+    case ReleaseOutcome::Released:
+        return Cli::tr("to be released");
+    case ReleaseOutcome::Done:
+        return actEffect(expected.target.act, expected.target.ttlMs);
+    case ReleaseOutcome::Refused:
+        return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
+    default:
+        return expected.error ? outcomeText(expected.outcome) + QStringLiteral(": ") + expected.error->detail
+                              : outcomeText(expected.outcome);
+    }
+}
+
+/// `would_release`, `would_shorten`…, or the outcome that is known already.
+QString plannedName(LockAct act, ReleaseOutcome expected)
+{
+    if (expected != ReleaseOutcome::Released && expected != ReleaseOutcome::Done)
+        return releaseOutcomeName(expected);
+    return QStringLiteral("would_") + QString(lockActName(act)).replace(QLatin1Char('-'), QLatin1Char('_'));
+}
+
+void writeTokenOrNull(JsonWriter& json, bool hasToken, const QByteArray& token)
+{
+    if (hasToken)
+        return json.bytes("token", token);
+    json.name("token");
+    json.null();
+}
+
+/// Of independent masters: what each one has, and what would become of it there.
+void writeForecasts(JsonWriter& json, const LockInspection& found, const ForceReleaseTarget& target)
+{
+    if (found.nodes.isEmpty())
+        return;
+    json.name("nodes");
+    json.beginArray();
+    for (const NodeForecast& node : forecastNodes(found.nodes, target)) {
+        json.beginObject();
+        json.name("node");
+        json.string(node.look.node);
+        writeTokenOrNull(json, node.look.exists && node.look.hasToken, node.look.token);
+        json.name("ttl_ms");
+        json.integerOrNull(node.look.ttlMs >= 0 ? std::optional(node.look.ttlMs) : std::nullopt);
+        json.name("outcome");
+        json.string(plannedName(target.act, node.outcome));
+        json.name("error");
+        node.look.error ? json.string(errorMessage(*node.look.error)) : json.null();
+        json.endObject();
+    }
+    json.endArray();
+}
+
+/// The other selected holders, one on each line, and how many holders are not selected.
+QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype kept)
+{
+    constexpr qsizetype mostHolders = 20;
+    QString text;
+    for (const ForceReleaseResult& holder : expected.mid(1, mostHolders)) {
+        text += holder.target.key == expected.first().target.key
+            ? Cli::tr("  and holder %1").arg(displayText(holder.target.expectedToken))
+            : Cli::tr("  and key %1, which has the same token and expiry time").arg(displayText(holder.target.key));
+        if (holder.outcome != expected.first().outcome)
+            text += QStringLiteral(": ") + plannedText(holder);
+        text += QLatin1Char('\n');
+    }
+    if (expected.size() > mostHolders + 1)
+        text += Cli::tr("  and %1 more holders").arg(expected.size() - mostHolders - 1) + QLatin1Char('\n');
+    if (kept > 0)
+        text += Cli::tr("  other holders that will keep the lock: %1").arg(kept) + QLatin1Char('\n');
+    return text;
+}
+
+QString hintsText(const QList<OwnerHint>& hints)
+{
+    QStringList parts;
+    for (const OwnerHint& hint : hints)
+        parts << QString::fromUtf8(hint.name) + QLatin1Char(' ') + hint.value;
+    return displayText(parts.join(QStringLiteral(", ")).toUtf8());
+}
+
+QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& expected)
+{
+    const LockInspection found = describeHolder(candidate.found, expected.target.expectedToken);
+    const QString holder = found.hasToken ? displayText(found.token) : QStringLiteral("-");
+    const QString left = !found.exists ? QStringLiteral("-")
+        : found.ttlMs < 0              ? Cli::tr("no TTL")
+                                       : durationText(Milliseconds(found.ttlMs));
+    return Cli::tr("%1: %2; holder %3 %4; remaining %5")
+               .arg(displayText(candidate.seen.key), plannedText(expected), holder, hintsText(found.owner), left)
+        + QLatin1Char('\n');
+}
+
+QString afterwardsText(const LockInspection& seen)
+{
+    if (!seen.exists)
+        return Cli::tr("the lock is now gone");
+    if (!seen.hasToken)
+        return Cli::tr("the lock is now held");
+    return Cli::tr("the lock is now held with token %1").arg(displayText(seen.token));
+}
+
+void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index, const ForceReleaseResult& expected)
+{
+    const ForceReleaseTarget& target = expected.target;
+    const LockInspection found = describeHolder(review.at(index).found, target.expectedToken);
+    json.beginObject();
+    json.bytes("key", target.key);
+    json.name("family");
+    json.string(FamilyRegistry::instance().name(target.family));
+    writeTokenOrNull(json, found.hasToken, found.token);
+    json.name("ttl_ms");
+    json.integerOrNull(found.ttlMs >= 0 ? std::optional(found.ttlMs) : std::nullopt);
+    json.name("outcome");
+    json.string(plannedName(target.act, expected.outcome));
+    json.name("act");
+    json.string(lockActName(target.act));
+    json.name("reason");
+    json.stringOrNull(expected.error ? errorMessage(*expected.error) : QString());
+    json.name("doubt");
+    json.stringOrNull(review.cautionAt(index, ReleaseCaution::MayBeNoLock));
+    json.name("no_way_back");
+    json.stringOrNull(review.cautionAt(index, ReleaseCaution::NoWayBack));
+    json.name("new_ttl_ms");
+    json.integerOrNull(needsTtl(target.act) && target.ttlMs >= 0 ? std::optional(target.ttlMs) : std::nullopt);
+    json.name("warnings");
+    json.beginArray();
+    for (const QString& warning : review.warningsAt(index))
+        json.string(warning);
+    json.endArray();
+    writeForecasts(json, found, target);
+    if (found.exists && review.at(index).impact)
+        writeImpactJson(json, *review.at(index).impact, target);
+    json.endObject();
+}
+
+QString undoCommand(const ForceReleaseResult& result, const CommandTarget& target)
+{
+    const int database = result.target.place.database;
+    return SuggestedCommand("restore")
+        .argument(QByteArray::number(result.auditId))
+        .database(database < 0 ? target.database : database)
+        .text(target);
+}
+
+QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
+
+QString restoreOutcomeText(const RestoreResult& result)
+{
+    switch (result.outcome) {
+    case RestoreOutcome::Restored:
+        return Cli::tr("restored; remaining %1").arg(restoredTtlText(result.ttlMs));
+    case RestoreOutcome::Possible:
+        return Cli::tr("to be restored on %1, database %2; remaining %3")
+            .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
+    case RestoreOutcome::KeyExists:
+        if (result.isTtlChange)
+            return Cli::tr(
+                "not restored: the lock has been renewed, released or acquired again since its TTL was changed");
+        if (result.isOneHolder)
+            return Cli::tr("not restored: the lock has been acquired again since it was released");
+        return Cli::tr("left alone: the key exists and has a holder");
+    case RestoreOutcome::Expired:
+        return Cli::tr("left alone: the lock would already have expired");
+    case RestoreOutcome::Refused:
+        return Cli::tr("nothing was done");
+    case RestoreOutcome::OutcomeUnknown:
+        break;
+    }
+    return Cli::tr("outcome unknown, not retried");
+}
+
+} // namespace
+
+QByteArray planText(const ReleaseReview& review, PlanDetail detail)
+{
+    if (review.count() == 0)
+        return Cli::tr("no lock matches").toUtf8() + '\n';
+    QString text;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
+        const ForceReleaseTarget& target = expected.first().target;
+        const qsizetype kept = review.forecast(i).isSent() ? review.keptHoldersAt(i) : 0;
+        text += lockLine(candidate, expected.first()) + otherHoldersText(expected, kept);
+        for (const NodeForecast& node : forecastNodes(candidate.found.nodes, target))
+            text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
+        if (candidate.found.exists && candidate.impact)
+            text += QString::fromUtf8(impactText(*candidate.impact, target, detail));
+        for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
+            text += actShellCommand(other.target, candidate.found.node) + QLatin1Char('\n');
+    }
+    return text.toUtf8();
+}
+
+QByteArray batchPlanText(const ReleaseReview& review)
+{
+    constexpr int longestToken = 20;
+    QString text;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
+        const bool isSent = review.forecast(i).isSent();
+        const LockInspection found = describeHolder(candidate.found, expected.first().target.expectedToken);
+        QStringList parts { plannedText(expected.first()) };
+        if (isSent) {
+            const QString owner = ownerText(found.owner);
+            parts = { owner.isEmpty() ? displayText(found.token, longestToken) : displayText(owner.toUtf8()),
+                restoredTtlText(found.ttlMs) };
+        }
+        if (candidate.namesDatabase)
+            parts += QStringLiteral("db %1").arg(candidate.seen.database);
+        text += displayText(candidate.seen.key) + QStringLiteral(": ") + parts.join(QStringLiteral("; "))
+            + QLatin1Char('\n') + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
+        const QList<ImpactLine> facts
+            = isSent && candidate.impact ? impactLines(*candidate.impact).all() : QList<ImpactLine>();
+        for (const ImpactLine& fact : facts) {
+            if (fact.worrying)
+                text += QStringLiteral("  ! ") + fact.text + QLatin1Char('\n');
+        }
+    }
+    return text.toUtf8();
+}
+
+QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection)
+{
+    JsonWriter json;
+    json.beginObject();
+    json.name("dry_run");
+    json.boolean(true);
+    json.name("targets");
+    json.beginArray();
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        for (const ForceReleaseResult& expected : review.expectedOutcomesAt(i))
+            writeTarget(json, review, i, expected);
+    }
+    json.endArray();
+    json.name("possible");
+    json.integer(selection.possibleCount());
+    writeCoverage(json, selection.coverage());
+    json.endObject();
+    return json.take() + '\n';
+}
+
+QStringList cautionLines(const ReleaseReview& review)
+{
+    QStringList lines;
+    for (const ReleaseCaution caution : releaseCautions) {
+        for (qsizetype i = 0; i < review.count(); ++i) {
+            if (const QString why = review.cautionAt(i, caution); !why.isEmpty())
+                lines.append(displayText(review.at(i).seen.key) + QStringLiteral(": ") + cautionText(caution, { why }));
+        }
+    }
+    return lines;
+}
+
+QStringList warningLines(const ReleaseReview& review, PlanDetail detail)
+{
+    QStringList lines;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        for (const QString& warning :
+            candidate.impact&& detail != PlanDetail::Brief ? QStringList() : review.warningsAt(i))
+            lines.append(displayText(candidate.seen.key) + QStringLiteral(": ") + warning);
+    }
+    return lines;
+}
+
+Confirmation confirmationOf(const ReleaseReview& review, Environment environment)
+{
+    const QString act = actEffect(review.act().act, review.act().ttlMs);
+    const QString fingerprint = confirmationFingerprint(review.targets());
+    QString question = review.targetCount() == 1
+        ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
+        : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
+    const QList<ForceReleaseTarget> targets = review.targets();
+    if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
+        question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
+    else if (targets.size() > review.targetCount())
+        question += QLatin1Char(' ') + Cli::tr("Selected keys: %1.").arg(targets.size());
+    if (environment != Environment::Production)
+        return { question + QLatin1Char(' ') + Cli::tr("Type yes: "), "yes" };
+    question += QLatin1Char(' ') + Cli::tr("Type the last four characters of the fingerprint %1: ").arg(fingerprint);
+    return { question, fingerprint.right(confirmationLength).toLatin1() };
+}
+
+QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target)
+{
+    QString text;
+    for (const ForceReleaseResult& result : results) {
+        text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result.outcome);
+        if (result.target.isOneOfSeveral && !result.target.expectedToken.isEmpty())
+            text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
+        else if (result.outcome == ReleaseOutcome::HolderChanged)
+            text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
+        if (result.outcome == ReleaseOutcome::Done && result.target.act == LockAct::TakeOver)
+            text += QStringLiteral(" (") + displayText(result.target.newToken) + QLatin1Char(')');
+        if (result.outcome == ReleaseOutcome::Done && needsTtl(result.target.act))
+            text += QStringLiteral("; ") + Cli::tr("remaining %1").arg(restoredTtlText(result.target.ttlMs));
+        if (result.error)
+            text += QStringLiteral(": ")
+                + (result.outcome == ReleaseOutcome::HolderChanged ? result.error->detail : errorNote(*result.error));
+        for (const NodeRelease& node : result.nodes) {
+            text += QStringLiteral("\n  ") + node.node + QStringLiteral(": ") + outcomeText(node.outcome);
+            if (node.error)
+                text += QStringLiteral(": ") + errorMessage(*node.error);
+        }
+        for (const QByteArray& key : result.left)
+            text += QStringLiteral("; ") + Cli::tr("left alone: %1").arg(displayText(key));
+        if (result.canRestore && result.auditId > 0)
+            text += QStringLiteral(" (") + Cli::tr("to undo: %1").arg(undoCommand(result, target)) + QLatin1Char(')');
+        if (!result.noWayBack.isEmpty())
+            text += QStringLiteral("; ") + Cli::tr("the lock cannot be restored: %1").arg(result.noWayBack);
+        if (result.next)
+            text += QStringLiteral(". ") + nextHolderText(*result.next);
+        if (result.afterwards)
+            text += QStringLiteral("; ") + afterwardsText(*result.afterwards);
+        text += QLatin1Char('\n');
+    }
+    return text.toUtf8();
+}
+
+QByteArray restoreText(const RestoreResult& result)
+{
+    QString text = displayText(result.key) + QStringLiteral(": ") + restoreOutcomeText(result);
+    if (result.error)
+        text += QStringLiteral(": ") + errorNote(*result.error);
+    for (const NodeRestore& node : result.nodes) {
+        text += QStringLiteral("\n  ") + node.node + QStringLiteral(": ") + restoreOutcomeName(node.outcome);
+        if (node.error)
+            text += QStringLiteral(": ") + errorMessage(*node.error);
+    }
+    if (result.afterwards)
+        text += QStringLiteral("; ")
+            + (result.afterwards->exists ? Cli::tr("the key now exists") : Cli::tr("the key does not exist"));
+    return text.toUtf8() + '\n';
+}
+
+QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection)
+{
+    QByteArray text = "{\"results\":[";
+    for (qsizetype i = 0; i < results.size(); ++i)
+        text += (i > 0 ? "," : "") + releaseResultToJson(results.at(i));
+    JsonWriter rest;
+    rest.beginObject();
+    rest.name("possible");
+    rest.integer(selection.possibleCount());
+    writeCoverage(rest, selection.coverage());
+    rest.endObject();
+    return text + "]," + rest.take().sliced(1) + '\n';
+}
+
+QString leftOutText(qsizetype possible)
+{
+    if (possible == 0)
+        return {};
+    return Cli::tr(
+        "left out: %n matching keys that may not be locks (use --possible to include them)", nullptr, int(possible));
+}
+
+int statusOf(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection)
+{
+    // Where all that was selected is doubtful, nothing was done of what was wanted.
+    int status = (results.isEmpty() && selection.possibleCount() > 0) || !selection.coverage().isComplete() ? 1 : 0;
+    for (const ForceReleaseResult& result : results) {
+        const bool byServer = result.error && exitStatus(result.error->kind) == refusedStatus;
+        if (result.outcome == ReleaseOutcome::Refused && byServer)
+            return refusedStatus;
+        const bool well = result.outcome == ReleaseOutcome::Released || result.outcome == ReleaseOutcome::Done
+            || result.outcome == ReleaseOutcome::Unneeded;
+        if (!well)
+            status = 1;
+    }
+    return status;
+}
+
+} // namespace lockscope::cli

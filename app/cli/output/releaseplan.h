@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/output/releaseimpact.h"
+#include "connections/suggestedcommand.h"
+#include "operations/model/restorerequest.h"
+#include "operations/release/releaseselection.h"
+#include "redis/environment.h"
+
+namespace lockscope::cli {
+
+// A force-release in words, before it and after it. What is decided, ReleaseReview decides.
+
+/// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
+[[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail);
+/// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
+[[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
+/// `{"dry_run":true,"targets":[…],"possible":…}`
+[[nodiscard]] QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection);
+/// What needs a yes of its own, a line each; none: nothing does.
+[[nodiscard]] QStringList cautionLines(const ReleaseReview& review);
+/// The warnings that planText() does not contain at this level of detail, a line each.
+[[nodiscard]] QStringList warningLines(const ReleaseReview& review, PlanDetail detail);
+
+/// The last question before the act, and the answer to it.
+struct Confirmation {
+    QString question;
+    QByteArray expected; ///< yes; in production the end of the fingerprint, which no habit types
+};
+[[nodiscard]] Confirmation confirmationOf(const ReleaseReview& review, Environment environment);
+
+/// A line a lock, with what `restore` takes.
+[[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target);
+/// What came of putting a lock back, in a line.
+[[nodiscard]] QByteArray restoreText(const RestoreResult& result);
+/// `{"results":[…],"possible":…}`
+[[nodiscard]] QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection);
+/// How many were left out, and what takes them; empty where none was.
+[[nodiscard]] QString leftOutText(qsizetype possible);
+/// The exit status for what came of the locks, or will come of them.
+[[nodiscard]] int statusOf(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection);
+
+} // namespace lockscope::cli

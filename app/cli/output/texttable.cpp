@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/output/texttable.h"
+
+#include "cli/output/locktext.h"
+
+#include <algorithm>
+#include <climits>
+#include <numeric>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr size_t mostKeptRows = 4'000;
+constexpr int columnGap = 2;
+constexpr int detailIndent = 5;
+
+/// Shortens text as displayText() does, so that commands accept a shortened key or token.
+QString withoutMiddle(const QString& text, int cells)
+{
+    if (cellWidth(text) <= cells)
+        return text;
+    const std::u32string all = text.toStdU32String();
+    for (size_t kept = std::min(size_t(cells), all.size()) - 1;; --kept) {
+        const size_t head = kept * 2 / 3;
+        QString cut
+            = QString::fromStdU32String(all.substr(0, head) + U'\u2026' + all.substr(all.size() - (kept - head)));
+        if (kept == 0 || cellWidth(cut) <= cells)
+            return cut;
+    }
+}
+
+} // namespace
+
+TextTable::TextTable(std::vector<Column> columns, Writer write)
+    : m_columns(std::move(columns))
+    , m_write(std::move(write))
+    , m_widths(m_columns.size(), 0)
+{
+}
+
+void TextTable::fitTo(const TerminalStyle& style, std::vector<Cut> cuts)
+{
+    m_style = style;
+    m_cuts = std::move(cuts);
+}
+
+void TextTable::add(Row row, Tone tone, QStringList details)
+{
+    for (size_t i = 0; i < row.size(); ++i) {
+        const int widest = m_columns[i].widest;
+        const int width = cellWidth(row[i]);
+        m_widths[i] = std::max(m_widths[i], widest > 0 ? std::min(width, widest) : width);
+    }
+    m_lines.push_back({ std::move(row), tone, std::move(details) });
+    if (m_lines.size() >= mostKeptRows)
+        flush();
+}
+
+std::vector<int> TextTable::fittedWidths() const
+{
+    std::vector<int> widths = m_widths;
+    int excess = std::accumulate(widths.begin(), widths.end(), columnGap * (int(widths.size()) - 1)) - m_style.width;
+    size_t applied = 0;
+    for (; applied < m_cuts.size() && excess > 0 && m_style.width > 0; ++applied) {
+        const Cut& cut = m_cuts[applied];
+        int& width = widths[cut.column];
+        const int narrowed = std::min(width, cut.narrowest == 0 ? -columnGap : std::max(cut.narrowest, width - excess));
+        excess -= width - narrowed;
+        width = narrowed;
+    }
+    // Hiding a column may free more than was needed. The columns that were cut last get the rest.
+    while (applied-- > 0 && excess < 0) {
+        const size_t column = m_cuts[applied].column;
+        const int returned = widths[column] < 0 ? 0 : std::min(-excess, m_widths[column] - widths[column]);
+        widths[column] += returned;
+        excess += returned;
+    }
+    return widths;
+}
+
+void TextTable::flush()
+{
+    const std::vector<int> widths = fittedWidths();
+    QString text;
+    for (const auto& [row, tone, details] : m_lines) {
+        QString line;
+        for (size_t i = 0; i < row.size(); ++i) {
+            if (widths[i] < 0)
+                continue;
+            const QString cell = widths[i] < m_widths[i] ? withoutMiddle(row[i], widths[i]) : row[i];
+            const int width = std::max(widths[i], m_columns[i].widest > 0 ? cellWidth(cell) : 0);
+            line += fitted(cell, width, m_columns[i].isRightAligned) + QString(columnGap, u' ');
+        }
+        while (line.endsWith(QLatin1Char(' ')))
+            line.chop(1);
+        text += m_style.painted(line, tone) + QLatin1Char('\n');
+        for (const QString& detail : details)
+            text += hangingLines({}, detail, detailIndent, m_style.width > 0 ? m_style.width : INT_MAX);
+    }
+    m_lines.clear();
+    if (!text.isEmpty())
+        m_write(text.toUtf8());
+}
+
+QString hangingLines(const QString& left, const QString& text, int column, int width)
+{
+    const QString indent(column, u' ');
+    const bool hasOwnLine = !left.isEmpty() && cellWidth(left) + 1 >= column;
+    QString lines = hasOwnLine ? QString(left + u'\n' + indent) : fitted(left, column);
+    int used = column;
+    for (const QString& word : text.split(QLatin1Char(' '))) {
+        if (used > column && used + 1 + cellWidth(word) > width) {
+            lines += u'\n' + indent;
+            used = column;
+        } else if (used > column) {
+            lines += QLatin1Char(' ');
+            ++used;
+        }
+        lines += word;
+        used += cellWidth(word);
+    }
+    return lines + QLatin1Char('\n');
+}
+
+} // namespace lockscope::cli

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/session/lockedchild.h"
+#include "cli/output/clitext.h"
+
+#include "base/diagnosis.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+
+#include <algorithm>
+#include <csignal>
+
+using namespace std::chrono_literals;
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr int notStartedStatus = 127; // as shells say it
+constexpr auto releasePause = 200ms;
+constexpr auto killGrace = 5000ms;
+
+Milliseconds untilNow(SteadyTime instant)
+{
+    return std::max(0ms, std::chrono::ceil<Milliseconds>(instant - steadyNow()));
+}
+
+} // namespace
+
+LockedChild::LockedChild(Session& session, const AcquireGrant& grant)
+    : m_session(session)
+    , m_lease(
+          grant, true, [&session](const ExtendRequest& request) { return session.deployment().extend(request); },
+          SystemClock::instance())
+{
+    connect(&m_lease, &OwnLease::lost, this, &LockedChild::lose);
+    SignalWatcher& signalWatcher = session.signalWatcher();
+    signalWatcher.catchJobSignals();
+    connect(&signalWatcher, &SignalWatcher::terminationRequested, this, &LockedChild::passOn);
+    connect(&signalWatcher, &SignalWatcher::stopRequested, this, &LockedChild::stop);
+    connect(&signalWatcher, &SignalWatcher::jobSignal, this, [this](int signal, bool fromTerminal) {
+        if (signal == SIGCONT)
+            goOn();
+        else
+            m_process.passOn(signal, fromTerminal);
+    });
+}
+
+int LockedChild::run(const QStringList& command)
+{
+    QEventLoop loop;
+    connect(&m_process, &CommandProcess::finished, &loop, &QEventLoop::quit);
+    // Not the token: children of the command and whoever reads their environment have no use for it.
+    if (m_lease.grant().fence)
+        m_process.setVariable(QStringLiteral("LOCKSCOPE_FENCE"), QString::number(*m_lease.grant().fence));
+    const bool started = m_process.start(command);
+    if (started && m_process.isRunning())
+        loop.exec();
+    m_lease.stop();
+    if (!started)
+        m_session.streams().err->write(
+            errorText(makeError(ErrorKind::Usage, command.first() + QStringLiteral(": ") + m_process.errorText()), {},
+                m_session.invocation().json));
+    release();
+    if (m_lost)
+        return 1;
+    return started ? m_process.exitStatus() : notStartedStatus;
+}
+
+void LockedChild::lose(const Error& error)
+{
+    m_lost = true;
+    const std::optional<Error>& renewalError = m_lease.renewalError();
+    Error lost = makeError(error.kind == ErrorKind::Expired ? ErrorKind::Expired : ErrorKind::NotHeld,
+        Cli::tr("the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds"));
+    if (const QString reason = error.kind == lost.kind ? error.detail : errorMessage(error); !reason.isEmpty())
+        lost.detail += QStringLiteral(" (%1)").arg(reason);
+    if (renewalError && error.kind == ErrorKind::Expired) {
+        // The cause is the failed renewal, and so is the remedy: a longer TTL would not have helped.
+        lost.trouble = troubleOf(*renewalError);
+        lost.command = renewalError->command;
+        lost.elsewhere = renewalError->elsewhere;
+        lost.detail += QStringLiteral("; ")
+            + Cli::tr("the last renewal failed: %1")
+                  .arg(lost.trouble == Trouble::None ? errorMessage(*renewalError) : renewalError->detail);
+    } else if (m_lease.isExtending() && error.kind == ErrorKind::Expired) {
+        lost.detail += QStringLiteral("; ") + Cli::tr("the server did not reply to the last renewal in time");
+    }
+    m_session.streams().err->write(errorText(lost, m_session.invocation().command, m_session.invocation().json));
+    m_process.end(killGrace);
+}
+
+void LockedChild::passOn(int signal, bool fromTerminal)
+{
+    if (m_process.isRunning())
+        m_process.passOn(signal, fromTerminal);
+    else
+        m_isGivingUp = true;
+}
+
+// While we stand still nobody renews: the command stands still as well.
+void LockedChild::stop(bool fromTerminal)
+{
+    m_process.passOn(SIGTSTP, fromTerminal);
+    ::raise(SIGSTOP);
+}
+
+// The lease may have ended meanwhile. The command goes on only if it has not.
+void LockedChild::goOn()
+{
+    if (!m_process.isRunning())
+        return;
+    m_lease.checkValidity();
+    if (m_lost)
+        return;
+    m_process.passOn(SIGCONT, false);
+    m_lease.extend();
+}
+
+void LockedChild::pause()
+{
+    QEventLoop loop;
+    QTimer::singleShot(releasePause, &loop, &QEventLoop::quit);
+    connect(&m_session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
+    loop.exec();
+}
+
+Status LockedChild::releaseOnce()
+{
+    const Status released = m_session.await(
+        m_session.deployment().release({ m_lease.grant().key, m_lease.grant().token, m_lease.grant().place }),
+        Milliseconds(0), false);
+    if (released || released.error().kind != ErrorKind::OutcomeUnknown)
+        return released;
+    return lookAfterRelease(released);
+}
+
+// After a lost answer a look says what became of the release: it is sent again only where the lock is seen to be ours
+// still.
+Status LockedChild::lookAfterRelease(const Status& released)
+{
+    while (!m_isGivingUp && untilNow(m_lease.grant().validUntil) > 0ms) {
+        const Result<LockInspection> seen = m_session.await(
+            m_session.deployment().inspect({ m_lease.grant().key, m_lease.grant().place }), Milliseconds(0), false);
+        if (seen && (!seen->exists || !seen->hasToken || seen->token != m_lease.grant().token))
+            return {};
+        if (seen || !isPassing(seen.error().kind))
+            break;
+        pause();
+    }
+    return released;
+}
+
+void LockedChild::release()
+{
+    // As long as the lease runs; after that nothing is left of it.
+    const SteadyTime giveUpAt = m_lease.grant().validUntil;
+    bool wasPartial = false; // some masters have released it, and the others could not be asked
+    Status released = releaseOnce();
+    while (!released && !m_lost && !m_isGivingUp && isPassing(released.error().kind) && steadyNow() < giveUpAt) {
+        wasPartial = wasPartial || released.error().kind == ErrorKind::NoQuorum;
+        pause();
+        released = releaseOnce();
+    }
+    if (released || m_lost || (wasPartial && released.error().kind == ErrorKind::Expired))
+        return;
+    Error error = released.error();
+    if (const Milliseconds left = untilNow(giveUpAt); left > 0ms && error.kind != ErrorKind::NotHeld)
+        error.detail += (error.detail.isEmpty() ? QString() : QStringLiteral("; "))
+            + Cli::tr("the lock was not released and will expire in %1").arg(durationText(left));
+    m_session.streams().err->write(errorText(error, m_session.invocation().command, m_session.invocation().json));
+    m_lost = released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired;
+}
+
+} // namespace lockscope::cli

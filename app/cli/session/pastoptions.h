@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/options/option.h"
+#include "cli/session/session.h"
+#include "recording/historytext.h"
+
+namespace lockscope::cli {
+
+/// `--in FILE`: a recording other than the connection's own.
+[[nodiscard]] Option recordingOption(QString& file);
+/// The one that is named, else that of the servers. A signal ends whatever is read of it: Recording::wasEnded().
+/// Errors: Unreadable, where there is none also how to get one.
+[[nodiscard]] Result<Recording> openRecording(Session& session, const QString& file);
+/// What --match, --family and --db ask of the past.
+[[nodiscard]] HistoryQuery pastQuery(const Invocation& invocation);
+
+} // namespace lockscope::cli

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/session/progress.h"
+
+#include "base/durationtext.h"
+#include "cli/session/session.h"
+
+namespace lockscope::cli {
+
+Progress::Progress(Session& session, const QString& activity, Milliseconds limit)
+    : m_session(session)
+{
+    const SteadyTime begin = SystemClock::instance().now();
+    m_timer.callOnTimeout(&session, [this, activity, limit, begin] {
+        const QString elapsed
+            = durationText(std::chrono::round<std::chrono::seconds>(SystemClock::instance().now() - begin));
+        m_session.showStatus(limit.count() > 0
+                ? QStringLiteral("%1 (%2 / %3)").arg(activity, elapsed, durationText(limit))
+                : QStringLiteral("%1 (%2)").arg(activity, elapsed));
+    });
+    m_timer.start(std::chrono::seconds(1));
+}
+
+Progress::~Progress() { m_session.showStatus({}); }
+
+} // namespace lockscope::cli

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/options/invocation.h"
+#include "cli/options/option.h"
+
+#include <vector>
+
+namespace lockscope::cli {
+
+/// The options that every command has.
+[[nodiscard]] std::vector<Option> sharedOptions(Invocation& invocation);
+
+// Options that several commands have.
+[[nodiscard]] Option databasesOption(Invocation& invocation); ///< one or many
+[[nodiscard]] Option oneDatabaseOption(Invocation& invocation); ///< only one is taken
+[[nodiscard]] Option budgetOption(Invocation& invocation);
+/// `--deep`: disables sampling.
+[[nodiscard]] Option deepOption(Invocation& invocation);
+[[nodiscard]] Option armOption(Invocation& invocation);
+[[nodiscard]] Option reasonOption(Invocation& invocation);
+/// The length of a lease. A bare number that is hardly meant as milliseconds is remarked upon.
+[[nodiscard]] Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const QString& summary);
+[[nodiscard]] std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArray>& token);
+[[nodiscard]] std::vector<Option> confirmationOptions(Invocation& invocation); ///< --dry-run, --yes
+
+/// Once all options are read: looks up servers, passwords, families and databases. Also reads `$LOCKSCOPE_URI`,
+/// `$REDISCLI_AUTH`, `$LOCKSCOPE_AUDIT_FILE`, `$LOCKSCOPE_ENVIRONMENT`. Errors: Usage, Unreadable, Storage.
+[[nodiscard]] Status settleTargets(Invocation& invocation);
+/// A copy of `shared`, which has `--deployment` options, for the saved connection `name`. The connection's password
+/// command is not run. Errors: as settleTargets().
+[[nodiscard]] Result<Invocation> settleDeployment(const Invocation& shared, const QString& name);
+/// The servers that the options or `$LOCKSCOPE_URI` name, with only the passwords that their URIs contain. Errors:
+/// Usage.
+[[nodiscard]] Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed);
+/// Uses the key patterns of the saved connection unless --match was given.
+void applySavedPatterns(Invocation& invocation);
+
+} // namespace lockscope::cli

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/session/tracesteps.h"
+
+#include "cli/output/clitext.h"
+#include "cli/session/session.h"
+#include "cli/session/terminalprompt.h"
+#include "families/familyregistry.h"
+#include "reports/tracetext.h"
+
+#include <csignal>
+
+namespace lockscope::cli {
+
+Status prepareTrace(const Session& session, TraceRequest& request, std::optional<QString>& namesFile)
+{
+    const Invocation& given = session.invocation();
+    TraceScope& scope = request.scope;
+    if (!given.arguments.isEmpty())
+        scope.key = given.key();
+    scope.databases = given.deployment.watch.databases.numbers;
+    scope.matches = given.deployment.watch.matches;
+    scope.families.clear();
+    for (const FamilyId family : given.deployment.watch.families)
+        scope.families += FamilyRegistry::instance().name(family);
+    request.reason = given.reason;
+    const std::optional<QString> path = std::exchange(namesFile, {});
+    if (!path)
+        return {};
+    const Result<HostNames> names = HostNames::load(*path);
+    if (!names && names.error().kind == ErrorKind::Usage)
+        return fail(ErrorKind::Usage, QStringLiteral("--names %1: %2").arg(*path, names.error().detail));
+    if (!names)
+        return fail(names.error());
+    scope.names = *names;
+    return {};
+}
+
+Result<bool> askForTrace(Session& session, const TraceRequest& request)
+{
+    const Invocation& given = session.invocation();
+    // With --yes the trace's own check is enough, unless somebody can read the measurements.
+    if (given.yes && (given.quiet || given.json))
+        return true;
+    const Result<TracePreflight> preflight = session.await(session.deployment().preflightTrace(request));
+    if (!preflight)
+        return fail(preflight.error());
+    if (!preflight->risks.isEmpty() && !request.force)
+        return fail(ErrorKind::Busy, preflight->risks.join(u' '));
+    const QStringList lines = QStringList(tracePreflightText(*preflight, request)) + preflight->risks;
+    session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
+    if (given.yes)
+        return true;
+    const QString question = session.environmentPrefix() + Cli::tr("Start the trace? [y/N] ");
+    const QByteArray answer
+        = TerminalPrompt().ask(session, question, TerminalPrompt::Echo::On).value_or(QByteArray()).trimmed().toLower();
+    return answer == "y" || answer == "yes";
+}
+
+bool isUnsafeTrace(const Error& error) { return error.kind == ErrorKind::Busy && error.serverCode.isEmpty(); }
+
+Result<TraceReport> runTrace(Session& session, const TraceRequest& request)
+{
+    Deployment& deployment = session.deployment();
+    SignalWatcher& watcher = session.signalWatcher();
+    const QObject scope;
+    bool isSuspending = false;
+    watcher.catchStops();
+    QObject::connect(&watcher, &SignalWatcher::stopRequested, &scope, [&deployment, flag = &isSuspending] {
+        *flag = true;
+        deployment.stopTrace(TraceStop::Suspended);
+    });
+    QObject::connect(&watcher, &SignalWatcher::terminationRequested, &scope,
+        [&deployment] { deployment.stopTrace(TraceStop::Cancelled); });
+    TraceRequest consented = request;
+    consented.hasConsent = true;
+    Result<TraceReport> report = session.await(deployment.trace(consented), Milliseconds(0), false);
+    // MONITOR is disconnected, so the process may stop now.
+    std::signal(SIGTSTP, SIG_DFL);
+    if (isSuspending)
+        ::raise(SIGSTOP);
+    return report;
+}
+
+} // namespace lockscope::cli

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tui/lockanswers.h"
+
+#include "assessment/assessmenttext.h"
+#include "base/text/bytetext.h"
+#include "cli/output/clitext.h"
+#include "cli/output/locktext.h"
+#include "cli/tui/boardcolumns.h"
+#include "locks/lockage.h"
+#include "operations/release/acttext.h"
+
+#include <QDateTime>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr size_t mostHolders = 5;
+
+QString tokenAndHints(const QByteArray& token, const QList<OwnerHint>& hints)
+{
+    QStringList parts;
+    for (const OwnerHint& hint : hints) {
+        if (hint.name != "created_at") // since when has a line of its own
+            parts += QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8());
+    }
+    parts += Cli::tr("token %1").arg(displayText(token));
+    return parts.join(QStringLiteral(", "));
+}
+
+QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impact)
+{
+    const QString question = Cli::tr("Holder");
+    if (impact && !impact->seen.exists)
+        return { { question, Cli::tr("the lock is no longer held"), TextStyle::Good } };
+    if (!impact)
+        return { { question, boardCell(*watched, LockColumn::Owner, {}, {}), TextStyle::Strong } };
+    const LockInspection& seen = impact->seen;
+    if (!seen.held)
+        return { { question, Cli::tr("the lock is not held at this time") } };
+    QList<LockAnswer> answers { { question,
+        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder information could not be read"),
+        TextStyle::Strong } };
+    if (const LookedVotes votes = lookedVotes(seen); votes.winning < votes.quorum)
+        answers += { {},
+            Cli::tr("only %1 of %2 masters agree: there is no quorum, so the lock is not held")
+                .arg(votes.winning)
+                .arg(seen.nodes.size()),
+            TextStyle::Warning };
+    for (size_t i = 1; i < std::min(seen.holders.size(), mostHolders); ++i)
+        answers += { {}, displayText(seen.holders[i].token), TextStyle::Strong };
+    if (const quint64 count = std::max<quint64>(seen.holderCount, seen.holders.size()); count > mostHolders)
+        answers += { {}, Cli::tr("and %1 more").arg(count - mostHolders) };
+    return answers;
+}
+
+QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now, qint64 nowMs)
+{
+    const bool isInspected = impact && impact->seen.heldMs >= 0;
+    if (!isInspected && !watched)
+        return Cli::tr("unknown: neither the key nor the token contains an acquisition time");
+    // The watch has the better evidence: it read the idle time first, and may have observed the acquisition.
+    const SteadyTime since = watched ? watched->heldSince() : impact->seen.at - Milliseconds(impact->seen.heldMs);
+    const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
+    const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
+    const bool mayBeOver = watched && watched->state == LockState::Stale;
+    const QString held = watched ? wholeSeconds(watched->heldFor(now)) + heldMark(*watched) : wholeSeconds(age);
+    if (watched ? since != watched->acquiredAt : bound == HeldBound::AtLeast)
+        return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
+    if (bound == HeldBound::AtMost)
+        return Cli::tr("at most %1, based on the timestamp in the token").arg(held);
+    const QDateTime then = QDateTime::fromMSecsSinceEpoch(nowMs - age.count());
+    const bool isToday = then.date() == QDateTime::fromMSecsSinceEpoch(nowMs).date();
+    return Cli::tr("%1, for %2")
+        .arg(then.toString(isToday ? QStringLiteral("HH:mm:ss") : QStringLiteral("yyyy-MM-dd HH:mm:ss")),
+            mayBeOver ? QLatin1Char('>') + held : held);
+}
+
+/// The release preview, with the watch's latest evidence. Before the preview is read, the verdict stands alone.
+ImpactLines previewLines(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now)
+{
+    if (!impact) {
+        ImpactLines lines;
+        lines.alive = { Cli::tr("Alive?"), livenessText(*watched, assess(*watched, now), now) };
+        return lines;
+    }
+    ReleaseImpact latest = *impact;
+    if (watched) {
+        latest.known = *watched;
+        latest.seen.at = now;
+    }
+    return impactLines(latest);
+}
+
+QString endsText(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now)
+{
+    const bool hasTtl = watched ? watched->hasDeadline() : impact->seen.ttlMs >= 0;
+    if (!hasTtl)
+        return Cli::tr("never: the lock has no TTL");
+    return Cli::tr("in %1, unless it is renewed")
+        .arg(wholeSeconds(watched ? watched->remaining(now) : Milliseconds(impact->seen.ttlMs)));
+}
+
+} // namespace
+
+QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now, qint64 nowMs)
+{
+    if (!watched && !impact)
+        return {};
+    QList<LockAnswer> answers = whoHolds(watched, impact);
+    if (impact && !impact->seen.exists)
+        return answers;
+    ImpactLines facts = previewLines(watched, impact, now);
+    answers += { Cli::tr("Held since"), heldSinceText(watched, impact, now, nowMs) };
+    for (ImpactLine* line : { &facts.problem, &facts.client, &facts.alive }) {
+        if (const ImpactLine fact = std::exchange(*line, {}); !fact.text.isEmpty())
+            answers += { fact.subject, fact.text, fact.worrying ? TextStyle::Warning : TextStyle::Plain };
+    }
+    for (const QString& evidence : watched ? evidenceTexts(*watched, assess(*watched, now), now) : QStringList())
+        answers += { {}, evidence, TextStyle::Warning };
+    answers += { Cli::tr("Expires"), endsText(watched, impact, now),
+        watched && !watched->hasDeadline() ? TextStyle::Warning : TextStyle::Plain };
+    for (const ImpactLine& fact : facts.all())
+        answers += { fact.subject, fact.text, fact.worrying ? TextStyle::Warning : TextStyle::Plain };
+    for (const NodeLook& node : impact ? impact->seen.nodes : QList<NodeLook>())
+        answers += { Cli::tr("Master"), nodeLookText(node) };
+    if (impact) {
+        if (const QString missing = missingRightsText(*impact, LockAct::Release); !missing.isEmpty())
+            answers += { Cli::tr("Permissions"), missing, TextStyle::Bad };
+    }
+    return answers;
+}
+
+QStringList wrapped(const QString& text, int cells)
+{
+    QStringList lines;
+    QString line;
+    int used = 0;
+    for (const QString& word : text.split(QLatin1Char(' '))) {
+        const int width = cellWidth(word);
+        if (used > 0 && used + 1 + width > cells) {
+            lines += std::exchange(line, {});
+            used = 0;
+        }
+        if (used > 0) {
+            line += QLatin1Char(' ');
+            ++used;
+        }
+        for (const char32_t point : word.toStdU32String()) {
+            const QString character = QString::fromUcs4(&point, 1);
+            const int more = cellWidth(character);
+            if (used + more > cells) {
+                lines += std::exchange(line, {});
+                used = 0;
+            }
+            line += character;
+            used += more;
+        }
+    }
+    return lines << line;
+}
+
+} // namespace lockscope::cli

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tui/problemlines.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
+#include "cli/output/locktext.h"
+
+namespace lockscope::cli {
+
+QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most)
+{
+    constexpr int kindCells = 10;
+    QList<LockAnswer> lines;
+    for (const Problem& problem : report.problems) {
+        if (lines.size() == most)
+            break;
+        const QString kind = problemKindTitle(problem.kind);
+        const QStringList parts { fitted(kind, std::max(kindCells, cellWidth(kind))), problemSubject(problem),
+            problemSummary(problem) };
+        const bool blocks = problem.kind == ProblemKind::Deadlock || problem.isContended;
+        lines += { {}, parts.join(QStringLiteral("  ")),
+            problem.severity == TraceSeverity::Info ? TextStyle::Plain
+                : blocks                            ? TextStyle::Bad
+                                                    : TextStyle::Warning };
+    }
+    return lines;
+}
+
+} // namespace lockscope::cli

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "cli/tui/lockanswers.h"
+
+namespace lockscope::cli {
+
+/// One line for each of the first `most` problems.
+[[nodiscard]] QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most);
+
+} // namespace lockscope::cli

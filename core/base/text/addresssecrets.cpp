@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/addresssecrets.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype longestNamePart = 14;
+constexpr qsizetype longestUserName = 40;
+constexpr qsizetype longestStars = 3; // tells nothing of the length
+
+QString stars(qsizetype length) { return QString(std::min(length, longestStars), QLatin1Char('*')); }
+
+/// Between `://` and the `@` in front of the host. Characters that belong nowhere may stand in it: a `/` or `?` of a
+/// password ends the address, and the rest of the password is none the less secret.
+QString withoutUserInfo(const QString& text, LoneWord lone)
+{
+    static const QRegularExpression addresses(QStringLiteral("(?<=://)\\S+"));
+    static const QRegularExpression ways(QStringLiteral("[?&](?:ssh|kube)="));
+    QString result;
+    qsizetype from = 0;
+    for (auto found = addresses.globalMatch(text); found.hasNext();) {
+        const QRegularExpressionMatch address = found.next();
+        const qsizetype begin = address.capturedStart();
+        const QString rest = address.captured().section(ways, 0, 0);
+        static const QRegularExpression ends(QStringLiteral("[/?]"));
+        const qsizetype inPlace = rest.section(ends, 0, 0).lastIndexOf(QLatin1Char('@'));
+        const qsizetype at = inPlace >= 0 ? inPlace : rest.lastIndexOf(QLatin1Char('@'));
+        if (at <= 0)
+            continue;
+        const QString info = rest.left(at);
+        const qsizetype colon = info.indexOf(QLatin1Char(':'));
+        if (colon < 0 && lone == LoneWord::Judged && looksLikeUserName(info))
+            continue;
+        result += text.mid(from, begin - from) + info.left(colon + 1) + stars(info.size() - colon - 1);
+        from = begin + at;
+    }
+    return result + text.mid(from);
+}
+
+QString replaced(const QString& text, const QRegularExpression& secret)
+{
+    QString result;
+    qsizetype from = 0;
+    for (auto found = secret.globalMatch(text); found.hasNext();) {
+        const QRegularExpressionMatch match = found.next();
+        result += text.mid(from, match.capturedStart(1) - from) + stars(match.capturedLength(1));
+        from = match.capturedEnd(1);
+    }
+    return result + text.mid(from);
+}
+
+} // namespace
+
+bool looksLikeUserName(QStringView word)
+{
+    static const QRegularExpression name(
+        QStringLiteral("^[A-Z]?[a-z]{1,%1}([-_.]([a-z]{1,%1}|[0-9]{1,3}))*$").arg(longestNamePart));
+    return word.size() <= longestUserName && name.match(word.toString()).hasMatch() && !looksLikePassword(word);
+}
+
+bool looksLikePassword(QStringView word)
+{
+    static constexpr std::array<QLatin1StringView, 8> telling { QLatin1StringView("pass"), QLatin1StringView("pw"),
+        QLatin1StringView("secret"), QLatin1StringView("token"), QLatin1StringView("foobar"),
+        QLatin1StringView("letmein"), QLatin1StringView("changeme"), QLatin1StringView("hunter") };
+    static constexpr std::array<std::pair<char, char>, 6> disguises { std::pair('3', 'e'), std::pair('0', 'o'),
+        std::pair('1', 'i'), std::pair('4', 'a'), std::pair('5', 's'), std::pair('$', 's') };
+    static const QRegularExpression sign(QStringLiteral("[^\\w.:@-]"));
+    static const QRegularExpression capital(QStringLiteral("[A-Z]"));
+    static const QRegularExpression small(QStringLiteral("[a-z]"));
+    static const QRegularExpression digit(QStringLiteral("[0-9][A-Za-z]"));
+    const QString text = word.toString();
+    QString plain = text.toLower();
+    for (const auto& [disguise, letter] : disguises)
+        plain.replace(QLatin1Char(disguise), QLatin1Char(letter));
+    return std::ranges::any_of(telling, [&plain](QLatin1StringView part) { return plain.contains(part); })
+        || text.contains(sign) || (text.contains(capital) && text.contains(small) && text.contains(digit));
+}
+
+QString withoutSecrets(const QString& text, LoneWord lone)
+{
+    // A value ends with its `&` in a URI, with its comma in a list, and as a shell has it elsewhere. In prose a
+    // password is spoken of, too: settings and code are told by their signs.
+    static const QString shellWord = QStringLiteral(R"re(((?:"(?:\\.|[^"\\])*"?|'[^']*'?|\\.|[^\s"'])+))re");
+    static const QString quoted = QStringLiteral(R"re(("(?:\\.|[^"\\])*"?|'[^']*'?))re");
+    static const QRegularExpression named(
+        QStringLiteral("(?|[?&](?:(?:sentinel[_-]?)?password|auth)=([^\\s&]+)|,\\s*password=(?![\"']|[*]+[)])([^\\s,]+)"
+                       "|REDISCLI_AUTH=%1"
+                       "|\\bpassword[\"']?\\s*(?:=>|=|:)\\s*%2"
+                       "|(?:[_.]password\\s*[=:]|(?:^|[\\s({])password=(?![\"']|[*]+[)])|\\n\\s+password:)\\s*%1)")
+            .arg(shellWord, quoted),
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression option(QStringLiteral("\\s(?:-a|--pass)[\\s=]+") + shellWord);
+    const QString shown = replaced(withoutUserInfo(text, lone), named);
+    return text.contains(QLatin1StringView("-cli ")) ? replaced(shown, option) : shown;
+}
+
+} // namespace lockscope

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/heuristics/plainfamily.h"
+#include "families/model/bytetests.h"
+#include "families/model/families.h"
+#include "families/model/stringfamily.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr const char* laravelNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that is named like a Laravel lock and contains 16 alphanumeric characters");
+constexpr const char* prefixAndToken
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a Laravel prefix and contains 16 alphanumeric characters");
+constexpr const char* slotAndToken = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key that has a Laravel prefix and a TTL, and contains 20 alphanumeric characters (Redis::funnel)");
+constexpr const char* lockNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that has a TTL and a lock-like name, and contains 16 alphanumeric characters");
+constexpr const char* laravelTokenOnly
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and contains 16 alphanumeric characters");
+
+constexpr const char* laravelVersion = "Laravel, and the script in the Redis documentation";
+
+Recognition recogniseLaravel(const KeySample& sample)
+{
+    if (!isAlphanumeric(sample.value))
+        return {};
+    // Names that an application gets from Laravel, whatever it is called: APP_database_ for the connection,
+    // APP_cache_ for the cache.
+    const auto hasAnyOf = [&sample](std::initializer_list<QByteArrayView> parts) {
+        return std::any_of(parts.begin(), parts.end(), [&](QByteArrayView part) { return sample.key.contains(part); });
+    };
+    const bool ofLaravel
+        = sample.key.startsWith("laravel") || hasAnyOf({ "_database_", "_cache_", "-database-", "-cache-" });
+    if (sample.value.size() == 20 && ofLaravel && sample.ttlMs >= 0)
+        return { 0.75F, slotAndToken };
+    if (sample.value.size() != 16)
+        return {};
+    for (QByteArrayView part : { "laravel_unique_job:", "laravel-queue-overlap:", "framework/schedule-" }) {
+        if (sample.key.contains(part))
+            return { 0.93F, laravelNameAndToken };
+    }
+    if (ofLaravel)
+        return { 0.75F, prefixAndToken };
+    if (sample.ttlMs < 0)
+        return {};
+    return hasLockLikeName(sample.key) ? Recognition { 0.45F, lockNameAndToken }
+                                       : Recognition { 0.2F, laravelTokenOnly };
+}
+
+} // namespace
+
+std::unique_ptr<LockFamily> makeLaravelFamily()
+{
+    return std::make_unique<StringFamily>(StringFamily::Description {
+        .name = "laravel",
+        .facts = { "Laravel cache locks, unique jobs, overlapping jobs, scheduler, funnel (PHP)",
+            "`PREFIX:NAME`; `laravel_unique_job:…`, `laravel-queue-overlap:…`, `framework/schedule-…`, slots of "
+            "`Redis::funnel`: string",
+            "16 random letters and digits, 20 for a funnel slot, or a custom owner",
+            "set by the application, none by default for unique jobs; `refresh` is available since 13.16",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes "
+                "the key when it finishes, even if another client holds the lock") },
+        .recognise = recogniseLaravel,
+        .sizes = { 16, 20 },
+        .fingerprints = { { "647c65a442733a1aa440f99908d249d13b4d6c4a", "release", laravelVersion } },
+    });
+}
+
+} // namespace lockscope

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/randomtoken.h"
+#include "families/model/bytetests.h"
+#include "families/model/families.h"
+#include "families/model/releasescripts.h"
+#include "families/model/stringfamily.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+constexpr const char* rueidislockNameAndToken
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'rueidislock:' that has a 24-byte value and a TTL");
+constexpr const char* siblingRole = QT_TRANSLATE_NOOP(
+    "lockscope::Roles", "another copy of the same lock; a client must hold a majority of the copies");
+constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
+    "Waiters are notified through client-side caching, and Redis does not report which key they track.");
+constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the "
+    "holder's context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released "
+    "individually.");
+
+constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
+
+constexpr QByteArrayView rueidislockPrefix = "rueidislock:";
+constexpr int usualKeys = 3;
+
+Recognition recogniseRueidislock(const KeySample& sample)
+{
+    if (sample.value.size() != 24 || sample.ttlMs < 0 || !sample.key.startsWith(rueidislockPrefix))
+        return {};
+    const QByteArrayView rest = QByteArrayView(sample.key).sliced(rueidislockPrefix.size());
+    const qsizetype colon = rest.indexOf(':');
+    return colon > 0 && isDecimal(rest.first(colon)) ? Recognition { 0.95F, rueidislockNameAndToken } : Recognition {};
+}
+
+constexpr const char* siblingsToo = R"(for i = 2, #KEYS do
+    local sibling = beside(i) and redis.call('TYPE', KEYS[i]).ok == 'string' and redis.call('GETRANGE', KEYS[i], 0, 1024)
+    if sibling == shown then leased[#leased + 1] = KEYS[i] end
+end
+)";
+constexpr const char* swapSiblings = "for i = 2, #leased do redis.call('SET', leased[i], ARGV[3]) end\n";
+
+QList<QByteArray> siblingsOf(const QByteArray& key)
+{
+    const QByteArray name = key.mid(key.indexOf(':', rueidislockPrefix.size()));
+    QList<QByteArray> siblings;
+    for (int i = 0; i < usualKeys; ++i) {
+        const QByteArray sibling = rueidislockPrefix.toByteArray() + QByteArray::number(i) + name;
+        if (sibling != key)
+            siblings.append(sibling);
+    }
+    return siblings;
+}
+
+class RueidislockFamily final : public StringFamily {
+public:
+    using StringFamily::StringFamily;
+
+    [[nodiscard]] QList<AuxiliaryKey> auxiliaryKeys(const QByteArray& key) const override
+    {
+        QList<AuxiliaryKey> keys;
+        for (const QByteArray& sibling : siblingsOf(key))
+            keys.append({ sibling, siblingRole });
+        return keys;
+    }
+    [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
+    {
+        return { WaiterSource::Kind::None, {}, invalidation };
+    }
+    [[nodiscard]] ReleaseRecipe releaseRecipe() const override
+    {
+        static const QByteArray source = compareAndDeleteScript(
+            "for i = 2, #KEYS do\n"
+            "    local sibling = KEYS[i] ~= KEYS[1] and redis.call('TYPE', KEYS[i]).ok == 'string' and "
+            "redis.call('GETRANGE', KEYS[i], 0, 1024)\n"
+            "    if sibling == shown then redis.call('DEL', KEYS[i]) end\n"
+            "end\n");
+        return { source, rueidislockExplanation };
+    }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .siblingKeys = siblingsOf(key) };
+    }
+    [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
+    {
+        return QList<QByteArray> { key } + siblingsOf(key);
+    }
+    [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
+    {
+        if (!needsTtl(act))
+            return StringFamily::actRecipe(act);
+        return { stringActScript(act, siblingsToo, swapSiblings), leaseActExplanation(act) };
+    }
+    [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
+    {
+        return "lockscope-" + randomToken().first(14);
+    }
+    [[nodiscard]] const char* restoreObstacle() const override
+    {
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Restore", "this lock requires a majority of its keys, but only one key was saved");
+    }
+};
+
+} // namespace
+
+std::unique_ptr<LockFamily> makeRueidislockFamily()
+{
+    return std::make_unique<RueidislockFamily>(StringFamily::Description {
+        .name = "rueidislock",
+        .facts
+        = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
+            "24 random bytes", "5 s by default, renewed every 2.5 s",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder's context is canceled as soon as it loses a majority of the keys") },
+        .recognise = recogniseRueidislock,
+        .sizes = { 24, 24 },
+        .fingerprints = { { "3875d208d9e377969d2022550302cc83ad17b584", "acquire (PXAT)", rueidislockVersion },
+            { "fa3d1aaa7e4145457755016a3d5daf72fa7a11bf", "acquire (PX)", rueidislockVersion },
+            { "c10e8119872659b926e8e28002d9b7fccbf15617", "force (PXAT)", rueidislockVersion },
+            { "4384ed08baff4dd7071b6c78c516a2fded4ee3e7", "force (PX)", rueidislockVersion },
+            { "852ba6ec6104340ced36643283c856d4698569e4", "extend", rueidislockVersion },
+            { "9eb62214c9af87ae5f9a9f12bb4520281c0d2ae1", "delete", rueidislockVersion } },
+        .ownerHints = noOwnerHints,
+        .releaseExplanation = rueidislockExplanation,
+    });
+}
+
+} // namespace lockscope

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/heuristics/plainfamily.h"
+#include "families/model/bytetests.h"
+#include "families/model/families.h"
+#include "families/model/releasescripts.h"
+#include "families/model/stringfamily.h"
+
+#include <QCoreApplication>
+#include <QUuid>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr const char* springIntegrationNameTokenTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key named REGISTRY:PATH that looks like a lock, contains a random UUID, and has a TTL of at most 60 s");
+constexpr const char* springIntegrationNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key named REGISTRY:PATH that looks like a lock and contains a random UUID");
+constexpr const char* springIntegrationTokenOnly
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key named REGISTRY:PATH that contains a random UUID");
+constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
+    "Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.");
+constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "Deletes the key if it still holds this token, and publishes the key name on the registry's channel to wake "
+    "waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is "
+    "notified. The holder detects the loss at its next renewal.");
+
+// pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
+constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2
+for i = 3, 2 + perKey do redis.call('PUBLISH', ARGV[i], KEYS[1]) end
+for i = 3 + perKey, #ARGV do redis.pcall('PUBLISH', ARGV[i], KEYS[1]) end
+)";
+
+constexpr const char* springIntegrationVersion = "Spring Integration 7.1";
+
+// A UUID in a key with a TTL is all there is to see: the scripts in the server's cache decide (`served`).
+Recognition recogniseSpringIntegration(const KeySample& sample)
+{
+    if (sample.ttlMs < 0 || !isUuidV4(sample.value) || sample.key.indexOf(':') <= 0)
+        return {};
+    if (!hasLockLikeName(sample.key))
+        return { 0.1F, springIntegrationTokenOnly };
+    const bool usual = std::max(sample.ttlMs, sample.longestTtlMs) <= 60'000;
+    return usual ? Recognition { 0.4F, springIntegrationNameTokenTtl }
+                 : Recognition { 0.3F, springIntegrationNameAndToken };
+}
+
+class SpringIntegrationFamily final : public StringFamily {
+public:
+    using StringFamily::StringFamily;
+
+    [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
+    {
+        return { WaiterSource::Kind::None, {}, byPattern };
+    }
+    [[nodiscard]] ReleaseRecipe releaseRecipe() const override
+    {
+        static const QByteArray source = compareAndDeleteScript(springPublish);
+        return { source, springIntegrationExplanation };
+    }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .wakeUps = springWakeUps(key) };
+    }
+    [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
+    {
+        return springChannels(key);
+    }
+    /// As a registry has it, so that the lock is still seen to be one of this family, and its release wakes the
+    /// waiters.
+    [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
+    {
+        return QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+    }
+};
+
+} // namespace
+
+std::unique_ptr<LockFamily> makeSpringIntegrationFamily()
+{
+    return std::make_unique<SpringIntegrationFamily>(StringFamily::Description {
+        .name = "spring-integration",
+        .facts = { "Spring Integration `RedisLockRegistry` (Java)",
+            "`REGISTRY:PATH`: string; channel `REGISTRY-channel:KEY`, in older versions `REGISTRY-channel`",
+            "UUID version 4, shared by all locks of one registry object",
+            "60 s by default; renewed at every third of the TTL if a task scheduler is set",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder detects the loss at its next renewal; `unlock()` throws "
+                "`ConcurrentModificationException`") },
+        .recognise = recogniseSpringIntegration,
+        .sizes = { 36, 36 },
+        .fingerprints = { { "175897a4e379e99e79a54937be09226f76cdcfe5", "obtain", springIntegrationVersion },
+            { "879e0f7b8d83c3266d4e996627438c05dbda0b89", "renew", springIntegrationVersion },
+            { "7a71e9443a2a41539fb115a5a27d5a748a871aed", "unlock and publish", springIntegrationVersion },
+            { "f0f9038aa2b6d6c3436c72d147573ea2a58f0ef2", "unlock", springIntegrationVersion } },
+        .releaseExplanation = springIntegrationExplanation,
+    });
+}
+
+} // namespace lockscope

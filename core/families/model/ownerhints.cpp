@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/model/ownerhints.h"
+
+#include "base/clock.h"
+#include "base/text/bytetext.h"
+#include "families/familyregistry.h"
+#include "families/model/tokenshape.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include <optional>
+#include <utility>
+
+namespace lockscope {
+
+namespace {
+
+constexpr const char* timeUuidRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the timestamp and node ID in a version 1 UUID");
+constexpr const char* hostAndPidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the host and process ID in the token");
+constexpr const char* epochRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix timestamp (in milliseconds) in the token");
+constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
+constexpr const char* shedLockRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
+constexpr const char* isoTimeRule = QT_TRANSLATE_NOOP("lockscope::Rules", "an ISO 8601 timestamp in the token");
+
+struct JsonField {
+    const char* field;
+    const char* name;
+};
+constexpr JsonField jsonFields[] = {
+    { "owner", "owner" },
+    { "holder", "owner" },
+    { "ownerName", "owner" },
+    { "ownerId", "owner" },
+    { "owner_id", "owner" },
+    { "lockedBy", "owner" },
+    { "locked_by", "owner" },
+    { "worker", "owner" },
+    { "host", "host" },
+    { "hostname", "host" },
+    { "pid", "pid" },
+    { "process_id", "pid" },
+    { "thread", "thread" },
+    { "thread_id", "thread" },
+    { "created_at", "created_at" },
+};
+
+void append(QList<OwnerHint>& hints, const char* name, const QByteArray& value, const char* rule)
+{
+    if (!value.isEmpty())
+        hints.append({ name, displayText(value, 80), rule });
+}
+
+/// Thirteen digits are a time between 2001 and 2286 rather than a thread.
+std::optional<QDateTime> epochTime(const QByteArray& digits)
+{
+    bool isNumber = false;
+    const qint64 ms = digits.toLongLong(&isNumber);
+    if (!isNumber || digits.size() != 13)
+        return {};
+    return QDateTime::fromMSecsSinceEpoch(ms);
+}
+
+QList<OwnerHint> fromJson(const QByteArray& token)
+{
+    QList<OwnerHint> hints;
+    const QJsonObject object = QJsonDocument::fromJson(token).object();
+    for (const JsonField& known : jsonFields) {
+        const QJsonValue value = object.value(QLatin1StringView(known.field));
+        const bool repeated
+            = std::any_of(hints.cbegin(), hints.cend(), [&](const OwnerHint& hint) { return hint.name == known.name; });
+        if (repeated)
+            continue;
+        if (value.isString())
+            append(hints, known.name, value.toString().toUtf8(), jsonRule);
+        else if (value.isDouble())
+            append(hints, known.name, QByteArray::number(value.toInteger()), jsonRule);
+    }
+    return hints;
+}
+
+/// `ADDED:2024-05-01T10:00:00.123Z@host`
+QList<OwnerHint> fromShedLock(const QByteArray& token)
+{
+    QList<OwnerHint> hints;
+    const qsizetype at = token.indexOf('@');
+    if (!token.startsWith("ADDED:") || at < 0)
+        return hints;
+    const QDateTime time = QDateTime::fromString(QString::fromLatin1(token.mid(6, at - 6)), Qt::ISODateWithMs);
+    if (!time.isValid())
+        return hints;
+    const qsizetype end = token.indexOf(':', at);
+    append(hints, "host", token.mid(at + 1, end < 0 ? -1 : end - at - 1), shedLockRule);
+    hints.append({ "created_at", rfc3339(time), shedLockRule });
+    return hints;
+}
+
+/// `TIME`, `TIME::REST` or `REST|TIME`. The colons of the time must not be taken for those of `host:pid:thread`.
+std::optional<QList<OwnerHint>> fromIsoTime(const QByteArray& token)
+{
+    if (token.size() > maximumShapeBytes || token.count(':') < 2 || token.count('-') < 2 || token.startsWith('{')
+        || token.startsWith("ADDED:"))
+        return {};
+    static const QRegularExpression expression(QStringLiteral(
+        R"([:|@_#/ -]*(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(Z|[+-]\d\d:?\d\d(?!\w))?)[:|@_#/ -]*)"));
+    const QRegularExpressionMatch match = expression.match(QString::fromLatin1(token));
+    if (!match.hasMatch())
+        return {};
+    QList<OwnerHint> hints;
+    // Without a zone, the time could be off by hours.
+    const QDateTime time = QDateTime::fromString(match.captured(1).replace(u' ', u'T'), Qt::ISODateWithMs);
+    if (time.isValid() && match.hasCaptured(2))
+        hints.append({ "created_at", rfc3339(time), isoTimeRule });
+    const qsizetype start = match.capturedStart();
+    appendNewHints(hints, ownerHintsByShape(start > 0 ? token.first(start) : token.sliced(match.capturedEnd())));
+    return hints;
+}
+
+} // namespace
+
+QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
+{
+    if (std::optional<QList<OwnerHint>> timed = fromIsoTime(token))
+        return std::move(*timed);
+    QList<OwnerHint> hints;
+    switch (tokenShape(token)) {
+    case TokenShape::TimeUuid: {
+        const auto decoded = decodeTimeUuid(token);
+        hints.append({ "created_at", rfc3339(decoded->createdAt), timeUuidRule });
+        append(hints, "node", decoded->node, timeUuidRule);
+        return hints;
+    }
+    case TokenShape::HostAndPid: {
+        const auto decoded = decodeHostAndPid(token);
+        append(hints, "user", decoded->user, hostAndPidRule);
+        append(hints, "host", decoded->host, hostAndPidRule);
+        append(hints, "pid", decoded->pid, hostAndPidRule);
+        if (const std::optional<QDateTime> time = epochTime(decoded->thread))
+            hints.append({ "created_at", rfc3339(*time), epochRule });
+        else
+            append(hints, "thread", decoded->thread, hostAndPidRule);
+        return hints;
+    }
+    case TokenShape::Json:
+        return fromJson(token);
+    case TokenShape::None:
+        return fromShedLock(token);
+    case TokenShape::Uuid:
+    case TokenShape::Hex:
+    case TokenShape::Base64:
+        break;
+    }
+    return hints;
+}
+
+void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more)
+{
+    for (const OwnerHint& hint : more) {
+        const bool known = std::any_of(
+            hints.cbegin(), hints.cend(), [&](const OwnerHint& other) { return other.name == hint.name; });
+        if (!known)
+            hints.append(hint);
+    }
+}
+
+QString ownerText(const QList<OwnerHint>& hints)
+{
+    constexpr int uuidBeginning = 8; // enough to tell programs apart
+    QStringList parts;
+    QString program;
+    QString user;
+    bool isPlaced = false;
+    for (const OwnerHint& hint : hints) {
+        isPlaced = isPlaced || hint.name == "host" || hint.name == "owner" || hint.name == "node";
+        if (hint.name == "uuid")
+            program = hint.value.left(uuidBeginning);
+        if (hint.name == "user")
+            user = hint.value + QLatin1Char('@');
+        if (hint.name == "host" || hint.name == "owner")
+            parts.append(std::exchange(user, QString()) + hint.value);
+        else if (hint.name == "pid" || hint.name == "thread" || hint.name == "node")
+            parts.append(QString::fromLatin1(hint.name) + u' ' + hint.value);
+        else if (hint.name == "job_name")
+            parts.append(QStringLiteral("job ") + hint.value);
+    }
+    // Every program has a thread 31.
+    if (!isPlaced && !parts.isEmpty() && !program.isEmpty())
+        parts.prepend(program);
+    return parts.join(QStringLiteral(" · "));
+}
+
+QByteArray processKeyOf(const QByteArray& token, const QList<OwnerHint>& hints)
+{
+    const auto valueOf = [&hints](const char* name) {
+        const auto found = std::ranges::find(hints, QByteArray(name), &OwnerHint::name);
+        return found == hints.end() ? QByteArray() : found->value.toUtf8();
+    };
+    const QByteArray prefix = processKeyPrefix.toByteArray();
+    // A process ID alone is not enough: in containers, most processes have the same one.
+    if (const QByteArray host = valueOf("host"), pid = valueOf("pid"); !host.isEmpty() && !pid.isEmpty())
+        return prefix + host + ':' + pid;
+    for (const char* client : { "uuid", "worker", "identity" }) { // Redisson, BullMQ, redis_queued_locks
+        if (const QByteArray id = valueOf(client); !id.isEmpty())
+            return prefix + id;
+    }
+    constexpr qsizetype sequenceAndNodeDigits = 16;
+    if (decodeTimeUuid(token))
+        return prefix + token.toLower().replace('-', QByteArrayView()).last(sequenceAndNodeDigits);
+    return {};
+}
+
+QByteArray processKeyOf(FamilyId family, const QByteArray& token)
+{
+    return processKeyOf(token, FamilyRegistry::instance().ownerHints(family, token));
+}
+
+AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs, qint64 idleSeconds)
+{
+    const auto ageOf = [serverMs](qint64 ms) {
+        constexpr qint64 year2001 = 978'307'200'000;
+        return ms < year2001 || ms > serverMs ? -1 : serverMs - ms;
+    };
+    AgeEvidence evidence { ageOf(sinceMs), -1, idleSeconds };
+    for (const OwnerHint& hint : hints) {
+        if (evidence.tokenMs < 0 && hint.name == "created_at")
+            evidence.tokenMs = ageOf(QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
+    }
+    return evidence;
+}
+
+} // namespace lockscope

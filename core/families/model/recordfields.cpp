@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/model/recordfields.h"
+
+#include "families/model/tokenshape.h"
+#include "locks/names/wordset.h"
+
+namespace lockscope {
+
+namespace {
+
+constexpr WordSet holderFieldWords(
+    std::to_array<std::string_view>({ "acquired", "acquirer", "holder", "host", "hostname", "instance", "lockedby",
+        "machine", "node", "owner", "pid", "pod", "process", "runner", "thread", "token", "who", "worker" }));
+
+constexpr WordSet contextFieldWords(
+    std::to_array<std::string_view>({ "at", "by", "client", "created", "deadline", "expiration", "expire", "expires",
+        "expiry", "job", "lease", "locked", "operation", "pipeline", "purpose", "reason", "request", "run", "session",
+        "since", "start", "started", "task", "time", "timestamp", "ts", "until", "user", "username", "uuid" }));
+
+constexpr WordSet otherFieldWords(std::to_array<std::string_view>(
+    { "amount", "attempts", "battery", "currency", "dependencies", "enabled", "failed", "failures", "firmware", "hits",
+        "slug", "lockfile", "mac", "packages", "price", "qty", "quantity", "rent", "theme", "threshold", "title" }));
+
+constexpr WordSet lockFieldWords(std::to_array<std::string_view>({ "acquired", "claimed", "holder", "lockedby" }));
+
+constexpr WordSet envelopeFieldWords(
+    std::to_array<std::string_view>({ "id", "key", "lock", "state", "status", "v", "val", "value" }));
+
+} // namespace
+
+void RecordFields::add(QByteArrayView field)
+{
+    ++count;
+    hasId = hasId || field.compare("id", Qt::CaseInsensitive) == 0;
+    hasName = hasName || field.compare("name", Qt::CaseInsensitive) == 0;
+    WordBuffer buffer {};
+    bool wasLock = false;
+    for (qsizetype end = 1; end <= field.size(); ++end) {
+        if (!isLetter(field[end - 1]) || !isWordBoundary(field, end))
+            continue;
+        const std::string_view word = wordEndingAt(field, end, buffer);
+        namesHolder = namesHolder || holderFieldWords.contains(word) || (wasLock && (word == "by" || word == "id"));
+        namesLock = namesLock || lockFieldWords.contains(word)
+            || (wasLock && (word == "by" || word == "id" || word == "owner" || word == "token"));
+        namesStart = namesStart || word == "started" || word == "since";
+        isEnvelope = isEnvelope && envelopeFieldWords.contains(word);
+        namesContext = namesContext || contextFieldWords.contains(word);
+        namesOtherData = namesOtherData || otherFieldWords.contains(word);
+        wasLock = word == "lock" || word == "locked" || word == "held";
+    }
+}
+
+RecordFields recordFieldsOf(QByteArrayView record)
+{
+    RecordFields fields;
+    const bool isPhp = record.startsWith("a:") || record.startsWith("O:");
+    for (qsizetype at = 0; at < record.size(); ++at) {
+        const char quote = record[at];
+        if (quote != '"' && quote != '\'')
+            continue;
+        const qsizetype start = ++at;
+        while (at < record.size() && record[at] != quote)
+            at += record[at] == '\\' ? 2 : 1;
+        if (at >= record.size())
+            break;
+        // PHP writes names and values alike, so both count.
+        const QByteArrayView rest = record.sliced(at + 1).trimmed();
+        const QByteArrayView text = record.sliced(start, at - start);
+        if (isPhp || rest.startsWith(':') || rest.startsWith("=>"))
+            fields.add(text);
+        else
+            fields.hasToken = fields.hasToken || (text.size() >= 16 && tokenShape(text) != TokenShape::None);
+        const bool isUnlocked
+            = text == QByteArrayView("locked") && (rest.startsWith(":false") || rest.startsWith(": false"));
+        fields.namesOtherData = fields.namesOtherData || isUnlocked;
+    }
+    return fields;
+}
+
+} // namespace lockscope

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/model/releasescripts.h"
+
+#include "families/model/bytetests.h"
+#include "families/model/countednumber.h"
+
+namespace lockscope {
+
+namespace {
+
+// TYPE first, so that a key of another type is no script error; STRLEN before GET, so that a huge value is never
+// copied.
+constexpr const char* releaseLook = R"(local kind = redis.call('TYPE', KEYS[1]).ok
+if kind == 'none' then return {'gone'} end
+if kind ~= 'string' then return {'type', kind} end
+local shown = redis.call('GETRANGE', KEYS[1], 0, 1024)
+)";
+constexpr const char* releaseCompare = R"(if ARGV[2] ~= '1' then
+    local same = redis.call('STRLEN', KEYS[1]) == #ARGV[1] and redis.call('GET', KEYS[1]) == ARGV[1]
+    if not same then return {'changed', shown} end
+end
+)";
+
+// python-redis-lock with an id of the program's own leaves any text under lock:NAME, and its waiters sleep on a list
+// until a release puts something there. Where no client is blocked at all, nobody does. pcall: who may not wake may
+// still release.
+constexpr const char* wakeSleepers = R"(if not string.match(shown, '^%d+$') then
+    local clients = ARGV[5] ~= '' and redis.pcall('INFO', 'clients')
+    if clients and (type(clients) ~= 'string' or not string.find(clients, 'blocked_clients:0', 1, true)) then
+        redis.pcall('DEL', ARGV[5])
+        redis.pcall('LPUSH', ARGV[5], '1')
+        redis.pcall('PEXPIRE', ARGV[5], 1000)
+    end
+    for i = 6, #shown == 36 and #ARGV or 0 do redis.pcall('PUBLISH', ARGV[i], KEYS[1]) end
+end
+)";
+
+constexpr qsizetype mostChannels = 8;
+
+QByteArray pythonSignalList(const QByteArray& key)
+{
+    constexpr QByteArrayView prefix = "lock:";
+    return key.startsWith(prefix) ? "lock-signal:" + key.sliced(prefix.size()) : QByteArray();
+}
+
+} // namespace
+
+QByteArray compareAndDeleteScript(QByteArrayView wakeUp, QByteArrayView guard)
+{
+    return releaseLook + guard.toByteArray() + releaseCompare + wakeUp.toByteArray()
+        + "redis.call('DEL', KEYS[1])\nreturn {'released', shown}\n";
+}
+
+// bsm/redislock: base64url of 16 random bytes, perhaps with text behind; redlock for Node: 32 hexadecimal digits. A
+// UUID on many keys is that of a program which holds them one by one.
+bool isTokenOfSeveralKeys(QByteArrayView token)
+{
+    constexpr qsizetype base64Length = 22;
+    const bool isHex = token.size() == 32 && isLowerHex(token) && !isUuidHex(token, '1') && !isUuidHex(token, '4');
+    return isHex
+        || (token.size() == base64Length && isBase64Url(token) && QByteArrayView("AQgw").contains(token.back()));
+}
+
+QByteArray sharedFormReleaseScript() { return compareAndDeleteScript(wakeSleepers, countGuard(3)); }
+
+QByteArray sharedFormActScript(LockAct act) { return stringActScript(act, {}, {}, countGuard(4)); }
+
+QList<QByteArray> sharedFormArguments(const QByteArray& key)
+{
+    return countArguments(key) + QList<QByteArray> { pythonSignalList(key) } + springChannels(key);
+}
+
+QList<QByteArray> springChannels(const QByteArray& key)
+{
+    QList<QByteArray> perKey;
+    QList<QByteArray> perRegistry;
+    for (qsizetype at = key.indexOf(':'); at > 0 && perKey.size() < mostChannels; at = key.indexOf(':', at + 1)) {
+        perRegistry.append(key.first(at) + "-channel");
+        perKey.append(perRegistry.last() + ':' + key);
+    }
+    return perKey + perRegistry;
+}
+
+QList<QByteArrayList> springWakeUps(const QByteArray& key)
+{
+    QList<QByteArrayList> commands;
+    for (const QByteArray& channel : springChannels(key))
+        commands.append({ "PUBLISH", channel, key });
+    return commands;
+}
+
+QList<QByteArrayList> listWakeUps(const QByteArray& list, const QByteArray& value, qint64 ttlMs)
+{
+    QList<QByteArrayList> commands { { "DEL", list }, { "LPUSH", list, value } };
+    if (ttlMs > 0)
+        commands.append({ "PEXPIRE", list, QByteArray::number(ttlMs) });
+    return commands;
+}
+
+QList<QByteArrayList> sharedFormWakeUps(const QByteArray& key, const QByteArray& token, bool mayBeBlocked)
+{
+    constexpr qsizetype uuidLength = 36;
+    if (isDecimal(token))
+        return {};
+    const QByteArray list = mayBeBlocked ? pythonSignalList(key) : QByteArray();
+    return (list.isEmpty() ? QList<QByteArrayList>() : listWakeUps(list, "1", 1000))
+        + (token.size() == uuidLength ? springWakeUps(key) : QList<QByteArrayList>());
+}
+
+} // namespace lockscope

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/model/valuekind.h"
+
+#include "base/text/bytetext.h"
+#include "base/text/letters.h"
+#include "families/model/bytetests.h"
+#include "families/model/serialisedtext.h"
+#include "families/model/tokenshape.h"
+#include "locks/fencing.h"
+#include "locks/keysample.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+bool isAmong(QByteArrayView value, std::initializer_list<QByteArrayView> words)
+{
+    return std::any_of(words.begin(), words.end(), [value](QByteArrayView word) {
+        return value.size() == word.size() && value.compare(word, Qt::CaseInsensitive) == 0;
+    });
+}
+
+/// `-12`, `12.50`, `1766110321.25`, and a version, `2.1.4`
+bool isNumeric(QByteArrayView value)
+{
+    if (value.startsWith('-') || value.startsWith('+'))
+        value = value.sliced(1);
+    const auto points = std::count(value.begin(), value.end(), '.');
+    return !value.isEmpty() && points <= 2 && isDigit(value.front()) && isDigit(value.back())
+        && std::all_of(value.begin(), value.end(), [](char c) { return isDigit(c) || c == '.'; });
+}
+
+/// A whole number of 10, 13, 16 or 19 digits that is a time of these decades: seconds, ms, µs or ns since 1970.
+bool isEpoch(QByteArrayView number)
+{
+    const qsizetype point = number.indexOf('.');
+    const QByteArrayView whole = point < 0 ? number : number.first(point);
+    const bool hasLength = whole.size() == 10 || whole.size() == 13 || whole.size() == 16 || whole.size() == 19;
+    const bool isDotNetTicks = whole.size() == 18 && (whole.startsWith("63") || whole.startsWith("64"));
+    return isDotNetTicks || (hasLength && whole[0] == '1' && whole[1] >= '5');
+}
+
+/// `2026-12-23T14:38:05…`, and PHP's `0.58211800 1766110321`.
+bool isWrittenTime(QByteArrayView value)
+{
+    if (value.size() >= 19 && value[4] == '-' && value[7] == '-' && (value[10] == 'T' || value[10] == ' '))
+        return isDigit(value[0]) && isDigit(value[11]);
+    const qsizetype blank = value.indexOf(' ');
+    return blank > 0 && isNumeric(value.first(blank)) && isNumeric(value.sliced(blank + 1))
+        && isEpoch(value.sliced(blank + 1));
+}
+
+/// Letters and digits in no order: the runs that words and numbers make are longer.
+bool isJumbled(QByteArrayView value, qsizetype shortest = 16)
+{
+    if (value.size() < shortest)
+        return false;
+    qsizetype runs = 1;
+    bool hasSmall = isSmall(value[0]);
+    bool hasOther = !hasSmall;
+    for (qsizetype i = 1; i < value.size(); ++i) {
+        const char before = value[i - 1];
+        const char c = value[i];
+        const bool isMark = c == '-' || c == '_' || c == '+' || c == '/' || c == '=';
+        if (isMark)
+            continue;
+        if (!isSmall(c) && !isCapital(c) && !isDigit(c))
+            return false;
+        hasSmall = hasSmall || isSmall(c);
+        hasOther = hasOther || !isSmall(c);
+        // A capital begins a word, and small letters go on with it.
+        const bool goesOn = (isDigit(c) && isDigit(before)) || (isSmall(c) && (isSmall(before) || isCapital(before)));
+        runs += goesOn ? 0 : 1;
+    }
+    return hasSmall && hasOther && value.size() < runs * 3;
+}
+
+/// More bytes that are no text are no token, whatever their number.
+constexpr qsizetype mostRawBytes = 64;
+
+bool isRawToken(QByteArrayView value)
+{
+    const bool hasLength = value.size() == 16 || value.size() == 20 || value.size() == 32;
+    return hasLength && !isUtf8(value);
+}
+
+/// What serialisers, compressors and browsers begin with.
+bool beginsAsData(QByteArrayView value)
+{
+    static constexpr std::array<QByteArrayView, 22> beginnings { "a:", "O:", "C:", "i:", "d:", "b:", "N;", "<",
+        QByteArrayView("\x80\x02", 2), QByteArrayView("\x80\x03", 2), QByteArrayView("\x80\x04", 2),
+        QByteArrayView("\x80\x05", 2), QByteArrayView("\xac\xed", 2), QByteArrayView("\x04\x08", 2),
+        QByteArrayView("\x1f\x8b", 2), QByteArrayView("\x78\x9c", 2), QByteArrayView("\x78\x01", 2),
+        QByteArrayView("\x78\xda", 2), QByteArrayView("\x28\xb5\x2f\xfd", 4), QByteArrayView("\x00\x00\x00\x02", 4),
+        "eyJ", "data:" };
+    return std::any_of(beginnings.begin(), beginnings.end(),
+        [value](QByteArrayView beginning) { return value.startsWith(beginning); });
+}
+
+bool isObjectOrList(QByteArrayView value)
+{
+    return value.size() >= 2
+        && ((value.front() == '{' && value.back() == '}') || (value.front() == '[' && value.back() == ']'));
+}
+
+/// A generated identifier in one letter case: hexadecimal, base 36, a ULID, or the result of PHP's `uniqid()`.
+bool isSingleCaseIdentifier(QByteArrayView value)
+{
+    constexpr qsizetype uniqidLength = 13;
+    const bool isUniqid = value.size() == uniqidLength || (value.size() == 23 && value[14] == '.');
+    if (isUniqid && value[0] >= '5' && value[0] <= '7' && isLowerHex(value.first(uniqidLength)))
+        return true;
+    if (value.size() < 16 || !isAlphanumeric(value))
+        return false;
+    qsizetype changes = 0;
+    for (qsizetype i = 1; i < value.size(); ++i)
+        changes += isDigit(value[i]) != isDigit(value[i - 1]) ? 1 : 0;
+    return changes >= 5 || isHex(value);
+}
+
+bool isText(QByteArrayView value)
+{
+    const auto blanks = std::count(value.begin(), value.end(), ' ');
+    return blanks > 1 || value.contains('\n') || value.contains("://") || value.startsWith('/')
+        || value.size() > maximumShapeBytes;
+}
+
+bool hasRandomShape(QByteArrayView value)
+{
+    const TokenShape shape = tokenShape(value);
+    return shape == TokenShape::TimeUuid || shape == TokenShape::Uuid || shape == TokenShape::Hex
+        || shape == TokenShape::Base64 || fenceOfToken(value);
+}
+
+/// `web-7d9c5b:4711` and `4711@web`, but not `user:42` or `192.0.2.7:8080`.
+bool isProcessName(QByteArrayView value)
+{
+    // Java's `PID@HOST` can have a prefix.
+    const qsizetype at = value.indexOf('@');
+    const qsizetype colon = at < 0 ? -1 : value.first(at).lastIndexOf(':');
+    const std::optional<HostAndPid> process = decodeHostAndPid(value.sliced(colon + 1));
+    if (!process)
+        return false;
+    const QByteArray& host = process->host;
+    const bool isMailAddress = at >= 0 && value.endsWith(host) && host.count('.') == 1 && !host.contains('-')
+        && !host.endsWith(".local") && !host.endsWith(".internal") && !host.endsWith(".localdomain");
+    if (isMailAddress)
+        return false;
+    if (value.size() != host.size() + 1 + process->pid.size() || value.contains('@'))
+        return value.contains('@') || host.contains('-') || host.contains('.') || isDigit(host.back());
+    const int number = process->pid.toInt();
+    const bool isPort = number == 80 || number == 443 || number == 5432 || number == 6379 || number == 3306
+        || number == 50051 || (number >= 1000 && number % 1000 < 10) || (number >= 8000 && number <= 9999);
+    return !isPort && (host.contains('-') || host.contains('.') || (host.size() == 12 && isLowerHex(host)));
+}
+
+/// `worker-3`, `host:4711`
+bool isHolder(QByteArrayView value)
+{
+    return decodeHostAndPid(value) || isProcessName(value)
+        || (value.size() <= 64 && (isSmall(char(value.front() | 0x20)))
+            && std::any_of(value.begin(), value.end(), isDigit));
+}
+
+/// A truncated UUID or a few random characters: enough to tell holders apart, but too short to be unique.
+bool isShortToken(QByteArrayView value)
+{
+    constexpr qsizetype shortest = 8;
+    return value.size() >= shortest && (isHex(value) || isJumbled(value, shortest));
+}
+
+bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use", "acquired" }); }
+
+ValueKind kindOfText(QByteArrayView value)
+{
+    if (value.isEmpty())
+        return ValueKind::Empty;
+    if (isAmong(value, { "0", "false", "off", "no", "none", "null", "unlocked", "open", "free", "released", "idle" }))
+        return ValueKind::Off;
+    if (saysInUse(value)
+        || isAmong(
+            value, { "locked", "closed", "enabled", "disabled", "active", "inactive", "auto", "manual", "default" }))
+        return ValueKind::State;
+    if (isAmong(value, { "1", "true", "on", "yes", "ok", "x" }))
+        return ValueKind::Mark;
+    if (isNumeric(value))
+        return isEpoch(value) ? ValueKind::Time : ValueKind::Number;
+    if (hasRandomShape(value))
+        return ValueKind::Random;
+    if (isWrittenTime(value))
+        return ValueKind::Time;
+    if (isObjectOrList(value) || beginsAsData(value))
+        return ValueKind::Data;
+    const bool isPaddedToken = value.size() <= maximumShapeBytes && value.endsWith('=') && isJumbled(value);
+    if (!isPaddedToken && !isRawToken(value) && isText(value))
+        return ValueKind::Text;
+    if (isJumbled(value) || isRawToken(value) || isSingleCaseIdentifier(value))
+        return ValueKind::Random;
+    if (!isUtf8(value))
+        return value.size() > mostRawBytes ? ValueKind::Data : ValueKind::Word;
+    return isHolder(value) || isShortToken(value) ? ValueKind::Holder : ValueKind::Word;
+}
+
+bool hasUuidPart(QByteArrayView value)
+{
+    for (const qsizetype size : { 36, 32 }) {
+        if (value.size() <= size + 1)
+            continue;
+        const auto isUuid = [size](QByteArrayView part) { return size == 36 ? isDashedUuid(part) : isHex(part); };
+        const auto isSeparator = [](char c) { return QByteArrayView(":-_|@,;").contains(c); };
+        if ((isSeparator(value[size]) && isUuid(value.first(size)))
+            || (isSeparator(value[value.size() - size - 1]) && isUuid(value.last(size))))
+            return true;
+    }
+    return false;
+}
+
+/// Where a time in milliseconds starts in `TIME-RANDOM`, `PID-TIME` or `HOST-PID-TIME`; -1 for other values, and for a
+/// stream ID such as `TIME-0`.
+qsizetype timePartOf(QByteArrayView value)
+{
+    constexpr qsizetype timeDigits = 13;
+    constexpr qsizetype shortestRest = 5;
+    if (value.size() <= timeDigits + 1)
+        return -1;
+    for (qsizetype start = 0, end = 0; start < value.size(); start = ++end) {
+        while (end < value.size() && (isDigit(value[end]) || isLetter(value[end])))
+            ++end;
+        const QByteArrayView part = value.sliced(start, end - start);
+        if (part.size() == timeDigits && isDecimal(part) && isEpoch(part))
+            return start == 0 && value.size() < timeDigits + shortestRest ? -1 : start;
+    }
+    return -1;
+}
+
+bool saysLocked(QByteArrayView value)
+{
+    if (value.size() < 4 || lowered(value[0]) != 'l')
+        return false;
+    const qsizetype letters = std::find_if_not(value.begin(), value.end(), isLetter) - value.begin();
+    const QByteArrayView rest = value.sliced(letters);
+    // `lock:orders` is the name of a lock key, which other keys store as a reference.
+    if (isAmong(value.first(letters), { "lock" }))
+        return rest.isEmpty();
+    return isAmong(value.first(letters), { "locked" })
+        && (rest.isEmpty() || rest.startsWith(':') || rest.startsWith(" by ") || rest.startsWith("_by"));
+}
+
+/// The text of a boolean or a number as PHP, pickle, Marshal or a Rails cache entry stores it; else empty.
+QByteArrayView scalarInside(QByteArrayView value)
+{
+    if (value.size() < 3 || value.size() > maximumShapeBytes)
+        return {};
+    if (value[1] == ':' && value.back() == ';' && (value[0] == 'b' || value[0] == 'i' || value[0] == 'd'))
+        return isNumeric(value.sliced(2, value.size() - 3)) ? value.sliced(2, value.size() - 3) : QByteArrayView();
+    const bool isPickle = value[0] == '\x80' && value.size() <= 5;
+    const bool isRails = value.startsWith("\4\bo: ActiveSupport::Cache::Entry");
+    const bool isMarshal = value[0] == '\4' || value[0] == '\0';
+    if ((isPickle && (value.endsWith("\x88.") || value.endsWith("K\1."))) || (isMarshal && value.endsWith("\4\bT"))
+        || (isRails && value.contains("@valueT")))
+        return "1";
+    const bool isFalse = (isPickle && value.endsWith("\x89.")) || (isMarshal && value.endsWith("\4\bF"))
+        || (isRails && value.contains("@valueF"));
+    return isFalse ? "0" : QByteArrayView();
+}
+
+} // namespace
+
+ValueSense valueSenseOf(QByteArrayView value)
+{
+    QByteArrayView inside = textInside(value);
+    if (inside.isEmpty())
+        inside = scalarInside(value);
+    const QByteArrayView text = inside.isEmpty() ? value : inside;
+    ValueSense sense;
+    sense.isWrapped = !inside.isEmpty();
+    sense.kind = kindOfText(text);
+    if (sense.kind == ValueKind::Data && text.size() <= maximumShapeBytes && text.startsWith('{')) {
+        const RecordFields fields = recordFieldsOf(text);
+        const bool isSmallRecord = fields.count <= mostNamelessFields && !fields.namesOtherData;
+        sense.namesHolder = fields.namesHolder;
+        sense.recordsLock = isSmallRecord && fields.namesLock && !fields.isEntity();
+        sense.recordsWork = isSmallRecord && (fields.namesHolder || fields.namesStart);
+    }
+    if (text.size() <= maximumShapeBytes && sense.kind != ValueKind::Data) {
+        const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
+        sense.isProcess = sense.kind == ValueKind::Holder && isProcessName(text);
+        // A file name often contains the time of its upload.
+        const bool isFileName = text.size() > 4 && text[text.size() - 4] == '.' && isLetters(text.last(3));
+        const qsizetype time = isName && !isFileName ? timePartOf(text) : -1;
+        sense.isStamped = time == 0;
+        sense.hasRandomPart = time >= 0 || (isName && hasUuidPart(text));
+        sense.saysBusy = sense.kind == ValueKind::Word
+            && isAmong(
+                text, { "busy", "in-progress", "in_progress", "inprogress", "processing", "running", "working" });
+        sense.saysLocked = saysLocked(text) || saysInUse(text);
+    }
+    return sense;
+}
+
+RecordSense recordSenseOf(QByteArrayView value)
+{
+    const QByteArrayView inside = textInside(value);
+    const QByteArrayView text = inside.isEmpty() ? value : inside;
+    if (text.isEmpty() || text.size() > maximumTokenBytes || text.startsWith('[') || text.startsWith('<'))
+        return {};
+    const bool isBinary = !isUtf8(text) || text[0] == '\0' || text[0] == '\4';
+    return { recordFieldsOf(text), isBinary && text.size() <= maximumShapeBytes };
+}
+
+} // namespace lockscope

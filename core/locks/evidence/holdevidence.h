@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/evidence/tracereport.h"
+#include "locks/lockrecord.h"
+
+namespace lockscope {
+
+/// What traces and earlier watches have found out about one hold. A lock record carries it, so that every consumer of
+/// the record sees the same evidence. It contains no tokens or values. It is replaced rather than changed, so it can
+/// cross threads. A time that is not known is `unknownTime`, and a duration that is not known is 0.
+struct HoldEvidence {
+    static constexpr qsizetype mostNamedClients = 20;
+
+    QList<TracedHolder> holders; ///< at most mostNamedClients
+    bool isHolderGone = false; ///< the holder's pod no longer exists
+
+    QList<TracedClient> waiters; ///< at most mostNamedClients, longest wait first
+    qint32 waiterCount = -1; ///< -1: no trace could count them
+    bool doWaitersOnlyRead = false; ///< no waiter tried to acquire the lock
+    bool doWaitersPoll = false; ///< the waiters retry so often that a watch can tell when they stop
+    bool wasPolled = false; ///< a watch saw polling, which says nothing about the number of waiters
+    SteadyTime waitingSince = unknownTime;
+    SteadyTime waitersSeenAt = unknownTime;
+
+    SteadyTime heldSince = unknownTime; ///< the hold began no later than this
+    bool isStartKnown = false; ///< the acquisition was observed at `heldSince`
+    SteadyTime quietSince = unknownTime; ///< the holder has been observed since then; see `lastSign`
+    SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
+    bool wasRenewed = false; ///< false if the holder only checked its ownership
+    /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.
+    bool isExtendedByOthers = false;
+    Milliseconds renewalInterval { 0 };
+    Milliseconds lease { 0 }; ///< the TTL that the lock's clients request
+    Milliseconds longestHold { 0 }; ///< among the earlier holds that were released
+
+    SteadyTime observedUntil = unknownTime;
+    SteadyTime deadline = noDeadline; ///< as of `observedUntil`
+    SteadyTime tracedUntil = unknownTime; ///< unknown if MONITOR has not seen this hold
+    /// When the evidence was last attached to the current record. It can be later than `observedUntil`.
+    SteadyTime reviewedAt = unknownTime;
+
+    /// Warnings and critical findings that name the key: a deadlock of this hold, and recent errors of earlier holds.
+    QList<TraceFinding> findings;
+
+    [[nodiscard]] bool isTraced() const { return tracedUntil != unknownTime; }
+};
+
+} // namespace lockscope

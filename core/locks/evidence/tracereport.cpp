@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/evidence/tracereport.h"
+
+#include "base/text/bytetext.h"
+
+#include <QCoreApplication>
+#include <QHash>
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace lockscope {
+
+namespace {
+
+struct FindingKindRow {
+    TraceFinding::Kind kind;
+    const char* name;
+    const char* title;
+    const char* fix;
+};
+
+constexpr FindingKindRow findingKindRows[] = {
+    { TraceFinding::Kind::Deadlock, "deadlock", QT_TRANSLATE_NOOP("lockscope::Trace", "Deadlock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire "
+            "locks in the same order, and set a timeout on each wait.") },
+    { TraceFinding::Kind::ForeignRelease, "foreign_release",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Use a unique token for each acquisition, and release the lock only after acquiring it successfully. "
+            "Release it with a script that checks the token before deleting the key.") },
+    { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Set a TTL that is longer than the work ever takes, or renew the lock while the "
+            "work runs. Use a fencing token if overlapping work can corrupt data.") },
+    { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).") },
+    { TraceFinding::Kind::NonAtomicAcquire, "non_atomic_acquire",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Acquire the lock with one command: SET key token NX PX milliseconds.") },
+    { TraceFinding::Kind::BusyRetry, "busy_retry", QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Wait at least 10 ms between attempts, with exponential backoff and jitter.") },
+    { TraceFinding::Kind::SilentHolder, "silent_holder", QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Check whether the holder is still running before you force-release the lock. A "
+            "longer trace can detect a holder that renews the lock infrequently.") },
+    { TraceFinding::Kind::Blocking, "blocking", QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Inspect or restart the holder's process. A release would let a second worker in.") },
+    { TraceFinding::Kind::Abandoned, "abandoned", QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Confirm that the holder's work has stopped, and then release the lock.") },
+    { TraceFinding::Kind::Contention, "contention", QT_TRANSLATE_NOOP("lockscope::Trace", "Contention"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "If the waits are too long, shorten the critical section or use finer-grained locks.") },
+};
+
+constexpr bool hasRowForEachFindingKind()
+{
+    for (size_t i = 0; i < std::size(findingKindRows); ++i) {
+        if (size_t(findingKindRows[i].kind) != i)
+            return false;
+    }
+    return std::size(findingKindRows) == size_t(TraceFinding::Kind::Contention) + 1;
+}
+static_assert(hasRowForEachFindingKind());
+
+class BlockingTreeBuilder {
+public:
+    explicit BlockingTreeBuilder(const TraceReport& report)
+        : m_locks(report.locks)
+        , m_visits(size_t(report.locks.size()), Visit::Never)
+    {
+        for (qsizetype i = 0; i < m_locks.size(); ++i)
+            m_indexOf.insert(m_locks[i].id, i);
+    }
+
+    [[nodiscard]] QList<BlockingRow> rows()
+    {
+        for (qsizetype i = 0; i < m_locks.size(); ++i)
+            add(i, 0);
+        return m_rows;
+    }
+
+private:
+    enum class Visit : quint8 { Never, Open, Done };
+    static constexpr int deepest = 40;
+
+    void add(qsizetype lock, int depth)
+    {
+        Visit& visit = m_visits[size_t(lock)];
+        if (visit == Visit::Open)
+            m_rows.append({ depth, lock, -1, true });
+        if (visit != Visit::Never || depth > deepest)
+            return;
+        visit = Visit::Open;
+        m_rows.append({ depth, lock, -1, false });
+        const QList<TracedWaiter>& waiters = m_locks[lock].waiters;
+        for (qsizetype i = 0; i < waiters.size(); ++i) {
+            m_rows.append({ depth + 1, lock, i, false });
+            for (const quint64 id : waiters[i].heldLocks) {
+                if (const qsizetype held = m_indexOf.value(id, -1); held >= 0)
+                    add(held, depth + 2);
+            }
+        }
+        visit = Visit::Done;
+    }
+
+    const QList<TracedLock>& m_locks;
+    std::vector<Visit> m_visits;
+    QHash<quint64, qsizetype> m_indexOf;
+    QList<BlockingRow> m_rows;
+};
+
+} // namespace
+
+void TraceReport::setStop(TraceStop reason, const QString& detail)
+{
+    using Kind = BlindSpot::Kind;
+    stop = reason;
+    stopDetail = detail;
+    const bool isInput = reason == TraceStop::TruncatedInput || reason == TraceStop::MalformedInput;
+    const Kind kind = isInput ? Kind::UnparsedInput
+                              : (reason == TraceStop::MonitorRefused ? Kind::TraceNotRun : Kind::TraceStopped);
+    if (reason != TraceStop::MalformedInput || !coverage.has(kind))
+        coverage.add({ kind, detail.endsWith(u'.') ? detail.chopped(1) : detail });
+}
+
+bool TraceReport::hasWarnings() const
+{
+    return std::ranges::any_of(
+        findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
+}
+
+const TracedLock* TraceReport::find(qint32 database, const QByteArray& key) const
+{
+    const auto found = std::ranges::find_if(
+        locks, [&](const TracedLock& lock) { return lock.database == database && lock.key == key; });
+    return found == locks.end() ? nullptr : &*found;
+}
+
+QList<BlockingRow> blockingTree(const TraceReport& report) { return BlockingTreeBuilder(report).rows(); }
+
+quint64 traceTokenId(QByteArrayView token)
+{
+    // FNV-1a, because the value must not depend on the standard library or the process.
+    quint64 hash = 0xcbf29ce484222325U;
+    for (const char byte : token)
+        hash = (hash ^ quint8(byte)) * 0x100000001b3U;
+    return hash == 0 ? 1 : hash;
+}
+
+QLatin1StringView traceKindName(TraceFinding::Kind kind)
+{
+    return QLatin1StringView(findingKindRows[size_t(kind)].name);
+}
+
+QLatin1StringView traceSeverityName(TraceSeverity severity)
+{
+    static constexpr std::array names { "info", "warning", "critical" };
+    return QLatin1StringView(names[size_t(severity)]);
+}
+
+QLatin1StringView traceCertaintyName(TraceCertainty certainty)
+{
+    return QLatin1StringView(certainty == TraceCertainty::Observed ? "observed" : "probable");
+}
+
+QLatin1StringView traceStopName(TraceStop stop)
+{
+    static constexpr std::array names { "", "cancelled", "suspended", "byte_limit", "output_buffer", "memory",
+        "latency", "connection_lost", "monitor_refused", "truncated_input", "malformed_input", "check_refused" };
+    return QLatin1StringView(names[size_t(stop)]);
+}
+
+QString traceKindTitle(TraceFinding::Kind kind)
+{
+    return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].title);
+}
+
+QString traceKindFix(TraceFinding::Kind kind)
+{
+    return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].fix);
+}
+
+QString tracedClientText(const TracedClient& client)
+{
+    constexpr int widest = 64;
+    QStringList details { displayText(client.host.toUtf8(), widest), displayText(client.name, widest),
+        displayText(client.library, widest) };
+    if (!client.thread.isEmpty())
+        details += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
+    details.removeAll(QString());
+    details.removeDuplicates();
+    // The socket path is the same for all clients, so it identifies none of them.
+    const QString address = client.address.startsWith("unix:")
+        ? QCoreApplication::translate("lockscope::Trace", "Unix socket client")
+        : displayText(client.address, widest);
+    return details.isEmpty() ? address : QStringLiteral("%1 (%2)").arg(address, details.join(QStringLiteral(", ")));
+}
+
+} // namespace lockscope

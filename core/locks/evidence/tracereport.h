@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/error.h"
+#include "locks/status/coverage.h"
+
+#include <QList>
+#include <QStringList>
+
+#include <optional>
+
+namespace lockscope {
+
+// The result of a MONITOR trace. All types are values and may cross threads. They contain lock keys and client
+// identities, but no tokens and no other command arguments. Timestamps are milliseconds since the epoch: by the local
+// clock for a live trace, and by the server's clock for a saved capture.
+
+enum class TraceCertainty : quint8 { Observed, Probable };
+enum class TraceSeverity : quint8 { Info, Warning, Critical };
+
+/// One client connection.
+struct TracedClient {
+    QByteArray address; ///< `IP:PORT`, or `unix:PATH` for every client of a Unix socket
+    QByteArray name; ///< from CLIENT SETNAME; may be empty
+    QByteArray library; ///< from CLIENT SETINFO; may be empty
+    QString host; ///< from the names file; may be empty
+    QByteArray thread; ///< thread id, if the library puts one in its tokens (Redisson)
+
+    friend bool operator==(const TracedClient&, const TracedClient&) = default;
+};
+
+struct TracedHolder {
+    TracedClient client;
+    TraceCertainty certainty = TraceCertainty::Observed;
+    quint64 tokenId = 0; ///< traceTokenId() of the token; 0 if unknown.
+    /// The last command that proves that the holder runs: an acquisition, a renewal or a passed ownership check. 0 if
+    /// none was observed, which includes every holder that was guessed from CLIENT LIST.
+    qint64 lastActiveMs = 0;
+    qint64 lastRenewedMs = 0; ///< 0 if no renewal was observed
+    std::optional<bool> isConnected; ///< by CLIENT LIST. A closed pooled connection does not prove a dead holder.
+    qint64 renewalIntervalMs = 0; ///< the usual time between its renewals; 0 if unknown
+};
+
+struct TracedWaiter {
+    enum class Style : quint8 { Polling, Blocked, Subscribed };
+
+    TracedClient client;
+    Style style = Style::Polling;
+    qint64 attempts = 0;
+    qint64 waitingMs = 0; ///< a lower bound: the wait may have begun before the trace
+    QList<quint64> heldLocks; ///< TracedLock::id of the locks that this client holds while it waits
+};
+
+struct TracedLock {
+    enum class State : quint8 { Held, Free, Unknown };
+
+    quint64 id = 0; ///< stable across the reports of one trace
+    QByteArray key;
+    qint32 database = 0;
+    QString node; ///< empty for a saved capture
+    QString family;
+    /// False if only its use shows that the key is a lock, so that a scan would not list it.
+    bool isRecognised = true;
+    State state = State::Unknown; ///< at the end of the trace
+    std::optional<qint64> heldMs;
+    bool isHeldExact = false; ///< false: `heldMs` is a lower bound
+    std::optional<qint64> ttlMs; ///< remaining; empty if the lock has no TTL or the TTL is unknown
+    qint64 idleSeconds = -1; ///< OBJECT IDLETIME before Lockscope read the key; -1 if unknown
+    qint64 acquisitions = 0;
+    qint64 renewals = 0;
+    qint64 failedAttempts = 0;
+    QList<quint64> tokenIds; ///< of all current holders, identified or not; the results apply while one of them holds
+    QList<TracedHolder> holders; ///< the identified ones; several for read locks and semaphores
+    QList<TracedWaiter> waiters; ///< at the end of the trace, longest wait first
+    qint64 queued = -1; ///< subscribers or queue entries that the server reports for the lock; -1 if unknown
+    qint64 leaseMs = -1; ///< the TTL that holders or waiters ask for; -1 if unknown or none
+    qint64 releases = 0;
+    qint64 expiries = 0; ///< holds that ended by expiry during the trace
+    qint64 contendedExpiries = 0; ///< of `expiries`, those that ended while other clients waited
+    qint64 longestReleasedHoldMs = 0;
+    qint64 observedMs = 0; ///< how long the trace has seen the current hold continuously, without a handover
+    bool onlyChecked = false; ///< all waiters only read the key; none tried to acquire it
+
+    /// Whether the trace saw any client use the lock.
+    [[nodiscard]] bool hasActivity() const
+    {
+        return acquisitions + renewals + failedAttempts > 0 || !holders.isEmpty() || !waiters.isEmpty() || queued > 0;
+    }
+};
+
+/// One client of a deadlock. The next step's client holds `waitsFor`; the last step closes the cycle.
+struct DeadlockStep {
+    TracedClient client;
+    QByteArray holds;
+    QByteArray waitsFor;
+};
+
+struct TraceFinding {
+    enum class Kind : quint8 {
+        Deadlock,
+        ForeignRelease,
+        WorkOutlastsTtl,
+        NonAtomicRelease,
+        NonAtomicAcquire,
+        BusyRetry,
+        // The remaining kinds describe the current hold; core/assessment decides about their severity.
+        SilentHolder,
+        Blocking, ///< like SilentHolder, but the holder is alive
+        Abandoned, ///< nobody waits, and there is evidence that nobody will release the lock
+        Contention,
+    };
+
+    Kind kind = Kind::Contention;
+    TraceSeverity severity = TraceSeverity::Info;
+    TraceCertainty certainty = TraceCertainty::Observed;
+    QList<QByteArray> keys; ///< a sample if one client repeats a mistake on many keys
+    QList<TracedClient> clients; ///< the culprits
+    QList<TracedClient> victims;
+    qint64 count = 1; ///< occurrences
+    QString evidence; ///< translated plain text
+    QString fix; ///< translated plain text
+    QList<DeadlockStep> cycle; ///< deadlocks only
+};
+
+/// Why a trace ended before its duration, or why its input is incomplete.
+enum class TraceStop : quint8 {
+    None,
+    Cancelled,
+    Suspended, ///< Ctrl+Z, system sleep or a frozen process
+    ByteLimit,
+    OutputBuffer, ///< the server buffered too much for the MONITOR connection
+    Memory, ///< the server is close to its memory limit
+    Latency,
+    ConnectionLost,
+    MonitorRefused, ///< MONITOR did not run; the report uses idle time and CLIENT LIST only
+    TruncatedInput,
+    MalformedInput,
+    CheckRefused, ///< the server rejected the PING that monitors its health
+};
+
+struct TraceReport {
+    bool isFinal = false; ///< false for the live results of a running trace
+    TraceStop stop = TraceStop::None;
+    QString stopDetail; ///< translated; says what happened and what to do
+    std::optional<Error> refusal; ///< set with TraceStop::MonitorRefused
+    QStringList nodes;
+    qint64 startedMs = 0;
+    qint64 durationMs = 0; ///< observed so far
+    qint64 commands = 0;
+    qint64 bytes = 0;
+    qint64 skippedLines = 0; ///< lines that are not MONITOR output
+    qint64 omittedLocks = 0; ///< dropped to stay within the memory and report limits
+    qint64 auditId = 0; ///< 0 for a saved capture
+    QList<TracedLock> locks; ///< root blockers first
+    QList<TraceFinding> findings; ///< most severe first
+    QStringList notes; ///< translated limitations of this result
+    Coverage coverage; ///< includes the reason for `stop`
+
+    [[nodiscard]] bool isComplete() const { return isFinal && stop == TraceStop::None && coverage.isComplete(); }
+    /// Sets `stop` and `stopDetail`, and adds the corresponding blind spot.
+    void setStop(TraceStop reason, const QString& detail);
+    /// Whether a finding has severity warning or critical.
+    [[nodiscard]] bool hasWarnings() const;
+    /// The lock with this key, or null. The pointer is valid as long as the report is unchanged.
+    [[nodiscard]] const TracedLock* find(qint32 database, const QByteArray& key) const;
+};
+
+/// One row of the blocking tree, in display order.
+struct BlockingRow {
+    int depth = 0;
+    qsizetype lock = 0; ///< index into TraceReport::locks
+    qsizetype waiter = -1; ///< index into the lock's waiters; -1 for the row of the lock and its holders
+    bool closesCycle = false; ///< a lock row that repeats an ancestor
+};
+/// Lists each lock with its waiters beneath it, and beneath each waiter the locks that the waiter holds.
+[[nodiscard]] QList<BlockingRow> blockingTree(const TraceReport& report);
+
+/// Identifies a token without retaining it. Never 0. Stored evidence depends on this value.
+[[nodiscard]] quint64 traceTokenId(QByteArrayView token);
+
+// Stable names for JSON.
+[[nodiscard]] QLatin1StringView traceKindName(TraceFinding::Kind kind);
+[[nodiscard]] QLatin1StringView traceSeverityName(TraceSeverity severity);
+[[nodiscard]] QLatin1StringView traceCertaintyName(TraceCertainty certainty);
+[[nodiscard]] QLatin1StringView traceStopName(TraceStop stop); ///< empty for None
+
+// Translated plain text.
+[[nodiscard]] QString traceKindTitle(TraceFinding::Kind kind);
+[[nodiscard]] QString traceKindFix(TraceFinding::Kind kind);
+/// `10.0.3.7:51234 (billing-7d9f, worker-3, ioredis)`, with control characters escaped.
+[[nodiscard]] QString tracedClientText(const TracedClient& client);
+
+} // namespace lockscope

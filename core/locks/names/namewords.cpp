@@ -1,0 +1,405 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/names/namewords.h"
+
+#include "locks/names/namevocabulary.h"
+#include "locks/names/wordset.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace lockscope {
+
+namespace {
+
+using Word = std::string_view;
+
+bool standsAt(QByteArrayView key, qsizetype at, Word word)
+{
+    if (at < 0 || key.size() - at < qsizetype(word.size()))
+        return false;
+    for (size_t i = 0; i < word.size(); ++i) {
+        if (lowered(key[at + qsizetype(i)]) != word[i])
+            return false;
+    }
+    return true;
+}
+
+/// They end in `lock` and are none, or none that a program takes.
+constexpr auto otherLocks = std::to_array<Word>({ "airlock", "block", "capslock", "clock", "deadlock", "flock",
+    "gridlock", "hemlock", "livelock", "numlock", "padlock", "unlock", "warlock", "wedlock" });
+
+/// Compounds that libraries and programmers write as one word.
+constexpr WordSet lockCompounds(std::to_array<Word>({ "applock", "cachelock", "cronlock", "dblock", "distlock",
+    "distributedlock", "dlock", "filelock", "globallock", "joblock", "keylock", "mutexlock", "readlock", "redislock",
+    "redlock", "rlock", "rwlock", "spinlock", "synclock", "tasklock", "wlock", "writelock" }));
+
+/// `locked_by`, `lockedBy`
+bool isLockedBy(QByteArrayView key, qsizetype at)
+{
+    if (!standsAt(key, at, "locked"))
+        return false;
+    qsizetype next = at + 6;
+    next += next < key.size() && !isLetter(key[next]) ? 1 : 0;
+    return standsAt(key, next, "by") && isWordBoundary(key, next) && isWordBoundary(key, next + 2);
+}
+
+/// Words that begin with `lock` and still refer to one.
+constexpr WordSet lockDerivatives(
+    std::to_array<Word>({ "lockid", "locking", "lockkey", "lockmanager", "lockname", "lockobj", "lockv" }));
+
+/// How other words begin: `lockout`, `lockscreen`.
+constexpr auto otherLockBeginnings = std::to_array<Word>({ "lockbox", "lockdown", "locke", "lockfile", "lockh",
+    "lockin", "lockout", "lockpick", "locks", "lockup", "lockwood" });
+
+/// Whether the longer word that begins with `lock` at `at` refers to a lock. Programs prepend `lock` to the name of a
+/// resource without a separator, so any unknown word counts at the start of the key.
+bool isLockDerivative(QByteArrayView key, qsizetype at)
+{
+    qsizetype end = at + 1;
+    while (!isWordBoundary(key, end))
+        ++end;
+    WordBuffer room {};
+    const auto isOther = [key](Word other) { return standsAt(key, 0, other); };
+    return lockDerivatives.contains(wordEndingAt(key, end, room))
+        || (at == 0 && std::none_of(otherLockBeginnings.begin(), otherLockBeginnings.end(), isOther));
+}
+
+bool isWordAt(QByteArrayView key, qsizetype at, Word word)
+{
+    return standsAt(key, at, word) && isWordBoundary(key, at) && isWordBoundary(key, at + qsizetype(word.size()));
+}
+
+/// `lock` stands at `at`, as a word or as a part of one.
+LockWord lockAt(QByteArrayView key, qsizetype at)
+{
+    qsizetype end = at + 4;
+    const bool isPlural = end < key.size() && lowered(key[end]) == 's' && !isWordBoundary(key, end);
+    if (!isWordBoundary(key, end) && !(isPlural && isWordBoundary(key, end + 1)))
+        return isWordBoundary(key, at) && (isLockedBy(key, at) || isLockDerivative(key, at)) ? LockWord::Part
+                                                                                             : LockWord::None;
+    if (isWordBoundary(key, at))
+        return LockWord::Lock;
+    WordBuffer room {};
+    const Word word = wordEndingAt(key, end, room);
+    if (lockCompounds.contains(word))
+        return LockWord::Lock;
+    const bool isOther
+        = std::any_of(otherLocks.begin(), otherLocks.end(), [word](Word other) { return word.ends_with(other); });
+    return isOther ? LockWord::None : LockWord::Part;
+}
+
+/// Words of other languages, as keys have them; those that are written without blanks stand anywhere.
+constexpr auto foreignWords
+    = std::to_array<Word>({ "candado", "cerrojo", "kilit", "kunci", "sperre", "verrou", "zamek" });
+constexpr auto foreignParts = std::to_array<Word>({ "锁", "鎖", "ロック", "잠금", "блокировк" });
+
+bool isForeignLock(QByteArrayView key, qsizetype at)
+{
+    if (uchar(key[at]) >= 0x80)
+        return std::any_of(foreignParts.begin(), foreignParts.end(),
+            [&](Word word) { return key.sliced(at).startsWith(QByteArrayView(word.data(), qsizetype(word.size()))); });
+    const char first = lowered(key[at]);
+    return std::any_of(foreignWords.begin(), foreignWords.end(),
+        [&](Word word) { return word.front() == first && isWordAt(key, at, word); });
+}
+
+LockWord lockWordAt(QByteArrayView key, qsizetype at)
+{
+    switch (char(key[at] | 0x20)) {
+    case 'l':
+        if (standsAt(key, at, "lock"))
+            return lockAt(key, at);
+        if (isWordAt(key, at, "lck"))
+            return LockWord::Part;
+        if (!standsAt(key, at, "lease") || !isWordBoundary(key, at))
+            return LockWord::None;
+        return isWordBoundary(key, at + 5) || standsAt(key, at, "leases") ? LockWord::Lock : LockWord::None;
+    case 'm':
+        if (isWordAt(key, at, "mtx"))
+            return LockWord::Part;
+        return standsAt(key, at, "mutex") ? LockWord::Lock : LockWord::None;
+    case 's':
+        if (standsAt(key, at, "semaphore"))
+            return LockWord::Semaphore;
+        [[fallthrough]];
+    case 'c':
+    case 'k':
+    case 'v':
+    case 'z':
+        return isForeignLock(key, at) ? LockWord::Lock : LockWord::None;
+    default:
+        return uchar(key[at]) >= 0xd0 && isForeignLock(key, at) ? LockWord::Lock : LockWord::None;
+    }
+}
+
+bool isPluralLockWord(Word word)
+{
+    return word.ends_with("locks") || word == "leases" || word == "mutexes" || word == "semaphores";
+}
+
+bool endsInAttribute(QByteArrayView key)
+{
+    qsizetype start = key.size();
+    while (start > 0 && (isLetter(key[start - 1]) || key[start - 1] == '_'))
+        --start;
+    return key.size() - start >= 3 && start >= 2 && key[start - 1] == ':'
+        && std::any_of(key.begin() + std::max<qsizetype>(start - 9, 0), key.begin() + start, isDigit);
+}
+
+bool isOperation(WordTopics topics) { return topics.testFlag(WordTopic::Job) || topics.testFlag(WordTopic::Operation); }
+
+/// Whether `stem` is an operation without its suffix: `sync`, `updat(e)`, `scan(n)`.
+bool isOperationStem(Word stem)
+{
+    WordBuffer verb {};
+    *std::copy(stem.begin(), stem.end(), verb.begin()) = 'e';
+    const bool isDoubled = stem.back() == stem[stem.size() - 2];
+    return isOperation(topicsOfWord(stem)) || isOperation(topicsOfWord({ verb.data(), stem.size() + 1 }))
+        || (isDoubled && isOperation(topicsOfWord(stem.substr(0, stem.size() - 1))));
+}
+
+/// The topics of a word in the vocabulary, or of a derived form: `imported`, `importing`, `importer`.
+WordTopics topicsWithDerivedForms(Word word)
+{
+    const WordTopics topics = topicsOfWord(word);
+    if (topics || word.size() <= 4)
+        return topics;
+    if (word.ends_with("ed"))
+        return word.ends_with("eed") ? topics : WordTopic::Outcome;
+    if (word.ends_with("ing"))
+        return isOperationStem(word.substr(0, word.size() - 3)) ? WordTopic::Activity : topics;
+    const bool isAgent = word.ends_with("er") || word.ends_with("or");
+    return isAgent && isOperationStem(word.substr(0, word.size() - 2)) ? WordTopic::Operation : topics;
+}
+
+/// `topics`: those of all words in the name.
+void noteTopics(NameSense& sense, WordTopics topics)
+{
+    sense.hasMeasureWord = topics.testFlag(WordTopic::Measure);
+    sense.ofWork = topics.testFlag(WordTopic::Work);
+    sense.ofActivity = topics.testFlag(WordTopic::Activity);
+    sense.ofExclusion = topics.testFlag(WordTopic::Exclusion);
+    sense.ofSchedule = topics.testFlag(WordTopic::Schedule);
+    sense.ofJob = topics.testFlag(WordTopic::Job);
+    sense.ofOperation = isOperation(topics);
+    sense.ofOutcome = topics.testFlag(WordTopic::Outcome);
+    sense.ofData = topics.testFlag(WordTopic::Data);
+    sense.ofPresence = topics.testFlag(WordTopic::Presence);
+    sense.ofAddress = topics.testFlag(WordTopic::Address);
+    sense.ofOtherLock = topics.testFlag(WordTopic::OtherLock);
+    sense.ofSubject = topics.testFlag(WordTopic::Subject);
+    sense.ofSignIn = topics.testFlag(WordTopic::SignIn);
+    sense.ofListing = topics.testFlag(WordTopic::Listing);
+    sense.ofPermits = topics.testFlag(WordTopic::Permits);
+    const bool isWork = sense.ofWork || sense.ofActivity || sense.ofOperation || sense.ofSchedule || sense.ofExclusion;
+    sense.ofSecret = topics.testFlag(WordTopic::Secret) || (topics.testFlag(WordTopic::Marker) && !isWork);
+}
+
+/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`.
+bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
+{
+    const qsizetype start = end - qsizetype(word.size());
+    return word.size() <= 3 && ((start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end])));
+}
+
+/// The length of the name without the identifiers at its end, whose letters are not words: `importing:7f0c2c1e`.
+qsizetype sizeBeforeIdentifiers(QByteArrayView key)
+{
+    constexpr qsizetype shortestHexGroup = 4;
+    constexpr qsizetype shortestRandomText = 16;
+    const auto isAlphanumeric = [](char c) { return isLetter(c) || isDigit(c); };
+    const auto isHex = [](char c) { return isDigit(c) || (lowered(c) >= 'a' && lowered(c) <= 'f'); };
+    qsizetype end = key.size();
+    while (end > 0) {
+        qsizetype start = end;
+        while (start > 0 && isAlphanumeric(key[start - 1]))
+            --start;
+        const QByteArrayView run = key.sliced(start, end - start);
+        const bool hasDigit = std::any_of(run.begin(), run.end(), isDigit);
+        const bool isIdentifier = run.isEmpty() || (hasDigit && run.size() >= shortestRandomText)
+            || ((hasDigit || run.size() >= shortestHexGroup) && std::all_of(run.begin(), run.end(), isHex));
+        if (!isIdentifier)
+            break;
+        end = std::max<qsizetype>(start - 1, 0);
+    }
+    return end;
+}
+
+/// Whether the word that ends at `end` labels the next part of the name and so says nothing about the value:
+/// `blob:sha256:DIGEST`, `jobId_7`, or the hash tag in `{tenantId:7}orders`. `isOperand`: the word belongs to the
+/// object of an operation, as in `sync:order_id:7` but not in `sync_id:7`.
+bool labelsNamePart(QByteArrayView key, qsizetype end, Word word, bool isOperand)
+{
+    const QByteArrayView rest = key.sliced(end);
+    const bool isNumbered = rest.size() > 1 && rest[0] == '_' && std::all_of(rest.begin() + 1, rest.end(), isDigit);
+    if (word == "id" && isNumbered)
+        return true;
+    if (word == "id")
+        return rest.startsWith(':') && (isOperand || (key.startsWith('{') && key.indexOf('}') > end));
+    return word == "sha" && (rest.startsWith("256:") || rest.startsWith("512:")) && rest.size() >= 64;
+}
+
+/// Collects the sense of a name from its words, in their order.
+class NameReader {
+public:
+    explicit NameReader(QByteArrayView key)
+        : m_key(key)
+        , m_lastEnd(key.size())
+    {
+        while (m_lastEnd > 0 && !isLetter(key[m_lastEnd - 1]))
+            --m_lastEnd;
+    }
+
+    NameSense read()
+    {
+        WordBuffer room {};
+        for (qsizetype end = 1; end <= m_lastEnd; ++end) {
+            if (!isLetter(m_key[end - 1])) {
+                const bool joins = m_key[end - 1] == '_' || m_key[end - 1] == '-';
+                m_isBesideLock = m_isBesideLock && joins;
+                m_wasMeasure = m_wasMeasure && joins;
+            } else if (isWordBoundary(m_key, end)) {
+                add(wordEndingAt(m_key, end, room), end);
+            }
+        }
+        noteTopics(m_sense, m_all);
+        m_sense.endsInAttribute = endsInAttribute(m_key);
+        m_sense.measureIsResource
+            = m_isMeasureResource && !(m_previous.testFlag(WordTopic::Measure) && m_sense.endsInAttribute);
+        m_sense.dataIsResource = m_isDataResource;
+        return m_sense;
+    }
+
+private:
+    [[nodiscard]] WordTopics topicsOf(Word word, qsizetype end) const
+    {
+        if (labelsNamePart(m_key, end, word, isOperation(m_all) && !isOperation(m_previous)))
+            return {};
+        const WordTopics topics = topicsWithDerivedForms(word);
+        if (m_wasIn && word == "progress")
+            return WordTopic::Work;
+        if (m_wasApi && (word == "key" || word == "keys") && !m_key.sliced(end).startsWith('_'))
+            return topics | WordTopic::Secret;
+        const bool isUnderWay = word == "active" && (isOperation(m_all) || m_all.testFlag(WordTopic::Activity));
+        return isUnderWay ? topics | WordTopic::Activity : topics;
+    }
+
+    void add(Word word, qsizetype end)
+    {
+        const WordTopics topics = topicsOf(word, end);
+        const bool isMeasure = topics.testFlag(WordTopic::Measure);
+        const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
+        const bool isLast = end == m_lastEnd;
+        const bool isLockable = topics.testFlag(WordTopic::Lockable);
+        // `sha256` is a word although digits follow it.
+        const WordTopics counted = isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
+        m_all |= counted;
+        m_sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
+        if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))
+            noteLastWord(counted, isLock);
+        m_isMeasureResource = m_isMeasureResource && (!isMeasure || (isLockable && !m_isBesideLock));
+        const bool isPrefix = m_isFirst && word == "cache" && m_key.sliced(end).startsWith(':');
+        if (counted.testAnyFlags(WordTopics(WordTopic::Data) | WordTopic::Secret)
+            && (m_isFirst || !isOperation(topics)))
+            m_isDataResource = m_isDataResource && isLockable && !isPrefix;
+        m_sense.ofMeasure
+            = m_sense.ofMeasure || (isMeasure && (m_isBesideLock || m_isFirst || isLast)) || (isLock && m_wasMeasure);
+        m_sense.ofDescription = m_sense.ofDescription
+            || ((m_isBesideLock || m_isFirst || end == m_key.size()) && topics.testFlag(WordTopic::Description));
+        m_sense.isPlural = m_sense.isPlural || isPluralLockWord(word);
+        m_sense.isLockOutermost = m_sense.isLockOutermost || (isLock && (m_isFirst || end == m_key.size()));
+        m_previous = topics;
+        m_wasIn = word == "in";
+        m_wasApi = word == "api";
+        m_isBesideLock = isLock;
+        m_wasMeasure = isMeasure;
+        m_isFirst = false;
+    }
+
+    bool isBeforeIdentifiers(qsizetype end)
+    {
+        if (m_identifiers < 0)
+            m_identifiers = sizeBeforeIdentifiers(m_key);
+        return end >= m_identifiers;
+    }
+
+    void noteLastWord(WordTopics topics, bool isLock)
+    {
+        m_sense.endsInActivity = topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity);
+        m_sense.endsInOperation = isOperation(topics);
+        m_sense.endsInExclusion = topics.testFlag(WordTopic::Exclusion);
+        m_sense.endsInProperty = topics.testFlag(WordTopic::Property);
+        m_sense.endsInLock = isLock;
+    }
+
+    QByteArrayView m_key;
+    qsizetype m_lastEnd; ///< of the last word
+    qsizetype m_identifiers = -1; ///< where the trailing identifiers start; -1 until it is needed
+    NameSense m_sense {};
+    WordTopics m_all {};
+    WordTopics m_previous {};
+    bool m_isFirst = true;
+    bool m_isBesideLock = false; ///< the previous word is one for a lock, and is joined to this one: `lock_timeout`
+    bool m_wasMeasure = false;
+    bool m_wasIn = false;
+    bool m_wasApi = false;
+    bool m_isMeasureResource = true;
+    bool m_isDataResource = true;
+};
+
+/// A quick test that is true for every name that nameSuggestsWork() accepts. A scan runs it for every key.
+bool hasWorkWord(QByteArrayView key)
+{
+    const WordTopics work = WordTopics(WordTopic::Work) | WordTopic::Activity | WordTopic::Exclusion
+        | WordTopic::Schedule | WordTopic::Permits;
+    WordBuffer room {};
+    for (qsizetype end = 1; end <= key.size(); ++end) {
+        if (!isLetter(key[end - 1]) || !isWordBoundary(key, end))
+            continue;
+        const Word word = wordEndingAt(key, end, room);
+        if (word.size() > 2
+            && (topicsWithDerivedForms(word).testAnyFlags(work) || word == "progress" || word == "active"))
+            return true;
+    }
+    return false;
+}
+
+/// The bytes with which lockWordAt() finds something.
+constexpr std::array<bool, 256> makeBeginnings()
+{
+    std::array<bool, 256> beginnings {};
+    for (const char c : std::string_view("lmsckvz"))
+        beginnings[size_t(c)] = beginnings[size_t(c - 32)] = true;
+    for (size_t c = 0xd0; c < beginnings.size(); ++c)
+        beginnings[c] = true;
+    return beginnings;
+}
+constexpr std::array<bool, 256> beginnings = makeBeginnings();
+
+} // namespace
+
+LockWord lockWordIn(QByteArrayView key)
+{
+    LockWord best = LockWord::None;
+    for (qsizetype at = 0; at < key.size(); ++at) {
+        if (!beginnings[uchar(key[at])])
+            continue;
+        best = std::max(best, lockWordAt(key, at));
+        if (best == LockWord::Lock)
+            break;
+    }
+    return best;
+}
+
+NameSense nameSenseOf(QByteArrayView key) { return NameReader(key).read(); }
+
+bool nameSuggestsWork(QByteArrayView key)
+{
+    if (!hasWorkWord(key))
+        return false;
+    const NameSense sense = nameSenseOf(key);
+    return sense.ofWork || sense.endsInActivity || sense.ofExclusion || sense.ofSchedule || sense.ofPermits;
+}
+
+} // namespace lockscope

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/status/listentext.h"
+
+#include "base/durationtext.h"
+#include "base/errortext.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+QString listenLimitText(ListenLimit spot, const WatchStatus& status)
+{
+    switch (spot) {
+    case ListenLimit::Flush:
+        return QCoreApplication::translate("lockscope::Listening",
+            "FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.");
+    case ListenLimit::SwapDatabases:
+        return QCoreApplication::translate(
+            "lockscope::Listening", "SWAPDB sends no notifications, so a swap is detected only by the next scan.");
+    case ListenLimit::HowItEnded:
+        return QCoreApplication::translate("lockscope::Listening",
+            "The server does not report why a lock disappeared. Lockscope uses the lock's expiry time to infer whether "
+            "it expired, was released or was evicted.");
+    case ListenLimit::BetweenReads:
+        return QCoreApplication::translate(
+            "lockscope::Listening", "A lock that is acquired and released between two reads can be missed.");
+    case ListenLimit::ShortHolds:
+        break;
+    }
+    if (status.listening != ListenMode::Polling)
+        return QCoreApplication::translate("lockscope::Listening",
+            "Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be "
+            "missed unless they have a lock-like name. Select them with --match, or declare their family.");
+    return status.pollInterval.count() > 0
+        ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
+              .arg(durationText(status.pollInterval))
+        : QCoreApplication::translate(
+            "lockscope::Listening", "Locks held for less than the scan interval may be missed.");
+}
+
+QString pollingText(const WatchStatus& status)
+{
+    const QString text = status.pollInterval.count() > 0
+        ? QCoreApplication::translate("lockscope::Listening", "Polling every %1").arg(durationText(status.pollInterval))
+        : QCoreApplication::translate("lockscope::Listening", "Polling");
+    return text + QStringLiteral(" \u2013 ")
+        + QCoreApplication::translate("lockscope::Listening", "short holds can be missed");
+}
+
+QString whyNoNotifications(const WatchStatus& status)
+{
+    if (status.notificationsRefusal && !diagnose(*status.notificationsRefusal).what.isEmpty())
+        return errorMessage(*status.notificationsRefusal) + QLatin1Char('.');
+    if (status.notifications == NotificationSetting::Forbidden)
+        return QCoreApplication::translate("lockscope::Listening",
+            "This user is not receiving keyspace notifications, or the server's notification setting cannot be read.");
+    return QCoreApplication::translate(
+        "lockscope::Listening", "Keyspace notifications are off, or do not include the required event classes.");
+}
+
+} // namespace
+
+QString listenText(const WatchStatus& status)
+{
+    switch (status.listening) {
+    case ListenMode::Notifications:
+        return QCoreApplication::translate("lockscope::Listening", "Notifications on");
+    case ListenMode::Tracking:
+        return QCoreApplication::translate("lockscope::Listening", "Client tracking") + QStringLiteral(" \u2013 ")
+            + QCoreApplication::translate("lockscope::Listening", "releases and expirations are inferred");
+    case ListenMode::Polling:
+        return pollingText(status);
+    case ListenMode::None:
+        break;
+    }
+    return {};
+}
+
+QString listenReason(const WatchStatus& status)
+{
+    if (status.listening == ListenMode::None || status.listening == ListenMode::Notifications)
+        return {};
+    const bool polling = status.listening == ListenMode::Polling;
+    if (status.listenChoice == (polling ? ListenChoice::Poll : ListenChoice::Tracking))
+        return QCoreApplication::translate("lockscope::Listening", "Selected manually.");
+    QStringList reasons;
+    if (status.listenChoice != ListenChoice::Tracking)
+        reasons += whyNoNotifications(status);
+    if (polling && status.trackingRefused)
+        reasons += QCoreApplication::translate(
+            "lockscope::Listening", "Client tracking is not supported by the server, or not permitted for this user.");
+    return reasons.join(QLatin1Char(' '));
+}
+
+QStringList blindSpotTexts(const WatchStatus& status)
+{
+    QStringList texts;
+    for (const ListenLimit spot : listenLimits(status.listening, status.eventsDeferred > 0))
+        texts += listenLimitText(spot, status);
+    return texts;
+}
+
+} // namespace lockscope

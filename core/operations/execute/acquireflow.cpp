@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/execute/acquireflow.h"
+
+#include "base/randomtoken.h"
+#include "families/model/lockscripts.h"
+#include "locks/fencing.h"
+#include "operations/execute/leftoverrelease.h"
+#include "operations/execute/quorumverdict.h"
+#include "operations/model/operationtext.h"
+
+#include <QPointer>
+#include <QRandomGenerator>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+constexpr int shortestPauseMs = 50;
+constexpr int longestPauseMs = 250; // not reached itself
+// How long a caller waits to hear whether an acquire of unknown outcome could be undone.
+constexpr auto settlePatience = 2000ms;
+// The same for who has given up waiting.
+constexpr auto cancelPatience = 700ms;
+// Each of these tries means that somebody else took and left the lock between two of our steps.
+constexpr int mostStaleTries = 16;
+
+RoundAnswer answerOf(NodeVote vote, qint64 number = 0)
+{
+    RoundAnswer answer;
+    answer.vote = vote;
+    answer.number = number;
+    return answer;
+}
+
+/// Whoever answers with something else than a lock server does has not said yes.
+RoundAnswer oddAnswer()
+{
+    RoundAnswer answer;
+    answer.error = makeError(ErrorKind::Protocol, OperationText::tr("unexpected reply to SET"));
+    answer.mayHaveRun = true;
+    return answer;
+}
+
+RoundAnswer judgeSet(const ReplyView& reply)
+{
+    if (reply.isNil())
+        return answerOf(NodeVote::Taken);
+    const bool taken = reply.kind() == ReplyKind::Status && reply.bytes() == QByteArrayView("OK");
+    return taken ? answerOf(NodeVote::Yes) : oddAnswer();
+}
+
+RoundAnswer judgeFenced(const ReplyView& reply)
+{
+    if (reply.size() != 2)
+        return oddAnswer();
+    switch (reply.at(0).toInteger()) {
+    case 1:
+        return answerOf(NodeVote::Yes);
+    case 0:
+        return answerOf(NodeVote::Taken);
+    case -1:
+        return answerOf(NodeVote::Missing, reply.at(1).toInteger());
+    default:
+        return oddAnswer();
+    }
+}
+
+RoundAnswer judgeCounter(const ReplyView& reply)
+{
+    bool isNumber = true;
+    const qint64 last = reply.isNil() ? 0 : reply.toByteArray().toLongLong(&isNumber);
+    if (isNumber)
+        return answerOf(NodeVote::Yes, last);
+    RoundAnswer answer;
+    answer.error = makeError(ErrorKind::Server, OperationText::tr("the fencing counter is not a number"));
+    return answer;
+}
+
+qint64 numberBeyond(const std::vector<RoundAnswer>& answers)
+{
+    qint64 last = 0;
+    for (const RoundAnswer& answer : answers)
+        last = std::max(last, answer.number);
+    return last + 1;
+}
+
+/// Whether the same question a little later may be answered otherwise.
+bool mayChange(ErrorKind kind)
+{
+    return kind == ErrorKind::Taken || kind == ErrorKind::NoQuorum || kind == ErrorKind::Expired;
+}
+
+Error unanswered()
+{
+    return makeError(
+        ErrorKind::OutcomeUnknown, OperationText::tr("the request was canceled before the server replied"));
+}
+
+} // namespace
+
+Milliseconds remainingValidity(Milliseconds ttl, SteadyTime sentAt, SteadyTime now, qsizetype masters)
+{
+    const Milliseconds drift = ttl / 100 + (masters > 1 ? 0ms : 2ms);
+    return ttl - drift - std::chrono::ceil<Milliseconds>(now - sentAt);
+}
+
+Milliseconds roundTime(Milliseconds ttl, qsizetype masters)
+{
+    return masters > 1 ? std::max<Milliseconds>(ttl / 20, 1ms) : 0ms;
+}
+
+AcquireFlow::AcquireFlow(
+    QList<Connection*> masters, const Clock& clock, const AcquireRequest& request, Handler handler, QObject* parent)
+    : QObject(parent)
+    , m_masters(std::move(masters))
+    , m_clock(clock)
+    , m_request(request)
+    , m_handler(std::move(handler))
+    , m_isOwnToken(request.token.isEmpty())
+{
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &AcquireFlow::begin);
+    m_patience.setSingleShot(true);
+    connect(&m_patience, &QTimer::timeout, this, &AcquireFlow::onPatienceOver);
+}
+
+AcquireFlow::~AcquireFlow()
+{
+    const Error cancelled = m_state == State::Undoing ? m_error : makeError(ErrorKind::Cancelled);
+    report(fail(unsettled(m_state == State::Trying ? unanswered() : cancelled)));
+}
+
+void AcquireFlow::start()
+{
+    m_giveUpAt = m_clock.now() + m_request.wait;
+    begin();
+}
+
+void AcquireFlow::cancel()
+{
+    if (std::exchange(m_isCancelled, true))
+        return;
+    if (m_state == State::Pausing) {
+        m_pause.stop();
+        report(fail(ErrorKind::Cancelled));
+        drain();
+    } else if (m_state == State::Trying) {
+        m_patience.start(cancelPatience);
+    }
+}
+
+void AcquireFlow::begin()
+{
+    if (m_request.fence && m_masters.size() > 1)
+        count();
+    else
+        attempt();
+}
+
+// The number of this try is beyond whatever a quorum knows. Two who read the same cannot both take a quorum with it: a
+// master that has seen it once refuses it.
+void AcquireFlow::count()
+{
+    m_state = State::Counting;
+    QuorumRound::Question question;
+    question.ask = [counter = fencingCounterKey(m_request.key)](Connection& master, ReplyHandler handler) {
+        master.send({ "GET", counter }, std::move(handler));
+    };
+    question.judge = judgeCounter;
+    question.timeout = roundTime(m_request.ttl, m_masters.size());
+    (new QuorumRound(
+         m_masters, std::move(question), [this](const std::vector<RoundAnswer>& answers) { onCounted(answers); }, this))
+        ->start();
+}
+
+void AcquireFlow::onCounted(const std::vector<RoundAnswer>& answers)
+{
+    if (votesFor(answers, NodeVote::Yes) < quorumOf(m_masters.size()) || m_isCancelled) {
+        m_error = acquireRefusal(nodeNames(m_masters), answers);
+        return tryAgainOrReport();
+    }
+    m_fence = numberBeyond(answers);
+    attempt();
+}
+
+void AcquireFlow::attempt()
+{
+    m_state = State::Trying;
+    // A new one for every try: what is still to be released of the last one must not meet this one.
+    if (m_isOwnToken)
+        m_request.token = m_request.fence ? fencedToken(m_fence) : signedToken();
+    const QByteArray ttl = QByteArray::number(m_request.ttl.count());
+    QuorumRound::Question question;
+    question.timeout = roundTime(m_request.ttl, m_masters.size());
+    m_sentAt = m_clock.now();
+    if (m_request.fence) {
+        question.ask = [this, ttl](Connection& master, ReplyHandler handler) {
+            // The release of a try that is over must not be overtaken by its acquire.
+            auto isWanted = [self = QPointer(this), sentAt = m_sentAt] {
+                return self && self->m_state == State::Trying && self->m_sentAt == sentAt;
+            };
+            runScript(master, fencedAcquireScript(), { m_request.key, fencingCounterKey(m_request.key) },
+                { m_request.token, ttl, QByteArray::number(m_fence) }, std::move(handler), 0ms, std::move(isWanted));
+        };
+        question.judge = judgeFenced;
+    } else {
+        question.ask = [this, ttl](Connection& master, ReplyHandler handler) {
+            master.send({ "SET", m_request.key, m_request.token, "NX", "PX", ttl }, std::move(handler));
+        };
+        question.judge = judgeSet;
+    }
+    (new QuorumRound(
+         m_masters, std::move(question), [this](const std::vector<RoundAnswer>& answers) { onTried(answers); }, this))
+        ->start();
+}
+
+void AcquireFlow::onTried(const std::vector<RoundAnswer>& answers)
+{
+    m_patience.stop();
+    if (votesFor(answers, NodeVote::Yes) < quorumOf(m_masters.size()))
+        return undo(answers, acquireRefusal(nodeNames(m_masters), answers));
+    const Milliseconds validity = remainingValidity(m_request.ttl, m_sentAt, m_clock.now(), m_masters.size());
+    if (validity <= 0ms)
+        return undo(answers, leaseOver(m_masters.size()));
+    if (m_isCancelled)
+        return undo(answers, makeError(ErrorKind::Cancelled));
+    report(grantFrom(answers, validity));
+    drain();
+}
+
+AcquireGrant AcquireFlow::grantFrom(const std::vector<RoundAnswer>& answers, Milliseconds validity) const
+{
+    AcquireGrant grant { m_request.key, m_request.token, m_request.ttl, validity, m_clock.now() + validity };
+    if (m_request.fence)
+        grant.fence = m_fence;
+    if (m_masters.size() > 1)
+        grant.nodes = nodeAnswers(nodeNames(m_masters), answers, grant.validUntil);
+    grant.place = m_request.place;
+    return grant;
+}
+
+/// What the masters may have kept goes as soon as they can be heard.
+void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
+{
+    m_state = State::Undoing;
+    m_error = std::move(error);
+    m_isStale = votesFor(answers, NodeVote::Missing) > 0;
+    if (m_isStale)
+        m_fence = numberBeyond(answers);
+    m_awaited = 0;
+    const SteadyTime goneAt = m_clock.now() + m_request.ttl + settlePatience;
+    for (size_t i = 0; i < answers.size(); ++i) {
+        if (!mayHoldOurs(answers, i, m_isOwnToken))
+            continue;
+        ++m_awaited;
+        ++m_leftovers;
+        new LeftoverRelease(
+            *m_masters.at(qsizetype(i)), m_clock, { m_request.key, m_request.token, goneAt },
+            [this, token = m_request.token](std::optional<qint64> answer) { onReleased(token, answer); }, this);
+    }
+    if (m_awaited == 0)
+        return tryAgainOrReport();
+    const Milliseconds alone = m_isCancelled ? cancelPatience : settlePatience;
+    m_patience.start(m_masters.size() > 1 ? roundTime(m_request.ttl, m_masters.size()) : alone);
+}
+
+void AcquireFlow::onReleased(const QByteArray& token, std::optional<qint64> answer)
+{
+    --m_leftovers;
+    if (m_state == State::Draining)
+        return drain();
+    if (m_state != State::Undoing || token != m_request.token)
+        return;
+    if (!answer)
+        m_error = unsettled(m_error);
+    else if (m_error.kind == ErrorKind::OutcomeUnknown)
+        m_error.detail += *answer == 1 ? OperationText::tr("; the lock was acquired and then released")
+                                       : OperationText::tr("; the lock is not held with this request's token");
+    if (--m_awaited == 0)
+        tryAgainOrReport();
+}
+
+void AcquireFlow::onPatienceOver()
+{
+    if (m_state != State::Undoing)
+        return report(fail(unsettled(unanswered())));
+    m_error = unsettled(m_error);
+    if (!m_isOwnToken) {
+        // It may come again with the next try: that one must not be released late.
+        qDeleteAll(findChildren<LeftoverRelease*>(QString(), Qt::FindDirectChildrenOnly));
+        m_leftovers = 0;
+    }
+    tryAgainOrReport();
+}
+
+void AcquireFlow::tryAgainOrReport()
+{
+    m_patience.stop();
+    const bool isStale = std::exchange(m_isStale, false);
+    if (m_isCancelled && m_error.kind != ErrorKind::OutcomeUnknown)
+        m_error = makeError(ErrorKind::Cancelled);
+    else if (isStale && ++m_staleTries <= mostStaleTries)
+        return begin();
+    const auto left = std::chrono::ceil<Milliseconds>(m_giveUpAt - m_clock.now());
+    if (left > 0ms && mayChange(m_error.kind)) {
+        m_state = State::Pausing;
+        m_staleTries = 0;
+        const Milliseconds pause(QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
+        return m_pause.start(std::min(pause, left));
+    }
+    report(fail(m_error));
+    drain();
+}
+
+/// Nobody else knows the token that was made for this request: without it nobody could end what may be left.
+Error AcquireFlow::unsettled(Error error) const
+{
+    if (error.kind == ErrorKind::OutcomeUnknown && m_isOwnToken)
+        error.detail += OperationText::tr("; if the lock was acquired anyway, its token is %1")
+                            .arg(QString::fromLatin1(m_request.token));
+    return error;
+}
+
+void AcquireFlow::report(Result<AcquireGrant> result)
+{
+    if (!m_handler)
+        return;
+    Handler handler = std::move(m_handler);
+    handler(std::move(result));
+}
+
+void AcquireFlow::drain()
+{
+    if (m_state == State::Done)
+        return;
+    m_state = m_leftovers > 0 ? State::Draining : State::Done;
+    if (m_state == State::Done)
+        Q_EMIT finished();
+}
+
+} // namespace lockscope

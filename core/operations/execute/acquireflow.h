@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/uniquefunction.h"
+#include "operations/model/quorumround.h"
+
+#include <QTimer>
+
+namespace lockscope {
+
+/// What is left of a TTL for the holder to rely on: less the time since `sentAt`, and less the drift of the clocks: 1 %
+/// and, on one server, 2 ms; on several masters as redsync counts it.
+[[nodiscard]] Milliseconds remainingValidity(
+    Milliseconds ttl, SteadyTime sentAt, SteadyTime now, qsizetype masters = 1);
+/// How long one round over several masters may take: 5 % of the TTL, as with redsync. A single one may take as long as
+/// its connection lets it: 0.
+[[nodiscard]] Milliseconds roundTime(Milliseconds ttl, qsizetype masters);
+
+/// One acquire, on one server or on a quorum: (Counting →) Trying → Done where a quorum gave it in time; otherwise
+/// Undoing → Pausing and again, as long as the request waits. What an unheard master may have kept is released there
+/// when it can be heard again (Draining), after the caller has the answer. The handler is called exactly once, at the
+/// latest by the destructor.
+class AcquireFlow final : public QObject {
+    Q_OBJECT
+public:
+    using Handler = UniqueFunction<void(Result<AcquireGrant>)>;
+
+    /// `masters` and `clock` outlive it. A master whose connection is not ready counts as one that failed.
+    AcquireFlow(QList<Connection*> masters, const Clock& clock, const AcquireRequest& request, Handler handler,
+        QObject* parent);
+    ~AcquireFlow() override;
+
+    void start();
+    /// Ends it with Cancelled; what was or will be taken is released first. Where nobody says within a second whether
+    /// it was taken, with OutcomeUnknown.
+    void cancel();
+
+Q_SIGNALS:
+    void finished(); ///< the handler was called and nothing is left to release
+
+private:
+    enum class State : quint8 { Counting, Trying, Undoing, Pausing, Draining, Done };
+
+    void begin();
+    void count();
+    void onCounted(const std::vector<RoundAnswer>& answers);
+    void attempt();
+    void onTried(const std::vector<RoundAnswer>& answers);
+    [[nodiscard]] AcquireGrant grantFrom(const std::vector<RoundAnswer>& answers, Milliseconds validity) const;
+    void undo(const std::vector<RoundAnswer>& answers, Error error);
+    void onReleased(const QByteArray& token, std::optional<qint64> answer);
+    void onPatienceOver();
+    void tryAgainOrReport();
+    [[nodiscard]] Error unsettled(Error error) const;
+    void report(Result<AcquireGrant> result);
+    void drain();
+
+    const QList<Connection*> m_masters;
+    const Clock& m_clock;
+    AcquireRequest m_request;
+    Handler m_handler;
+    State m_state = State::Trying;
+    const bool m_isOwnToken; // the token is ours alone: releasing it can hurt nobody
+    bool m_isCancelled = false;
+    bool m_isStale = false; // the last try came with a fencing number that somebody else has had meanwhile
+    int m_staleTries = 0;
+    qint64 m_fence = 1; // of the current try; of one server a guess, until its counter is known
+    Error m_error; // of the last try
+    SteadyTime m_sentAt {};
+    SteadyTime m_giveUpAt {};
+    int m_awaited = 0; // releases of the current try that the caller waits for
+    int m_leftovers = 0; // all that are under way
+    QTimer m_pause;
+    QTimer m_patience; // of the caller, while nothing is heard
+};
+
+} // namespace lockscope

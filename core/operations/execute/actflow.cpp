@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/execute/actflow.h"
+
+#include "operations/execute/transactionrelease.h"
+#include "operations/inspect/lockinspector.h"
+#include "operations/inspect/outcomelink.h"
+#include "operations/model/actanswer.h"
+#include "operations/model/operationtext.h"
+#include "redis/luascript.h"
+
+#include <QPointer>
+
+#include <map>
+
+namespace lockscope {
+
+namespace {
+
+const LuaScript& scriptOf(const QByteArray& source)
+{
+    // By their text: hashing it for every release would cost more than the release.
+    thread_local std::map<QByteArray, LuaScript> scripts;
+    auto found = scripts.find(source);
+    if (found == scripts.end())
+        found = scripts.emplace(source, LuaScript(source)).first;
+    return found->second;
+}
+
+} // namespace
+
+ActFlow::ActFlow(Connection& connection, const Clock& clock, const FamilyRegistry& registry,
+    const ForceReleaseTarget& target, Handler handler, QObject* parent)
+    : QObject(parent)
+    , m_connection(connection)
+    , m_clock(clock)
+    , m_registry(registry)
+    , m_family(actingFamily(registry, target.family))
+    , m_handler(std::move(handler))
+{
+    m_result.target = target;
+}
+
+ActFlow::~ActFlow()
+{
+    if (!m_handler)
+        return;
+    m_result.error = m_result.error.value_or(makeError(ErrorKind::OutcomeUnknown));
+    m_handler(std::move(m_result));
+}
+
+void ActFlow::start()
+{
+    const ForceReleaseTarget& target = m_result.target;
+    const bool kills = target.act == LockAct::KillConnection;
+    // What no family took for a lock is ended as a string key would be: that must not be a part of somebody's lock.
+    const bool isUnknown = &m_family == &actingFamily(m_registry, FamilyId::None);
+    if (const Status possible = checkActTarget(target, m_family.actRecipe(target.act)); !possible)
+        setActFailure(m_result, possible.error());
+    else if (isUnknown && !kills && m_registry.isAuxiliary(target.key, KeyType::String))
+        refuseAct(m_result, ErrorKind::NotSupported, partOfLockText());
+    else if (kills)
+        return lookBeforeKill();
+    else
+        return send(false);
+    finish();
+}
+
+void ActFlow::send(bool otherSlots)
+{
+    if (m_result.target.withoutScript)
+        return sendTransaction(otherSlots);
+    const ActCall call = actCall(m_family, m_result.target, otherSlots);
+    runScript(m_connection, scriptOf(call.source), call.keys, call.arguments,
+        [self = QPointer(this)](const Result<ReplyView>& reply) {
+            if (self)
+                self->onScriptAnswer(reply);
+        });
+}
+
+void ActFlow::sendTransaction(bool otherSlots)
+{
+    const ForceReleaseTarget& target = m_result.target;
+    std::optional<ReleaseTransaction> transaction = m_family.releaseTransaction(target.key);
+    if (target.act != LockAct::Release || !transaction) {
+        setActFailure(m_result, scriptRequiredError());
+        return finish();
+    }
+    releaseWithTransaction(
+        m_connection, target, std::move(*transaction), otherSlots, [self = QPointer(this)](ForceReleaseResult result) {
+            if (!self)
+                return;
+            result.left = self->m_result.left;
+            self->m_result = std::move(result);
+            self->conclude();
+        });
+}
+
+void ActFlow::onScriptAnswer(const Result<ReplyView>& reply)
+{
+    if (!reply && isScriptRefusal(reply.error())) {
+        m_result.target.withoutScript = true;
+        return sendTransaction(!m_result.left.isEmpty());
+    }
+    if (reply)
+        readActOutcome(m_result, *reply);
+    else
+        setActFailure(m_result, reply.error());
+    conclude();
+}
+
+void ActFlow::conclude()
+{
+    if (m_result.error && m_result.error->serverCode == "CROSSSLOT") {
+        // Proof that it is a cluster, and that nothing ran.
+        const QList<QByteArray> others = keysOfOtherSlots(m_family, m_result.target.key);
+        if (m_result.target.partly && m_result.left.isEmpty() && !others.isEmpty()) {
+            m_result.left = others;
+            m_result.outcome = ReleaseOutcome::OutcomeUnknown;
+            m_result.error.reset();
+            return send(true);
+        }
+        setActFailure(m_result, splitError(others));
+    }
+    if (m_result.outcome != ReleaseOutcome::OutcomeUnknown)
+        return finish();
+    OutcomeLink::look(
+        m_connection, m_clock, m_registry, m_result.target.key, [self = QPointer(this)](Result<LockInspection> seen) {
+            if (!self)
+                return;
+            if (seen)
+                self->m_result.afterwards = std::move(*seen);
+            self->finish();
+        });
+}
+
+// CLIENT KILL cannot stand in a script, so the comparison and the act are two steps here. A client's id is never given
+// twice.
+void ActFlow::lookBeforeKill()
+{
+    inspectLock(
+        m_connection, m_clock, m_result.target.key,
+        [self = QPointer(this)](const Result<LockInspection>& seen) {
+            if (!self)
+                return;
+            ForceReleaseResult& result = self->m_result;
+            if (seen && seen->exists && isHeldWith(*seen, result.target.expectedToken))
+                return self->sendKill();
+            if (!seen) {
+                setActFailure(result, seen.error());
+            } else {
+                result.outcome = seen->exists ? ReleaseOutcome::HolderChanged : ReleaseOutcome::AlreadyGone;
+                result.token = seen->token;
+            }
+            self->finish();
+        },
+        m_registry);
+}
+
+void ActFlow::sendKill()
+{
+    const ForceReleaseTarget& target = m_result.target;
+    m_result.token = target.expectedToken;
+    m_connection.send({ "CLIENT", "KILL", "ID", QByteArray::number(target.clientId), "ADDR", target.clientAddress },
+        [self = QPointer(this)](const Result<ReplyView>& reply) {
+            if (self)
+                self->onKilled(reply);
+        });
+}
+
+void ActFlow::onKilled(const Result<ReplyView>& reply)
+{
+    if (!reply)
+        setActFailure(m_result, reply.error());
+    else if (reply->toInteger() > 0)
+        m_result.outcome = ReleaseOutcome::Done;
+    else
+        refuseAct(m_result, ErrorKind::NotHeld,
+            OperationText::tr("the connection with this ID and address no longer exists"));
+    finish();
+}
+
+void ActFlow::finish()
+{
+    deleteLater();
+    Handler handler = std::move(m_handler);
+    handler(std::move(m_result));
+}
+
+} // namespace lockscope

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/inspect/holderselection.h"
+
+#include "families/familyregistry.h"
+#include "operations/inspect/holderevidence.h"
+#include "operations/model/actanswer.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+QByteArrayList holderTokens(const std::vector<LockHolder>& holders)
+{
+    QByteArrayList tokens;
+    tokens.reserve(qsizetype(holders.size()));
+    for (const LockHolder& holder : holders)
+        tokens.append(holder.token);
+    return tokens;
+}
+
+bool needsNamedHolders(const LockInspection& lock)
+{
+    if (lock.holders.empty() || lock.type == "string")
+        return false;
+    if (lock.holders.size() > 1 || lock.mode == LockMode::Read || lock.mode == LockMode::Semaphore)
+        return true;
+    const HolderStorage storage = actingFamily(FamilyRegistry::instance(), lock.family).holderStorage(lock.token);
+    return storage.sharing != HolderStorage::Sharing::Limited && storage.blocker.isEmpty();
+}
+
+bool mayBeHeldWith(const LockInspection& lock, const QByteArray& token)
+{
+    return (!lock.holders.empty() && lock.holderCount > lock.holders.size()) || isHeldWith(lock, token);
+}
+
+LockInspection describeHolder(LockInspection lock, const QByteArray& token)
+{
+    if (lock.holders.size() < 2 || !mayBeHeldWith(lock, token))
+        return lock;
+    if (token != lock.token)
+        lock.heldMs = -1;
+    lock.token = token;
+    lock.owner = FamilyRegistry::instance().ownerHints(lock.family, token);
+    const auto holder = std::find_if(
+        lock.holders.begin(), lock.holders.end(), [&token](const LockHolder& one) { return one.token == token; });
+    if (holder == lock.holders.end())
+        return lock;
+    lock.mode = holder->mode;
+    if (holder->ttlMs >= 0)
+        lock.ttlMs = lock.ttlMs < 0 ? holder->ttlMs : std::min(lock.ttlMs, holder->ttlMs);
+    return lock;
+}
+
+HolderEvidence evidenceForHolders(const ReleaseImpact& impact, const QByteArrayList& tokens)
+{
+    using Verdict = HolderEvidence::Verdict;
+    constexpr qsizetype mostSearched = 20;
+    HolderEvidence all;
+    all.verdict = tokens.isEmpty() || tokens.size() > mostSearched ? Verdict::Undecidable : Verdict::NotSeen;
+    for (const QByteArray& token : tokens.mid(0, mostSearched)) {
+        const HolderEvidence one = holderEvidence(
+            impact.clientList, token, FamilyRegistry::instance().ownerHints(impact.seen.family, token));
+        all.connections = one.connections;
+        if (one.verdict == Verdict::Undecidable)
+            all.verdict = Verdict::Undecidable;
+        for (const ClientSeen& client : one.clients) {
+            const auto isSame = [&client](const ClientSeen& known) { return known.id == client.id; };
+            if (std::none_of(all.clients.cbegin(), all.clients.cend(), isSame))
+                all.clients.append(client);
+        }
+    }
+    if (!all.clients.isEmpty())
+        all.verdict = Verdict::Connected;
+    return all;
+}
+
+} // namespace lockscope

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/inspect/holdersnapshot.h"
+
+#include "families/fieldttl.h"
+#include "families/model/elements.h"
+#include "families/model/lockholders.h"
+#include "operations/inspect/holderselection.h"
+#include "operations/inspect/savedholder.h"
+#include "operations/model/actanswer.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// One read. The pending reply handlers own it.
+class HolderSnapshot : public std::enable_shared_from_this<HolderSnapshot> {
+public:
+    HolderSnapshot(Connection& connection, const Clock& clock, const LockFamily& family,
+        const ForceReleaseTarget& target, UniqueFunction<void(Result<OldValue>)> handler)
+        : m_connection(connection)
+        , m_clock(clock)
+        , m_family(family)
+        , m_token(target.expectedToken)
+        , m_storage(family.holderStorage(target.expectedToken))
+        , m_handler(std::move(handler))
+    {
+        m_sample.key = target.key;
+    }
+    void start();
+
+private:
+    void takeContext(Result<HolderContext> context);
+    void save();
+    [[nodiscard]] bool owns(const QByteArray& name) const;
+    [[nodiscard]] SavedHolder savedHolder(const LockReading& reading) const;
+    void saveWholeKey() { readOldValue(m_connection, m_clock, m_sample.key, std::move(m_handler)); }
+    void finish(OldValueState state)
+    {
+        m_value.state = state;
+        m_handler(std::move(m_value));
+    }
+
+    Connection& m_connection;
+    const Clock& m_clock;
+    const LockFamily& m_family;
+    QByteArray m_token;
+    HolderStorage m_storage;
+    UniqueFunction<void(Result<OldValue>)> m_handler;
+    KeySample m_sample;
+    OldValue m_value;
+};
+
+void HolderSnapshot::start()
+{
+    if (m_storage.names.isEmpty()) {
+        saveWholeKey();
+        return;
+    }
+    const auto self = shared_from_this();
+    m_sample.serverMs = m_clock.wallNow().toMSecsSinceEpoch();
+    m_connection.send({ "TIME" }, [self](const Result<ReplyView>& reply) {
+        if (reply && reply->size() == 2)
+            self->m_sample.serverMs = reply->at(0).toInteger() * 1000 + reply->at(1).toInteger() / 1000;
+    });
+    m_connection.send({ "PTTL", m_sample.key }, [self](const Result<ReplyView>& reply) {
+        self->m_sample.ttlMs = self->m_value.ttlMs = reply ? reply->toInteger() : -2;
+        self->m_value.readAtMs = self->m_clock.wallNow().toMSecsSinceEpoch();
+    });
+    readHolderContext(m_connection, m_sample.key, m_storage,
+        [self](Result<HolderContext> context) { self->takeContext(std::move(context)); });
+}
+
+void HolderSnapshot::takeContext(Result<HolderContext> context)
+{
+    if (!context) {
+        if (isNoAnswer(context.error()))
+            m_handler(fail(context.error()));
+        else
+            finish(OldValueState::Unreadable);
+        return;
+    }
+    if (context->size == 0) {
+        saveWholeKey();
+        return;
+    }
+    m_value.type = QString(keyTypeName(context->type)).toLatin1();
+    m_sample.type = context->type;
+    m_sample.size = context->size;
+    m_sample.elements = std::move(context->elements);
+    if (!context->isComplete) {
+        finish(OldValueState::TooLarge);
+    } else if (m_sample.type == KeyType::Hash) {
+        readFieldTtls(m_connection, m_sample.key, { m_sample.size, m_sample.elements, -1, {} }, false,
+            [self = shared_from_this()](StructureReading hash) {
+                self->m_sample.elements = std::move(hash.elements);
+                self->save();
+            });
+    } else {
+        save();
+    }
+}
+
+bool HolderSnapshot::owns(const QByteArray& name) const
+{
+    const QByteArray& prefix = m_storage.numberedPrefix;
+    return m_storage.names.contains(name)
+        || (!prefix.isEmpty() && name.startsWith(prefix) && isDigits(name.sliced(prefix.size())));
+}
+
+SavedHolder HolderSnapshot::savedHolder(const LockReading& reading) const
+{
+    SavedHolder saved { m_sample.type, m_storage.sharing, m_storage.blocker };
+    saved.keyExpires = m_sample.ttlMs >= 0;
+    const QByteArrayList tokens = holderTokens(reading.holders);
+    for (const KeyElement& element : m_sample.elements) {
+        // A release removes one element of a list, even if the token is in it several times.
+        if (owns(element.name) && (m_sample.type != KeyType::List || saved.elements.empty())) {
+            saved.elements.push_back({ element.name, element.value });
+            saved.fieldExpires = saved.fieldExpires || element.ttlMs >= 0;
+            continue;
+        }
+        saved.otherDigests.append(elementDigest(element.name));
+        if (m_sample.type == KeyType::Hash && !tokens.contains(element.name))
+            saved.sharedFields.push_back({ element.name, element.value });
+    }
+    return saved;
+}
+
+void HolderSnapshot::save()
+{
+    LockReading reading = m_family.read(m_sample);
+    applyFieldTtls(m_family, m_sample, reading);
+    const SavedHolder saved = savedHolder(reading);
+    const bool isIndependent = m_storage.sharing == HolderStorage::Sharing::Independent;
+    const bool isOnlyHolder = m_storage.sharing == HolderStorage::Sharing::Limited && reading.holders.size() < 2;
+    // Of an independent holder, the only other element that was read is the mark of an exclusive lock.
+    const bool ownsWholeKey = isIndependent ? !saved.otherDigests.isEmpty() : isOnlyHolder || saved.elements.empty();
+    if (ownsWholeKey) {
+        saveWholeKey();
+        return;
+    }
+    std::erase_if(reading.holders, [this](const LockHolder& holder) { return holder.token != m_token; });
+    m_value.ttlMs = leaseTimes(m_sample.ttlMs, reading.holders).ttlMs;
+    const QByteArray payload = encodeSavedHolder(saved);
+    if (saved.elements.empty()) {
+        finish(OldValueState::None);
+    } else if (payload.size() > maximumOldValueBytes) {
+        finish(OldValueState::TooLarge);
+    } else {
+        m_value.payload = payload;
+        finish(OldValueState::Kept);
+    }
+}
+
+} // namespace
+
+void readTargetValue(Connection& connection, const Clock& clock, const FamilyRegistry& registry,
+    const ForceReleaseTarget& target, UniqueFunction<void(Result<OldValue>)> handler)
+{
+    const LockFamily& family = actingFamily(registry, target.family);
+    const bool isString = family.keyType() == KeyType::String || family.releaseTransaction(target.key);
+    if (isString || target.anyToken || *family.restoreObstacle() != '\0')
+        readOldValue(connection, clock, target.key, std::move(handler));
+    else
+        std::make_shared<HolderSnapshot>(connection, clock, family, target, std::move(handler))->start();
+}
+
+} // namespace lockscope

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockrecord.h"
+#include "locks/status/watchstatus.h"
+#include "operations/model/lockoperation.h"
+
+namespace lockscope {
+
+/// What a look found, as the row of a table would show it.
+[[nodiscard]] LockRecord recordOf(const LockInspection& seen);
+/// The record that the assessment of this lock rests on: ReleaseImpact::known, or else the inspection alone.
+[[nodiscard]] LockRecord assessedRecordOf(const ReleaseImpact& impact);
+/// What a table shows, as a look would have found it.
+[[nodiscard]] LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, SteadyTime now);
+
+} // namespace lockscope

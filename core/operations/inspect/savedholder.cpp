@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/inspect/savedholder.h"
+
+#include "operations/model/actanswer.h"
+#include "redis/luascript.h"
+
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using HolderSharing = HolderStorage::Sharing;
+
+// A DUMP payload begins with a type byte below 32, so the two cannot be confused.
+constexpr QByteArrayView savedHolderHeader = "lockscope-holder 1\n";
+constexpr const char* holderSharingNames[] = { "limited", "independent", "exclusive" };
+
+// ARGV: type, sharing, blocker, digests of the other elements, TTL, key expires, field expires, number of the holder's
+// elements; then pairs of name and value, first the holder's and then the shared fields.
+constexpr const char* holderRestoreSource
+    = R"(local key, kind, sharing, ttl = KEYS[1], ARGV[1], ARGV[2], tonumber(ARGV[5])
+local last = 8 + 2 * tonumber(ARGV[8])
+local function call(commands, ...) return redis.call(commands[kind], key, ...) end
+local function has(name)
+    local reply = call({hash = 'HGET', set = 'SISMEMBER', zset = 'ZSCORE', list = 'LPOS'}, name)
+    return reply and (kind ~= 'set' or reply == 1)
+end
+local function names()
+    if kind == 'hash' or kind == 'set' then return call({hash = 'HKEYS', set = 'SMEMBERS'}) end
+    return call({zset = 'ZRANGE', list = 'LRANGE'}, 0, -1)
+end
+if KEYS[2] and redis.call('EXISTS', KEYS[2]) == 1 then return 0 end
+local found = redis.call('TYPE', key).ok
+if found == 'none' then
+    last = #ARGV
+elseif found ~= kind or sharing == 'exclusive' then
+    return 0
+elseif sharing == 'limited' then
+    if call({hash = 'HLEN', set = 'SCARD', zset = 'ZCARD', list = 'LLEN'}) > #ARGV[4] then return 0 end
+    for _, name in ipairs(names()) do
+        if not string.find(ARGV[4], string.sub(redis.sha1hex(name), 1, 16), 1, true) then return 0 end
+    end
+else
+    if ARGV[3] ~= '' and has(ARGV[3]) then return 0 end
+    for i = 9, last, 2 do
+        if has(ARGV[i]) then return 0 end
+    end
+end
+for i = 9, last, 2 do
+    if kind == 'hash' then
+        redis.call('HSET', key, ARGV[i], ARGV[i + 1])
+        if ARGV[7] == '1' and ttl > 0 then redis.call('HPEXPIRE', key, ARGV[5], 'FIELDS', 1, ARGV[i]) end
+    elseif kind == 'zset' then
+        redis.call('ZADD', key, ARGV[i + 1], ARGV[i])
+    else
+        call({set = 'SADD', list = 'RPUSH'}, ARGV[i])
+    end
+end
+local left = redis.call('PTTL', key)
+if ARGV[6] == '1' and ttl > 0 and (found == 'none' or (left >= 0 and left < ttl)) then
+    redis.call('PEXPIRE', key, ARGV[5])
+end
+return 1
+)";
+
+QJsonArray savedElementsToJson(const std::vector<KeyElement>& elements)
+{
+    QJsonArray pairs;
+    for (const KeyElement& element : elements) {
+        pairs.append(
+            QJsonArray { QString::fromLatin1(element.name.toBase64()), QString::fromLatin1(element.value.toBase64()) });
+    }
+    return pairs;
+}
+
+QByteArray savedBytes(const QJsonValue& value) { return QByteArray::fromBase64(value.toString().toLatin1()); }
+
+std::vector<KeyElement> savedElementsFromJson(const QJsonArray& pairs)
+{
+    std::vector<KeyElement> elements;
+    for (const auto& pair : pairs)
+        elements.push_back({ savedBytes(pair.toArray().at(0)), savedBytes(pair.toArray().at(1)) });
+    return elements;
+}
+
+bool isHolderRestorable(const SavedHolder& holder, const HolderContext& context)
+{
+    if (!context.exists)
+        return true;
+    if (context.type != holder.type || holder.sharing == HolderSharing::Exclusive || !context.isComplete)
+        return false;
+    return std::all_of(context.elements.begin(), context.elements.end(),
+        [&holder](const KeyElement& element) { return holder.otherDigests.contains(elementDigest(element.name)); });
+}
+
+/// Only a refusal by the server counts: a connection that does not allow writes never sends the probe.
+void checkRestoreScript(Connection& connection, HolderRestoreHandler handler)
+{
+    connection.send(
+        { "EVAL", "return 0", "0" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+            if (!reply && isScriptRefusal(reply.error()))
+                handler(RestoreOutcome::Refused, reply.error());
+            else
+                handler(RestoreOutcome::Possible, std::nullopt);
+        });
+}
+
+} // namespace
+
+QByteArray elementDigest(const QByteArray& name)
+{
+    return QCryptographicHash::hash(name, QCryptographicHash::Sha1).toHex().first(16);
+}
+
+QByteArray encodeSavedHolder(const SavedHolder& holder)
+{
+    const QJsonObject object { { QStringLiteral("type"), QString(keyTypeName(holder.type)) },
+        { QStringLiteral("sharing"), QString::fromLatin1(holderSharingNames[size_t(holder.sharing)]) },
+        { QStringLiteral("blocker"), QString::fromLatin1(holder.blocker.toBase64()) },
+        { QStringLiteral("elements"), savedElementsToJson(holder.elements) },
+        { QStringLiteral("shared_fields"), savedElementsToJson(holder.sharedFields) },
+        { QStringLiteral("others"), QString::fromLatin1(holder.otherDigests.join(',')) },
+        { QStringLiteral("key_expires"), holder.keyExpires },
+        { QStringLiteral("field_expires"), holder.fieldExpires } };
+    return savedHolderHeader.toByteArray() + QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+std::optional<SavedHolder> decodeSavedHolder(const QByteArray& payload)
+{
+    if (!payload.startsWith(savedHolderHeader))
+        return std::nullopt;
+    const QJsonObject object = QJsonDocument::fromJson(payload.sliced(savedHolderHeader.size())).object();
+    const auto field = [&object](const char* name) { return object.value(QLatin1StringView(name)); };
+    const auto* const sharing = std::find(
+        std::begin(holderSharingNames), std::end(holderSharingNames), field("sharing").toString().toLatin1());
+    SavedHolder holder;
+    holder.type = keyTypeByName(field("type").toString().toLatin1());
+    holder.elements = savedElementsFromJson(field("elements").toArray());
+    if (sharing == std::end(holderSharingNames) || holder.type == KeyType::String || holder.type == KeyType::Other
+        || holder.elements.empty())
+        return std::nullopt;
+    holder.sharing = HolderSharing(sharing - std::begin(holderSharingNames));
+    holder.blocker = savedBytes(field("blocker"));
+    holder.sharedFields = savedElementsFromJson(field("shared_fields").toArray());
+    holder.otherDigests = field("others").toString().toLatin1().split(',');
+    holder.otherDigests.removeAll(QByteArray());
+    holder.keyExpires = field("key_expires").toBool();
+    holder.fieldExpires = field("field_expires").toBool();
+    return holder;
+}
+
+void checkHolderRestore(
+    Connection& connection, const QByteArray& key, const SavedHolder& holder, HolderRestoreHandler handler)
+{
+    HolderStorage storage { {}, holder.sharing, {}, holder.blocker };
+    for (const KeyElement& element : holder.elements)
+        storage.names.append(element.name);
+    readHolderContext(connection, key, storage,
+        [&connection, holder, handler = std::move(handler)](const Result<HolderContext>& context) mutable {
+            if (!context)
+                handler(RestoreOutcome::Refused, context.error());
+            else if (!isHolderRestorable(holder, *context))
+                handler(RestoreOutcome::KeyExists, std::nullopt);
+            else
+                checkRestoreScript(connection, std::move(handler));
+        });
+}
+
+void sendHolderRestore(Connection& connection, const QByteArray& key, qint64 ttlMs, const SavedHolder& holder,
+    HolderRestoreHandler handler, const QByteArray& excludingKey)
+{
+    static const LuaScript script(holderRestoreSource);
+    QByteArrayList arguments { QString(keyTypeName(holder.type)).toLatin1(), holderSharingNames[size_t(holder.sharing)],
+        holder.blocker, holder.otherDigests.join(','), QByteArray::number(ttlMs), holder.keyExpires ? "1" : "0",
+        holder.fieldExpires ? "1" : "0", QByteArray::number(qsizetype(holder.elements.size())) };
+    for (const std::vector<KeyElement>* elements : { &holder.elements, &holder.sharedFields }) {
+        for (const KeyElement& element : *elements)
+            arguments << element.name << element.value;
+    }
+    const QByteArrayList keys = excludingKey.isEmpty() ? QByteArrayList { key } : QByteArrayList { key, excludingKey };
+    runScript(
+        connection, script, keys, arguments, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+            if (reply)
+                handler(reply->toInteger() == 1 ? RestoreOutcome::Restored : RestoreOutcome::KeyExists, std::nullopt);
+            else if (reply.error().kind == ErrorKind::OutcomeUnknown)
+                handler(RestoreOutcome::OutcomeUnknown, reply.error());
+            else
+                handler(RestoreOutcome::Refused, reply.error());
+        });
+}
+
+} // namespace lockscope

@@ -1,0 +1,329 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/result.h"
+#include "families/model/lockfamily.h"
+#include "locks/lockrecord.h"
+#include "locks/oldvalue.h"
+
+#include <QHash>
+#include <QList>
+#include <QStringList>
+
+#include <memory>
+#include <optional>
+
+namespace lockscope {
+
+// The requests and answers of the operations: values that cross threads.
+
+/// Where a lock lives. By default where the connection points: its own database, and with several independent masters
+/// all of them together (Redlock).
+struct LockLocation {
+    int database = -1; ///< -1: that of the URI
+    QString node; ///< `host:port` or socket path of one master; empty: all there are
+
+    friend bool operator==(const LockLocation&, const LockLocation&) = default;
+};
+
+/// What one master said to an acquire, an extension or a release.
+enum class NodeVote : quint8 {
+    Yes, ///< taken, prolonged or deleted
+    Taken, ///< another token holds it
+    Missing, ///< nobody holds it
+    Failed, ///< no answer in time, or an error
+};
+/// `yes`, `taken`, `missing`, `failed`.
+[[nodiscard]] QLatin1StringView nodeVoteName(NodeVote vote);
+
+struct NodeAnswer {
+    QString node;
+    NodeVote vote = NodeVote::Failed;
+    std::optional<Error> error; ///< Failed
+    SteadyTime validUntil {}; ///< Yes to an acquire or an extension: the lease on this master, drift allowed for
+};
+
+struct AcquireRequest {
+    QByteArray key;
+    QByteArray token; ///< empty: a fresh signedToken()
+    Milliseconds ttl { 30000 }; ///< 1 ms or more
+    Milliseconds wait { 0 }; ///< how long to try while somebody else holds it
+    bool fence = false; ///< with a fencing token from the counter beside the lock (locks/fencing.h)
+    LockLocation place {};
+    std::optional<QString> audit {}; ///< recorded, with this reason, before anything is sent; else not
+};
+struct AcquireGrant {
+    QByteArray key;
+    QByteArray token;
+    Milliseconds ttl { 0 };
+    Milliseconds validity { 0 }; ///< what was left of the TTL when the answer came, less the drift allowance
+    SteadyTime validUntil {};
+    std::optional<qint64> fence {}; ///< larger than that of every holder before
+    QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs
+    LockLocation place {};
+};
+
+struct ExtendRequest {
+    QByteArray key;
+    QByteArray token;
+    Milliseconds ttl { 30000 };
+    LockLocation place {};
+    std::optional<QString> audit {}; ///< as in AcquireRequest
+};
+struct ReleaseRequest {
+    QByteArray key;
+    QByteArray token;
+    LockLocation place {};
+    std::optional<QString> audit {}; ///< as in AcquireRequest
+    /// Not taken by an acquire of ours, maybe: look first, and release it as its own library does, as locks with
+    /// declared names always are. Not on a quorum.
+    bool asItsLibrary = false;
+};
+/// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
+using WatchTicket = std::shared_ptr<const char>;
+
+struct InspectRequest {
+    QByteArray key;
+    LockLocation place {};
+    WatchTicket watch {}; ///< if set, the key is watched from before this read, for HoldGuard::watch
+    bool findsOtherKeys = true; ///< Deployment::assess(): search the keyspace for LockInspection::together
+};
+
+/// What tells the selected hold from a later hold with the same token. It is checked right before the action.
+struct HoldGuard {
+    std::optional<SteadyTime> deadline {}; ///< the hold's deadline, or noDeadline; not compared if empty
+    qint64 storedMs = 0; ///< LockHolder::storedMs; not compared if 0
+    WatchTicket watch {}; ///< the key must not have been written since it was first read with this ticket
+    bool needsWatch = false; ///< refuse the action if the key could not be watched
+    bool isBroken = false; ///< an earlier read has already shown that the hold ended
+};
+
+/// One lock to be acted on, with the token that the operator saw.
+struct ForceReleaseTarget {
+    QByteArray key;
+    FamilyId family = FamilyId::None;
+    QByteArray expectedToken;
+    bool anyToken = false; ///< explicit: whoever holds it now; Release only
+    LockAct act = LockAct::Release;
+    qint64 ttlMs = -1; ///< Shorten, AddTtl, TakeOver: the new lease, 1 ms or more; HandBack: -1 gives none
+    QByteArray newToken {}; ///< TakeOver: the operator's (empty: made for it); HandBack: the one that comes back
+    qint64 clientId = 0; ///< KillConnection: CLIENT ID
+    QByteArray clientAddress {}; ///< KillConnection: `ip:port`; both must fit
+    std::optional<HoldGuard> guard {};
+    /// In a cluster: go on where keys of the family lie in other slots, and leave those alone.
+    bool partly = false;
+    LockLocation place {};
+    bool isOneOfSeveral = false; ///< the lock has other holders, so every output names this one
+    bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
+};
+struct ForceReleaseRequest {
+    QList<ForceReleaseTarget> targets;
+    QString reason; ///< never empty
+    QString ticket {}; ///< of the incident; may be empty
+    /// Also what `restore` could not bring back, because its value cannot be kept: the operator knows. Else that is
+    /// Refused.
+    bool evenIfLost = false;
+};
+enum class ReleaseOutcome : quint8 {
+    Released,
+    Done, ///< any other act than Release did what it should
+    Unneeded, ///< nothing had to be done: the lease is shorter already, or there is a TTL
+    AlreadyGone,
+    HolderChanged,
+    Refused,
+    NotSent, ///< stopped before its turn
+    OutcomeUnknown
+};
+inline constexpr int releaseOutcomeCount = int(ReleaseOutcome::OutcomeUnknown) + 1;
+/// Whether the operator has what he wanted, or need not want it any more.
+[[nodiscard]] constexpr bool isAchieved(ReleaseOutcome outcome)
+{
+    return outcome == ReleaseOutcome::Released || outcome == ReleaseOutcome::Done || outcome == ReleaseOutcome::Unneeded
+        || outcome == ReleaseOutcome::AlreadyGone;
+}
+/// `released`, `done`, `unneeded`, `already_gone`, `holder_changed`, `refused`, `not_sent`, `outcome_unknown`.
+[[nodiscard]] QLatin1StringView releaseOutcomeName(ReleaseOutcome outcome);
+
+/// A key beside the lock, that is there.
+struct AuxiliaryFound {
+    QByteArray key;
+    QString role;
+    QByteArray type; ///< Redis type
+    qint64 ttlMs = -1; ///< -1 none
+};
+
+/// What one of several independent masters has under the key.
+struct NodeLook {
+    QString node;
+    bool exists = false;
+    bool hasToken = false;
+    QByteArray token;
+    qint64 ttlMs = -1; ///< -1: none
+    std::optional<Error> error; ///< it could not be asked: nothing else counts
+    QByteArrayList holders {}; ///< the tokens of all holders, if the lock can have several
+};
+
+/// What a look at the key found: the current truth of one lock, for dialogs, `show`, and to settle an unknown outcome.
+struct LockInspection {
+    bool exists = false;
+    QByteArray key;
+    QByteArray type; ///< Redis type; `none` where it is gone
+    LockMode mode = LockMode::Exclusive;
+    bool held = true; ///< false: the key is there, but nobody has the lock
+    QByteArray token; ///< the first holder's
+    bool hasToken = false;
+    std::vector<LockHolder> holders; ///< all of them where there can be several
+    /// Other keys with the same token and expiry time, which may be parts of one lock. Only an assessment finds them.
+    QByteArrayList together;
+    quint64 holderCount = 0; ///< also where not all of them were read
+    qint64 heldMs = -1; ///< the age by the key, the token or the idle time; -1: not known
+    HeldBound heldBound = HeldBound::Exact; ///< qualifies `heldMs`
+    quint64 elements = 0; ///< of a hash, list, set or sorted set
+    std::optional<qint64> freePermits; ///< of a semaphore that stores them
+    qint64 waiters = -1; ///< -1: not known, `waitersReason` says why
+    QString waitersReason;
+    QList<QByteArray> firstWaiters; ///< the head of an exact queue
+    std::optional<qint64> fence; ///< the fencing counter, where the family keeps one
+    QList<AuxiliaryFound> auxiliary;
+    qint64 valueBytes = 0; ///< STRLEN: larger than maximumTokenBytes means that no token was read
+    qint64 ttlMs = -1; ///< until nobody holds it any more; -1 none
+    qint64 idleSeconds = -1; ///< OBJECT IDLETIME; -1 unknown
+    FamilyId family = FamilyId::None;
+    float confidence = 0;
+    QString rule; ///< why that family
+    /// Why it must not be ended or changed like a lock: it counts something, or is a part of one. Empty: nothing says
+    /// so.
+    QString noLock;
+    QString doubt; ///< what speaks against a lock; empty where nothing does
+    QList<OwnerHint> owner;
+    int database = 0;
+    QString node;
+    SteadyTime at {};
+    qint64 atMs = 0; ///< wall clock
+    QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
+};
+
+/// How the masters of a quorum stand to the holder that a look found.
+struct LookedVotes {
+    int winning = 0; ///< masters that have its token
+    int quorum = 0; ///< how many it needs; 0: no quorum group
+    bool isSplit = false; ///< two holders or more, none of them with a quorum
+};
+[[nodiscard]] LookedVotes lookedVotes(const LockInspection& seen);
+/// The state as a list tells it: Held, NoTtl, Quorum, Minority or Stale; of what exists.
+[[nodiscard]] LockState lookedState(const LockInspection& seen);
+/// What a force-release would come to on each master, if nothing changes; none outside a quorum group. A master that
+/// cannot be asked is Refused, with the error.
+struct NodeForecast {
+    NodeLook look;
+    ReleaseOutcome outcome = ReleaseOutcome::Released;
+};
+[[nodiscard]] QList<NodeForecast> forecastNodes(const QList<NodeLook>& nodes, const ForceReleaseTarget& target);
+
+/// How a force-release ended on one of several independent masters.
+struct NodeRelease {
+    QString node;
+    ReleaseOutcome outcome = ReleaseOutcome::OutcomeUnknown;
+    QByteArray token; ///< as in ForceReleaseResult
+    std::optional<Error> error;
+};
+
+/// Who came after a lock was released.
+struct NextHolder {
+    enum class Kind : quint8 {
+        Nobody, ///< nobody within watchedMs
+        Other, ///< another token holds it
+        SameAgain, ///< the token that was released holds it again: the old holder came back
+        Unknown, ///< it could not be watched: `error`
+        Unidentified, ///< a client acquired the lock, but every holder writes the same token
+        Restored, ///< the release was undone
+    };
+    Kind kind = Kind::Unknown;
+    QByteArray key;
+    QByteArray token; ///< empty for Nobody and Unknown
+    QList<OwnerHint> owner {};
+    qint64 afterMs = -1; ///< from the answer of the release to the look that found it
+    qint64 watchedMs = 0;
+    std::optional<Error> error {};
+};
+struct ForceReleaseResult {
+    ForceReleaseTarget target;
+    ReleaseOutcome outcome = ReleaseOutcome::OutcomeUnknown;
+    QByteArray token; ///< Released: the one that was deleted; HolderChanged: the one that holds it now
+    std::optional<Error> error; ///< Refused and OutcomeUnknown
+    /// OutcomeUnknown: what a later look found, where one was possible.
+    std::optional<LockInspection> afterwards;
+    QList<NodeRelease> nodes {}; ///< Redlock: every master, in the order of the URIs; `outcome` sums them up
+    qint64 oldTtlMs = -1; ///< Done, Unneeded: the lease before; -1 none
+    QList<QByteArray> left; ///< keys of other slots that were left alone
+    qint64 auditId = 0; ///< the entry that `restore` takes; 0: nothing was recorded
+    bool canRestore = false; ///< the entry has the old value
+    QString noWayBack {}; ///< Released: why `restore` cannot bring it back; empty: it can
+    std::optional<NextHolder> next {}; ///< Released: who came next, where somebody watched for it
+    bool metFailover = false; ///< OutcomeUnknown: the master that replied is being replaced
+};
+
+/// `nobody`, `other`, `same_again`, `unknown`, `unidentified`, `restored`.
+[[nodiscard]] QLatin1StringView nextHolderName(NextHolder::Kind kind);
+
+/// Which released locks are to be watched for their next holder.
+struct FollowRequest {
+    struct Lock {
+        QByteArray key;
+        QByteArray released; ///< the token that was released
+        QList<QByteArray> others; ///< tokens that held it besides and still may
+        qint64 auditId = 0; ///< the entry that keeps the answer; 0: none
+        LockLocation place {};
+    };
+    QList<Lock> locks;
+    Milliseconds window { 1000 }; ///< how long at most
+    SteadyTime since {}; ///< when the release was answered
+};
+
+/// A connection that may be the holder's.
+struct ClientSeen {
+    qint64 id = 0;
+    QByteArray address;
+    QByteArray name;
+    QByteArray command; ///< its last one
+    qint64 ageSeconds = -1;
+    qint64 idleSeconds = -1;
+    QString why; ///< what ties it to the holder, for people
+
+    friend bool operator==(const ClientSeen&, const ClientSeen&) = default;
+};
+/// What the server's list of clients tells of a holder.
+struct HolderEvidence {
+    enum class Verdict : quint8 {
+        Unasked,
+        Connected, ///< `clients` may be the holder's
+        NotSeen, ///< no connection bears what the token tells: no proof that it is dead
+        Undecidable, ///< the token tells nothing that a connection could bear
+        NotPermitted, ///< this user may not see the list
+    };
+    Verdict verdict = Verdict::Unasked;
+    qint64 connections = 0; ///< in the whole list
+    QList<ClientSeen> clients {}; ///< the likeliest first
+};
+
+/// Everything that an operator should know before acting on a lock, read at one moment.
+struct ReleaseImpact {
+    LockInspection seen;
+    HolderEvidence evidence;
+    bool rightsKnown = false; ///< the server told what this user may do
+    /// What this user lacks, as ACL SETUSER would grant it (`+publish`, `~key`, `&channel`); none: nothing.
+    QHash<LockAct, QStringList> missingRights {};
+    bool isCluster = false;
+    QList<QByteArray> otherSlots {}; ///< in a cluster: keys of the family that one script cannot reach
+    std::optional<OldValueState> oldValue {}; ///< whether the audit log could keep the value; nothing: not known
+    QByteArray user {}; ///< as the server calls this one; empty where it does not tell
+    QByteArray clientList {}; ///< the reply to CLIENT LIST if the lock has several holders, for evidence about each
+    bool scriptsDisabled = false; ///< EVAL is known to be renamed or denied
+    bool transactionsDisabled = false; ///< WATCH, MULTI or EXEC is known to be renamed
+    /// The hold with all the evidence that a watch or a trace has collected; null if there is no more than `seen`.
+    SharedLock known {};
+    bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
+    bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
+};
+
+} // namespace lockscope

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/model/restorable.h"
+
+#include "families/familyregistry.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+QString restoreObstacle(FamilyId family, OldValueState value)
+{
+    const auto text = [](const char* words) { return QCoreApplication::translate("lockscope::Restore", words); };
+    switch (value) {
+    case OldValueState::TooLarge:
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "the value was too large to save"));
+    case OldValueState::Unreadable:
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore",
+            "the value could not be read before the action (for example, because DUMP was not permitted)"));
+    case OldValueState::None:
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "there is no value to restore"));
+    case OldValueState::Kept:
+        break;
+    }
+    const char* obstacle = family == FamilyId::None ? "" : FamilyRegistry::instance().family(family).restoreObstacle();
+    return *obstacle == '\0' ? QString() : text(obstacle);
+}
+
+} // namespace lockscope

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/model/safetysettings.h"
+
+#include "base/config/conftext.h"
+#include "base/config/inifile.h"
+#include "base/errortext.h"
+#include "base/files/textfile.h"
+#include "base/text/closestword.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QStandardPaths>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qint64 largestSettingsFile = 4 * 1024 * 1024;
+
+/// Carries tr() for the texts of this file that people read.
+struct SafetyText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::SafetySettings)
+};
+
+/// `Maximum_Locks_Per_Act` is the same name.
+QString keyOfLimit(const QString& name) { return name.section(u'/', -1).toLower().replace(u'_', u'-'); }
+
+/// Nothing: it is no limit.
+std::optional<int> limitOf(QByteArrayView written)
+{
+    bool isNumber = false;
+    const int limit = withoutQuotes(withoutComment(written)).trimmed().toByteArray().toInt(&isNumber);
+    return isNumber && limit >= 1 ? std::optional(limit) : std::nullopt;
+}
+
+} // namespace
+
+QString SafetySettings::standardFile()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)
+        + QStringLiteral("/lockscope/lockscope.ini");
+}
+
+SafetySettings SafetySettings::read(const QString& file)
+{
+    static const QStringList names { QStringLiteral("maximum-locks-per-act") };
+    SafetySettings safety;
+    const QString path = file.isEmpty() ? standardFile() : file;
+    if (!QFileInfo::exists(path))
+        return safety;
+    const Result<QByteArray> text = readText(path, largestSettingsFile);
+    if (!text)
+        safety.faults += errorMessage(text.error());
+    std::optional<int> limit;
+    const IniFile settings(text.value_or(QByteArray()));
+    for (const IniFile::Entry& entry : settings.entries()) {
+        const QString key = keyOfLimit(entry.name);
+        const bool isLimit = key == names.first();
+        const std::optional<int> said = isLimit ? limitOf(entry.value) : std::nullopt;
+        if (said)
+            limit = std::min(limit.value_or(*said), *said);
+        else if (isLimit)
+            safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number of at least 1")
+                                 .arg(path)
+                                 .arg(entry.line);
+        else if (entry.name.startsWith(QLatin1StringView("safety/"), Qt::CaseInsensitive)
+            || closestWord(names, QStringView(key)) != names.end())
+            safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (expected maximum-locks-per-act)")
+                                 .arg(path)
+                                 .arg(entry.line)
+                                 .arg(key.left(40));
+    }
+    safety.maximumLocksPerAct = safety.faults.isEmpty() ? limit.value_or(safety.maximumLocksPerAct) : 1;
+    return safety;
+}
+
+} // namespace lockscope

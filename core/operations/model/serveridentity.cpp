@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/model/serveridentity.h"
+
+#include "redis/serverfacts.h"
+
+namespace lockscope {
+
+void readIdentities(const QList<Connection*>& servers, UniqueFunction<void(Result<QList<ServerIdentity>>)> handler)
+{
+    if (servers.isEmpty())
+        return handler(QList<ServerIdentity>());
+    struct Round {
+        UniqueFunction<void(Result<QList<ServerIdentity>>)> handler;
+        QList<ServerIdentity> identities;
+        qsizetype awaited = 0;
+    };
+    auto round = std::make_shared<Round>(Round { std::move(handler), {}, servers.size() });
+    round->identities.resize(servers.size());
+    for (qsizetype i = 0; i < servers.size(); ++i) {
+        round->identities[i].node = servers.at(i)->spec().endpoint().text();
+        servers.at(i)->send({ "INFO" }, [round, i](const Result<ReplyView>& reply) {
+            if (reply) {
+                round->identities[i].runId = infoField(reply->bytes(), "run_id");
+                round->identities[i].replicationId = infoField(reply->bytes(), "master_replid");
+                round->identities[i].formerReplicationId = infoField(reply->bytes(), "master_replid2");
+            }
+            if (--round->awaited == 0)
+                round->handler(std::move(round->identities));
+        });
+    }
+}
+
+bool isSameServer(const ServerIdentity& then, const ServerIdentity& now)
+{
+    if (then.runId.isEmpty() || now.runId.isEmpty() || then.runId == now.runId)
+        return true;
+    return !then.replicationId.isEmpty()
+        && (then.replicationId == now.replicationId || then.replicationId == now.formerReplicationId);
+}
+
+} // namespace lockscope

@@ -1,0 +1,385 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/acttext.h"
+
+#include "assessment/assessmenttext.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "families/familyregistry.h"
+#include "operations/execute/transactionrelease.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "operations/model/actanswer.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int maximumTokenCharacters = 48;
+constexpr int maximumKeyCharacters = 80;
+
+/// Carries tr() for the texts of this file that people read.
+struct ImpactText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Impact)
+};
+/// Carries tr() for the texts of this file that people read.
+struct RecipeText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Recipes)
+};
+
+const LockFamily& familyOf(FamilyId family) { return actingFamily(FamilyRegistry::instance(), family); }
+
+/// Milliseconds matter here: a waiter that was woken comes within some dozens of them.
+QString spanText(qint64 ms) { return ms < 1000 ? QStringLiteral("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
+
+QString shortened(const QByteArray& token)
+{
+    const QString quoted = redisCliQuoted(token);
+    if (quoted.size() <= maximumTokenCharacters)
+        return quoted;
+    return quoted.left(maximumTokenCharacters / 2) + QChar(0x2026) + quoted.right(maximumTokenCharacters / 2 - 1);
+}
+
+QString actCommand(const ForceReleaseTarget& target)
+{
+    if (target.act == LockAct::KillConnection)
+        return QStringLiteral("CLIENT KILL ID %1 ADDR %2").arg(target.clientId).arg(displayText(target.clientAddress));
+    if (const auto transaction = familyOf(target.family).releaseTransaction(target.key);
+        transaction && target.withoutScript)
+        return transactionPreview(target, *transaction).join(QLatin1Char('\n'));
+    const ActCall call = actCall(familyOf(target.family), target);
+    QStringList words { QStringLiteral("EVAL"), redisCliQuoted(call.source), QString::number(call.keys.size()) };
+    for (const QByteArray& key : call.keys)
+        words += redisCliQuoted(key);
+    for (qsizetype i = 0; i < call.arguments.size(); ++i) {
+        const bool isToken = i == 0 || (i == 2 && target.act != LockAct::Release);
+        const bool isNumber = i == 1;
+        const QByteArray& argument = call.arguments.at(i);
+        words += isToken ? shortened(argument) : isNumber ? QString::fromLatin1(argument) : redisCliQuoted(argument);
+    }
+    return words.join(QLatin1Char(' '));
+}
+
+ImpactLine evidenceLine(const HolderEvidence& evidence)
+{
+    const QString subject = ImpactText::tr("Alive?");
+    switch (evidence.verdict) {
+    case HolderEvidence::Verdict::Connected: {
+        QStringList clients;
+        for (const ClientSeen& client : evidence.clients.mid(0, 3))
+            clients.append(ImpactText::tr("%1 %2 (%3), idle for %4")
+                               .arg(displayText(client.address), displayText(client.name, 60), client.why,
+                                   durationText(std::chrono::seconds(client.idleSeconds))));
+        if (evidence.clients.size() > clients.size())
+            clients.append(QStringLiteral("…"));
+        return { subject, ImpactText::tr("Probably still connected: %1.").arg(clients.join(QStringLiteral("; "))),
+            true };
+    }
+    case HolderEvidence::Verdict::NotSeen:
+        return { subject,
+            ImpactText::tr("None of the %1 open connections appears to belong to this holder. This does not prove that "
+                           "the holder is gone.",
+                nullptr, pluralCount(evidence.connections))
+                .arg(evidence.connections) };
+    case HolderEvidence::Verdict::Undecidable:
+        return { subject, ImpactText::tr("Unknown: the token does not identify a client.") };
+    case HolderEvidence::Verdict::NotPermitted:
+        return { subject, ImpactText::tr("Unknown: this user lacks permission to list clients (+client|list).") };
+    case HolderEvidence::Verdict::Unasked:
+        break;
+    }
+    return { subject, ImpactText::tr("Unknown: the client list was not read.") };
+}
+
+ImpactLine waitersLine(const LockInspection& seen)
+{
+    const QString subject = ImpactText::tr("Waiting");
+    if (seen.waiters < 0 && seen.waitersReason.isEmpty())
+        return { subject,
+            ImpactText::tr("Unknown: the lock library was not recognized, so waiters cannot be detected.") };
+    if (seen.waiters < 0)
+        return { subject, ImpactText::tr("Unknown: %1").arg(seen.waitersReason) };
+    if (seen.waiters == 0)
+        return { subject, ImpactText::tr("No waiters detected.") };
+    QStringList first;
+    for (const QByteArray& waiter : seen.firstWaiters.mid(0, 3))
+        first.append(displayText(waiter, 60));
+    const QString count = ImpactText::tr("%1 waiting").arg(seen.waiters);
+    return { subject, first.isEmpty() ? count : count + QStringLiteral(": ") + first.join(QStringLiteral(", ")) };
+}
+
+/// Replaces what one read could tell with the verdict, wherever the verdict knows more.
+void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockInspection& seen)
+{
+    const SteadyTime now = std::max(seen.at, record.extras->evidence ? record.extras->evidence->reviewedAt : seen.at);
+    const Assessment verdict = assess(record, now);
+    if (verdict.problem) {
+        lines.problem = { ImpactText::tr("Problem"),
+            ImpactText::tr("%1: %2").arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)) };
+    }
+    if (verdict.isContended && (verdict.waiters > seen.waiters || seen.waiters <= 0))
+        lines.waiting.text = waitersText(record, verdict, now);
+    // A renewal of a shared lock does not show that each of its holders is alive.
+    if (record.extras->holders && record.extras->holders->size() > 1)
+        return;
+    if (record.extras->evidence && !record.extras->evidence->holders.isEmpty())
+        lines.client = { ImpactText::tr("Client"), tracedOwnerText(record.extras->evidence->holders.first(), {}) };
+    if (verdict.liveness != Liveness::Unknown || verdict.lastSign != unknownTime) {
+        const bool isConnected = std::exchange(lines.alive.worrying, verdict.liveness == Liveness::Alive);
+        const QString connections = std::exchange(lines.alive.text, livenessText(record, verdict, now));
+        if (isConnected) {
+            lines.alive.text += u' ' + connections;
+            lines.alive.worrying = true;
+        }
+    }
+}
+
+ImpactLine fencingLine(const LockInspection& seen)
+{
+    const QString subject = ImpactText::tr("Fencing");
+    if (seen.fence)
+        return { subject,
+            ImpactText::tr(
+                "The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.")
+                .arg(*seen.fence) };
+    return { subject,
+        ImpactText::tr("No protection: if the old holder is still running, two clients could write at once.") };
+}
+
+QString listed(const QList<QByteArray>& keys)
+{
+    constexpr qsizetype mostListed = 20;
+    QStringList names;
+    for (const QByteArray& key : keys.mid(0, mostListed))
+        names.append(displayText(key, maximumKeyCharacters));
+    if (keys.size() > mostListed)
+        names.append(QStringLiteral("…"));
+    return names.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+QString actTitle(LockAct act)
+{
+    switch (act) {
+    case LockAct::Shorten:
+        return ImpactText::tr("Shorten the TTL");
+    case LockAct::AddTtl:
+        return ImpactText::tr("Add the missing TTL");
+    case LockAct::TakeOver:
+        return ImpactText::tr("Take over temporarily");
+    case LockAct::HandBack:
+        return ImpactText::tr("Hand back");
+    case LockAct::KillConnection:
+        return ImpactText::tr("Close the holder's connection");
+    case LockAct::Release:
+        break;
+    }
+    return ImpactText::tr("Release");
+}
+
+QString actEffect(LockAct act, qint64 ttlMs)
+{
+    if (!needsTtl(act) || ttlMs < 0)
+        return actTitle(act);
+    return ImpactText::tr("%1 (new TTL: %2)").arg(actTitle(act), spanText(ttlMs));
+}
+
+QString actExplanation(FamilyId family, LockAct act)
+{
+    return RecipeText::tr(familyOf(family).actRecipe(act).explanation);
+}
+
+QString actObstacle(FamilyId family, LockAct act)
+{
+    const char* obstacle = familyOf(family).actRecipe(act).obstacle;
+    return *obstacle ? RecipeText::tr(obstacle) : QString();
+}
+
+QString dangerText(FamilyId family)
+{
+    const FamilyFacts facts = familyOf(family).facts();
+    return *facts.danger && facts.gentler
+        ? QCoreApplication::translate("lockscope::Afterwards", facts.danger).remove(QLatin1Char('`'))
+        : QString();
+}
+
+std::optional<LockAct> gentlerAct(FamilyId family) { return familyOf(family).facts().gentler; }
+
+QString actCommands(const QList<ForceReleaseTarget>& targets)
+{
+    QStringList lines;
+    for (const ForceReleaseTarget& target : targets)
+        lines += actCommand(target);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QList<ImpactLine> ImpactLines::all() const
+{
+    QList<ImpactLine> lines { together, problem, client, alive, waiting, fencing, afterwards, sharedToken, danger,
+        cluster };
+    lines.removeIf([](const ImpactLine& line) { return line.text.isEmpty(); });
+    return lines;
+}
+
+QString sharedTokenText(FamilyId family, const QByteArray& token)
+{
+    if (!familyOf(family).isSharedToken(token))
+        return {};
+    return ImpactText::tr("Every holder of this lock writes the same token, so the token check cannot tell a dead "
+                          "holder from a live successor. Make sure that no other client has acquired the lock.");
+}
+
+ImpactLines impactLines(const ReleaseImpact& impact)
+{
+    const LockInspection& seen = impact.seen;
+    if (!seen.exists)
+        return {};
+    ImpactLines lines;
+    lines.alive = evidenceLine(impact.evidence);
+    lines.waiting = waitersLine(seen);
+    if (seen.held)
+        addVerdictLines(lines, assessedRecordOf(impact), seen);
+    lines.fencing = fencingLine(seen);
+    lines.afterwards = { ImpactText::tr("Afterwards"),
+        QCoreApplication::translate("lockscope::Afterwards", familyOf(seen.family).facts().afterwards)
+            .remove(QLatin1Char('`')) };
+    if (seen.hasToken)
+        lines.sharedToken = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token), true };
+    if (const QString danger = dangerText(seen.family); !danger.isEmpty())
+        lines.danger = { ImpactText::tr("Danger"),
+            ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
+    if (!seen.together.isEmpty()) {
+        const QString text = impact.releasesTogether
+            ? ImpactText::tr("These keys have the same token and expiry time, and are released with this lock: %1.")
+            : ImpactText::tr("These keys have the same token and expiry time, but are not selected: %1.");
+        lines.together = { ImpactText::tr("Together"), text.arg(listed(seen.together)), impact.releasesTogether };
+    }
+    if (!impact.otherSlots.isEmpty())
+        lines.cluster = { ImpactText::tr("Cluster"),
+            ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
+                           "lock: %1. They will be left unchanged, and their waiters will not be notified.")
+                .arg(listed(impact.otherSlots)),
+            true };
+    return lines;
+}
+
+QString releaseOutcomeText(ReleaseOutcome outcome)
+{
+    switch (outcome) {
+    case ReleaseOutcome::Released:
+        return ImpactText::tr("released");
+    case ReleaseOutcome::Done:
+        return ImpactText::tr("done");
+    case ReleaseOutcome::Unneeded:
+        return ImpactText::tr("nothing to do");
+    case ReleaseOutcome::AlreadyGone:
+        return ImpactText::tr("already gone");
+    case ReleaseOutcome::HolderChanged:
+        return ImpactText::tr("skipped: different holder");
+    case ReleaseOutcome::Refused:
+        return ImpactText::tr("refused");
+    case ReleaseOutcome::NotSent:
+        return ImpactText::tr("not sent");
+    case ReleaseOutcome::OutcomeUnknown:
+        break;
+    }
+    return ImpactText::tr("outcome unknown");
+}
+
+QString nodeLookText(const NodeLook& look)
+{
+    QString text = look.node + QStringLiteral(": ");
+    if (look.error)
+        return text + errorTitle(look.error->kind);
+    if (!look.exists)
+        return text + ImpactText::tr("nothing");
+    text += look.hasToken ? displayText(look.token, maximumTokenCharacters)
+                          : ImpactText::tr("a value that is not a token");
+    return text + QStringLiteral(", ")
+        + (look.ttlMs < 0 ? ImpactText::tr("no TTL") : durationText(Milliseconds(look.ttlMs)));
+}
+
+QString nodeForecastText(const NodeForecast& forecast)
+{
+    const QString look = nodeLookText(forecast.look);
+    switch (forecast.outcome) {
+    case ReleaseOutcome::Released:
+        return ImpactText::tr("%1 (to be released)").arg(look);
+    case ReleaseOutcome::Done:
+        return ImpactText::tr("%1 (to be changed)").arg(look);
+    case ReleaseOutcome::AlreadyGone:
+        return look;
+    case ReleaseOutcome::Refused:
+        return ImpactText::tr("%1 (unreachable)").arg(look);
+    default:
+        return QStringLiteral("%1 (%2)").arg(look, releaseOutcomeText(forecast.outcome));
+    }
+}
+
+QString nodeReleaseText(const NodeRelease& release)
+{
+    QString text = release.node + QStringLiteral(": ") + releaseOutcomeText(release.outcome);
+    if (release.outcome == ReleaseOutcome::HolderChanged)
+        text += QStringLiteral(" (") + displayText(release.token, maximumTokenCharacters) + QLatin1Char(')');
+    if (release.error)
+        text += QStringLiteral(": ") + errorMessage(*release.error);
+    return text;
+}
+
+QString missingRightsText(const ReleaseImpact& impact, LockAct act)
+{
+    const QStringList missing = impact.missingRights.value(act);
+    if (missing.isEmpty())
+        return {};
+    QStringList rules;
+    for (const QString& right : missing)
+        rules += QLatin1Char('\'') + right + QLatin1Char('\'');
+    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)")
+        .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
+            rules.join(QLatin1Char(' ')));
+}
+
+QString nextHolderText(const NextHolder& next)
+{
+    const QString watched = spanText(next.watchedMs);
+    const QString after = spanText(next.afterMs);
+    QStringList hints;
+    for (const OwnerHint& hint : next.owner.mid(0, 2))
+        hints.append(QString::fromLatin1(hint.name) + QLatin1Char(' ') + hint.value);
+    QString who = displayText(next.token, maximumTokenCharacters);
+    if (!hints.isEmpty())
+        who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
+    switch (next.kind) {
+    case NextHolder::Kind::Other:
+        return ImpactText::tr("Acquired by %2 after %1").arg(after, who);
+    case NextHolder::Kind::SameAgain:
+        return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
+    case NextHolder::Kind::Unidentified:
+        return ImpactText::tr("A client acquired the lock after %1. The token does not show which one.").arg(after);
+    case NextHolder::Kind::Restored:
+        return ImpactText::tr("The release was undone after %1.").arg(after);
+    case NextHolder::Kind::Nobody:
+        return ImpactText::tr("No client acquired the lock within %1.").arg(watched);
+    case NextHolder::Kind::Unknown:
+        break;
+    }
+    return ImpactText::tr("The next holder is unknown because the lock could not be read.");
+}
+
+QString confirmationFingerprint(const QList<ForceReleaseTarget>& targets)
+{
+    if (targets.size() == 1 && !targets.first().anyToken)
+        return tokenFingerprint(targets.first().expectedToken);
+    QByteArray all;
+    for (const ForceReleaseTarget& target : targets) {
+        all += QByteArray::number(target.key.size()) + ':' + target.key;
+        all += QByteArray::number(target.expectedToken.size()) + ':' + target.expectedToken;
+    }
+    return tokenFingerprint(all);
+}
+
+} // namespace lockscope

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/forcereleasebatch.h"
+
+#include "base/errortext.h"
+#include "base/logging.h"
+#include "base/text/bytetext.h"
+#include "base/text/processname.h"
+#include "families/familyregistry.h"
+#include "operations/model/actanswer.h"
+#include "operations/model/operationtext.h"
+#include "operations/model/restorable.h"
+#include "operations/restore/savedttl.h"
+
+#include <QCoreApplication>
+#include <QPointer>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype mostInFlight = 256;
+
+const char* actionOf(LockAct act)
+{
+    switch (act) {
+    case LockAct::Shorten:
+        return auditaction::shorten;
+    case LockAct::AddTtl:
+        return auditaction::addTtl;
+    case LockAct::TakeOver:
+        return auditaction::takeOver;
+    case LockAct::HandBack:
+        return auditaction::handBack;
+    case LockAct::KillConnection:
+        return auditaction::killConnection;
+    case LockAct::Release:
+        break;
+    }
+    return auditaction::forceRelease;
+}
+
+void giveToken(ForceReleaseTarget& target)
+{
+    if (target.act == LockAct::TakeOver && target.newToken.isEmpty())
+        target.newToken = actingFamily(FamilyRegistry::instance(), target.family)
+                              .operatorToken(target.expectedToken, processName().split(':').first());
+}
+
+AuditIntent intentFor(const ForceReleaseTarget& target, const ForceReleaseRequest& request, const ActContext& place,
+    Environment environment)
+{
+    AuditIntent intent;
+    intent.redisUser = place.redisUser;
+    intent.server = target.place.node.isEmpty() ? place.server : target.place.node;
+    intent.database = target.place.database < 0 ? place.database : target.place.database;
+    intent.action = actionOf(target.act);
+    const QLatin1StringView family = FamilyRegistry::instance().name(target.family);
+    intent.family = QByteArray(family.data(), family.size());
+    intent.key = target.key;
+    intent.tokenFingerprint = target.anyToken ? QString() : tokenFingerprint(target.expectedToken);
+    intent.reason = request.reason;
+    intent.ticket = request.ticket;
+    intent.environment = environment;
+    return intent;
+}
+
+AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId)
+{
+    AuditOutcome outcome;
+    outcome.intentId = intentId;
+    const QLatin1StringView name = releaseOutcomeName(result.outcome);
+    outcome.outcome = QByteArray(name.data(), name.size());
+    outcome.tokenFingerprint = result.token.isEmpty() ? QString() : tokenFingerprint(result.token);
+    outcome.error = result.error ? errorMessage(*result.error) : QString();
+    for (const NodeRelease& node : result.nodes) {
+        const QLatin1StringView ended = releaseOutcomeName(node.outcome);
+        outcome.nodes.append(
+            { node.node, QByteArray(ended.data(), ended.size()), node.error ? errorMessage(*node.error) : QString() });
+    }
+    return outcome;
+}
+
+} // namespace
+
+ForceReleaseBatch::ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
+    ForceReleaseRequest request, Answer answer, QObject* parent)
+    : QObject(parent)
+    , m_router(router)
+    , m_audit(audit)
+    , m_guards(guards)
+    , m_failover(std::move(failover))
+    , m_request(std::move(request))
+    , m_answer(std::move(answer))
+{
+    std::for_each(m_request.targets.begin(), m_request.targets.end(), giveToken);
+    m_results.resize(m_request.targets.size());
+}
+
+void ForceReleaseBatch::start()
+{
+    m_oldValues.resize(m_request.targets.size());
+    readNext();
+}
+
+void ForceReleaseBatch::refuse(const Error& error)
+{
+    m_answer.finish(fail(error));
+    Q_EMIT finished();
+    deleteLater();
+}
+
+void ForceReleaseBatch::setPlace(const ActContext& place, Environment environment, const QList<ServerIdentity>& servers)
+{
+    QList<AuditServer> known;
+    for (const ServerIdentity& server : servers)
+        known.append({ server.node, server.runId, server.replicationId });
+    for (const ForceReleaseTarget& target : std::as_const(m_request.targets)) {
+        m_intents.append(intentFor(target, m_request, place, environment));
+        m_intents.last().servers = known;
+    }
+    m_firstMaster = servers.value(0);
+    m_isPlaceKnown = true;
+    recordWhenKnown();
+}
+
+void ForceReleaseBatch::recordWhenKnown()
+{
+    if (m_isPlaceKnown && m_inFlight == 0 && m_read == m_request.targets.size())
+        record();
+}
+
+void ForceReleaseBatch::readNext()
+{
+    if (m_sending)
+        return;
+    m_sending = true;
+    while (m_read < m_request.targets.size() && m_inFlight < mostInFlight) {
+        const qsizetype index = m_read++;
+        ++m_inFlight;
+        const ForceReleaseTarget& target = m_request.targets.at(index);
+        const LockRouter::Act<OldValue> read = [target](LockTarget& there, LockRouter::Handler<OldValue> answered) {
+            if (!canUndoTtlChange(target))
+                return there.readOldValue(target, std::move(answered));
+            there.inspect(
+                target.key, [target, answered = std::move(answered)](const Result<LockInspection>& seen) mutable {
+                    answered(seen ? Result<OldValue>(savedTtlValue(target, *seen)) : fail(seen.error()));
+                });
+        };
+        auto done = [self = QPointer(this), index](Result<OldValue> old) {
+            if (self)
+                self->onOldValue(index, std::move(old));
+        };
+        m_router.perform<OldValue>(m_router.routeTo(target.key, target.place), read, std::move(done));
+    }
+    m_sending = false;
+    recordWhenKnown();
+}
+
+void ForceReleaseBatch::onOldValue(qsizetype index, Result<OldValue> old)
+{
+    // An act must not fail because it cannot be undone.
+    OldValue kept = old.value_or(OldValue());
+    if (!old)
+        kept.state = OldValueState::Unreadable;
+    if (!old && isNoAnswer(old.error()))
+        m_unanswered.insert(index, old.error());
+    m_oldValues[index] = std::move(kept);
+    --m_inFlight;
+    readNext();
+}
+
+void ForceReleaseBatch::record()
+{
+    for (qsizetype i = 0; i < m_intents.size(); ++i)
+        m_intents[i].setOldValue(m_oldValues.at(i));
+    m_oldValues.clear();
+    m_audit.appendIntents(m_intents, [self = QPointer(this)](Result<QList<qint64>> ids) {
+        if (!self)
+            return;
+        if (!ids) {
+            self->m_answer.finish(tl::unexpected(ids.error()));
+            Q_EMIT self->finished();
+            return self->deleteLater();
+        }
+        self->m_intentIds = std::move(*ids);
+        for (AuditIntent& intent : self->m_intents)
+            intent.oldValue.clear();
+        self->sendNext();
+    });
+}
+
+void ForceReleaseBatch::sendNext()
+{
+    // A refused command answers at once, from within the call: the loop goes on, it does not nest.
+    if (m_sending)
+        return;
+    m_sending = true;
+    while (m_sent < m_request.targets.size() && m_inFlight < mostInFlight) {
+        const qsizetype index = m_sent++;
+        ++m_inFlight;
+        std::optional<Error> why = silenceAt(index);
+        if (!why)
+            why = lossOf(index);
+        if (why) {
+            ForceReleaseResult refused;
+            refused.target = m_request.targets.at(index);
+            refused.outcome = ReleaseOutcome::Refused;
+            refused.error = std::move(why);
+            onOutcome(index, std::move(refused));
+            continue;
+        }
+        m_guards.check(
+            m_request.targets.at(index), [self = QPointer(this), index](std::optional<ForceReleaseResult> result) {
+                if (self && result)
+                    self->onOutcome(index, std::move(*result));
+                else if (self)
+                    self->send(index);
+            });
+    }
+    m_sending = false;
+    if (m_inFlight == 0)
+        checkForFailover();
+}
+
+void ForceReleaseBatch::send(qsizetype index)
+{
+    using Answer = LockRouter::Handler<ForceReleaseResult>;
+    const ForceReleaseTarget& target = m_request.targets.at(index);
+    const LockRouter::Act<ForceReleaseResult> end
+        = [self = QPointer(this), index, target](LockTarget& there, Answer answered) {
+              const Endpoint asked = there.isQuorum() ? Endpoint() : there.anyMaster().spec().endpoint();
+              if (self && !there.isQuorum())
+                  self->m_askedMasters.insert(index, asked);
+              // A refusal is an error on its way, so that what was only at the wrong door goes on to the right one.
+              auto told = [self, asked, answered = std::move(answered)](ForceReleaseResult result) mutable {
+                  const bool isDeposed = self && asked != Endpoint() && self->m_router.map().indexOf(asked) < 0;
+                  if (result.outcome == ReleaseOutcome::Refused && result.error && result.nodes.isEmpty())
+                      answered(fail(*result.error));
+                  else if (result.outcome == ReleaseOutcome::OutcomeUnknown && isDeposed)
+                      self->lookAtSuccessor(std::move(result), std::move(answered));
+                  else
+                      answered(std::move(result));
+              };
+              there.forceRelease(target, std::move(told));
+          };
+    auto done = [self = QPointer(this), index, target](Result<ForceReleaseResult> result) {
+        ForceReleaseResult refused;
+        refused.target = target;
+        refused.outcome = ReleaseOutcome::Refused;
+        refused.error = result ? std::nullopt : std::optional(result.error());
+        if (self)
+            self->onOutcome(index, result ? std::move(*result) : std::move(refused));
+    };
+    m_router.perform<ForceReleaseResult>(m_router.routeTo(target.key, target.place), end, std::move(done));
+}
+
+// What a deposed master says of the lock counts for nothing.
+void ForceReleaseBatch::lookAtSuccessor(ForceReleaseResult result, LockRouter::Handler<ForceReleaseResult> handler)
+{
+    result.afterwards.reset();
+    const InspectRequest request { result.target.key, result.target.place };
+    auto seen = [result = std::move(result), handler = std::move(handler)](Result<LockInspection> look) mutable {
+        if (look)
+            result.afterwards = std::move(*look);
+        handler(std::move(result));
+    };
+    m_router.inspect(request, std::move(seen));
+}
+
+/// Whoever does not answer a look gets nothing to do: nobody would know whether he has done it.
+std::optional<Error> ForceReleaseBatch::silenceAt(qsizetype index) const
+{
+    const auto silence = m_unanswered.constFind(index);
+    return silence == m_unanswered.cend() ? std::nullopt : std::optional(*silence);
+}
+
+/// What nobody knew before the value was read: then nobody has said yes to it.
+std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
+{
+    const OldValueState state = m_intents.at(index).oldValueState;
+    const bool isKept = state != OldValueState::TooLarge && state != OldValueState::Unreadable;
+    if (isKept || m_request.evenIfLost || m_request.targets.at(index).act != LockAct::Release)
+        return {};
+    return makeError(ErrorKind::NotSupported,
+        QCoreApplication::translate("lockscope::Restore",
+            "this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning")
+            .arg(restoreObstacle(m_request.targets.at(index).family, state)));
+}
+
+void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
+{
+    --m_inFlight;
+    const ForceReleaseTarget target = m_request.targets.at(index);
+    result.auditId = m_intentIds.value(index);
+    if (result.outcome == ReleaseOutcome::Released)
+        result.noWayBack = restoreObstacle(target.family, m_intents.at(index).oldValueState);
+    const bool hasSavedTtl = canUndoTtlChange(target) && m_intents.at(index).oldValueState == OldValueState::Kept;
+    result.canRestore = (result.outcome == ReleaseOutcome::Released && result.noWayBack.isEmpty())
+        || (result.outcome == ReleaseOutcome::Done && hasSavedTtl);
+    if (result.outcome == ReleaseOutcome::Released)
+        Q_EMIT released(target.key, target.place);
+    m_results[index] = std::move(result);
+    Q_EMIT keyTouched(target.key, target.place);
+    sendNext();
+}
+
+/// A master that is being replaced confirms writes that its successor never receives.
+void ForceReleaseBatch::checkForFailover()
+{
+    m_failover.run(m_firstMaster, this, [this](bool isReplaced) {
+        for (auto asked = m_askedMasters.cbegin(); asked != m_askedMasters.cend(); ++asked) {
+            ForceReleaseResult& result = m_results[asked.key()];
+            const TopologyMap& map = m_router.map();
+            const bool isDeposed = isReplaced || (map.isKnown() && map.indexOf(asked.value()) < 0);
+            if (!isDeposed || (result.outcome != ReleaseOutcome::Released && result.outcome != ReleaseOutcome::Done))
+                continue;
+            result.outcome = ReleaseOutcome::OutcomeUnknown;
+            result.metFailover = true;
+            result.canRestore = false;
+            result.error = makeError(ErrorKind::OutcomeUnknown,
+                OperationText::tr(
+                    "a failover is replacing the master that confirmed this action, so the new master may "
+                    "still have the lock unchanged"));
+        }
+        complete();
+    });
+}
+
+void ForceReleaseBatch::complete()
+{
+    QList<AuditOutcome> outcomes;
+    for (qsizetype i = 0; i < m_results.size(); ++i)
+        outcomes.append(outcomeOf(m_results.at(i), m_intentIds.value(i)));
+    m_audit.appendOutcomes(outcomes, [self = QPointer(this)](const Status& written) {
+        // What was done is done, and the intents are on disk: the operator hears the outcomes in any case.
+        if (!written)
+            qCWarning(logDeployment).noquote() << errorMessage(written.error());
+        if (!self)
+            return;
+        self->m_answer.finish(std::move(self->m_results));
+        Q_EMIT self->finished();
+        self->deleteLater();
+    });
+}
+
+} // namespace lockscope

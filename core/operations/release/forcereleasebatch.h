@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/auditwriter.h"
+#include "base/async/completion.h"
+#include "operations/execute/lockrouter.h"
+#include "operations/model/actcontext.h"
+#include "operations/model/serveridentity.h"
+#include "operations/release/failovercheck.h"
+#include "operations/release/holdguards.h"
+
+#include <QHash>
+
+namespace lockscope {
+
+/// One force-release of one or many locks: Reading → Recording → Sending → Completing → Done. The values that will be
+/// deleted are read for `restore`; nothing is sent before the audit log has the intents on disk; at most 256 targets
+/// are in flight. Deletes itself when done.
+class ForceReleaseBatch final : public QObject {
+    Q_OBJECT
+public:
+    using Answer = Completion<QList<ForceReleaseResult>>;
+
+    /// Router, log and guards outlive it.
+    ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
+        ForceReleaseRequest request, Answer answer, QObject* parent);
+
+    /// Reads the values. Nothing is written before setPlace() or refuse(), of which one has to follow.
+    void start();
+    /// `place`: where the locks live whose targets name no place, and as whom we act.
+    /// `servers`: what they say of themselves now, for `restore`.
+    void setPlace(const ActContext& place, Environment environment, const QList<ServerIdentity>& servers);
+    /// Ends it with this answer: the first target's server cannot be reached.
+    void refuse(const Error& error);
+
+Q_SIGNALS:
+    void released(const QByteArray& key, const lockscope::LockLocation& place);
+    void keyTouched(const QByteArray& key, const lockscope::LockLocation& place); ///< an outcome is known for it
+    void finished();
+
+private:
+    void readNext();
+    void onOldValue(qsizetype index, Result<OldValue> old);
+    void recordWhenKnown();
+    void record();
+    void sendNext();
+    void send(qsizetype index);
+    void lookAtSuccessor(ForceReleaseResult result, LockRouter::Handler<ForceReleaseResult> handler);
+    [[nodiscard]] std::optional<Error> silenceAt(qsizetype index) const;
+    [[nodiscard]] std::optional<Error> lossOf(qsizetype index) const;
+    void onOutcome(qsizetype index, ForceReleaseResult result);
+    void checkForFailover();
+    void complete();
+
+    LockRouter& m_router;
+    AuditWriter& m_audit;
+    HoldGuards& m_guards;
+    const FailoverCheck m_failover;
+    ServerIdentity m_firstMaster;
+    QHash<qsizetype, Endpoint> m_askedMasters; ///< by target; not for a quorum
+    ForceReleaseRequest m_request;
+    Answer m_answer;
+    QList<AuditIntent> m_intents;
+    QList<OldValue> m_oldValues; ///< in the order of the targets, until the intents have them
+    QHash<qsizetype, Error> m_unanswered; ///< why no old value came, where that was the server's silence
+    QList<qint64> m_intentIds;
+    QList<ForceReleaseResult> m_results; // in the order of the targets
+    qsizetype m_read = 0;
+    qsizetype m_sent = 0;
+    qsizetype m_inFlight = 0;
+    bool m_sending = false; // or reading: within the loop
+    bool m_isPlaceKnown = false;
+};
+
+} // namespace lockscope

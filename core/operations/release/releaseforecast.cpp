@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/releasereview.h"
+
+#include "base/text/bytetext.h"
+#include "locks/verdict.h"
+#include "operations/execute/quorumverdict.h"
+#include "operations/model/actanswer.h"
+#include "operations/model/restorable.h"
+#include "operations/release/acttext.h"
+#include "operations/release/holdguards.h"
+#include "operations/release/predictedrefusal.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+// What ReleaseReview would send, what it refuses, and what it expects the server to reply.
+
+namespace lockscope {
+
+namespace {
+
+/// Carries tr() for the texts of this file that people read.
+struct ReviewText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::ReleaseReview)
+};
+
+/// In a quorum group: what is left of a holder that too few masters name.
+bool isOnSomeMaster(const LockInspection& found, const QByteArray& token)
+{
+    return std::any_of(found.nodes.begin(), found.nodes.end(), [&token](const NodeLook& node) {
+        return node.exists && node.hasToken && (node.token == token || node.holders.contains(token));
+    });
+}
+
+QString clientsText(const ReleaseCandidate& candidate)
+{
+    QStringList names;
+    for (const ClientSeen& client : candidate.impact->evidence.clients)
+        names.append(QString::number(client.id) + QLatin1Char(' ') + displayText(client.address));
+    return ReviewText::tr("more than one connection could belong to the holder, so you must select one: %1")
+        .arg(names.join(QStringLiteral(", ")));
+}
+
+/// A key that is neither a string nor a known kind of lock has no holder to compare a token with.
+std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
+{
+    const LockInspection& found = candidate.found;
+    if (candidate.family() != FamilyId::None || found.type.isEmpty() || found.type == "string")
+        return std::nullopt;
+    Error error = wrongTypeError(found.type);
+    error.detail
+        = ReviewText::tr("Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it "
+                         "is a lock, declare its layout in families.conf")
+              .arg(displayText(found.type));
+    return error;
+}
+
+QString tooManyKeysText(qsizetype keys, qsizetype limit)
+{
+    return ReviewText::tr(
+        "%1 keys have this token and expiry time, but the limit is %2 per action. To release only this "
+        "key, select it with a filter or a pattern")
+        .arg(keys)
+        .arg(limit);
+}
+
+/// Needed only if the holder has changed although the token has not.
+std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
+{
+    const QByteArray& token = candidate.seen.token;
+    const bool isRetaken = candidate.guards.value(token).isBroken && isHeldWith(candidate.found, token);
+    return isRetaken ? std::optional(retakenError()) : std::nullopt;
+}
+
+bool isUnneeded(const LockInspection& found, const ReleaseAct& act)
+{
+    return found.ttlMs >= 0
+        && (act.act == LockAct::AddTtl || (act.act == LockAct::Shorten && found.ttlMs <= act.ttlMs));
+}
+
+/// Each key of a multi-key lock has its own token check, audit entry and undo.
+QList<ForceReleaseTarget> otherKeyTargets(
+    ForceReleaseTarget target, const QByteArrayList& keys, const QByteArray& token)
+{
+    QList<ForceReleaseTarget> targets;
+    target.expectedToken = token;
+    target.anyToken = false;
+    target.guard.reset();
+    for (const QByteArray& key : keys) {
+        target.key = key;
+        targets.append(target);
+    }
+    return targets;
+}
+
+/// Refines the outcome of a lock that is sent for one of its targets.
+void predictOutcome(ForceReleaseResult& result, const LockInspection& found, const ReleaseAct& act)
+{
+    const ForceReleaseTarget& target = result.target;
+    if (!found.nodes.isEmpty()) {
+        for (const NodeForecast& node : forecastNodes(found.nodes, target))
+            result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
+        sumUpAct(result);
+    } else if (target.isOneOfSeveral && !target.anyToken
+        && (!mayBeHeldWith(found, target.expectedToken) || (target.guard && target.guard->isBroken))) {
+        result.outcome = ReleaseOutcome::HolderChanged;
+    } else if (isUnneeded(describeHolder(found, target.expectedToken), act)) {
+        result.outcome = ReleaseOutcome::Unneeded;
+    }
+}
+
+/// Why it may be no lock; empty where it surely is one. A pattern that somebody gave selects keys and is no evidence.
+QString doubtOf(const ReleaseCandidate& candidate)
+{
+    if (candidate.mark == KeyMark::None)
+        return ReviewText::tr("the key is marked as not a lock");
+    if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
+        return {};
+    if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())
+        return doubt;
+    return !candidate.found.doubt.isEmpty() ? candidate.found.doubt
+                                            : ReviewText::tr("neither the name nor the value suggests a lock; the key "
+                                                             "is treated as a lock only because you specified it");
+}
+
+} // namespace
+
+const ReleaseImpact* ReleaseReview::serverFacts(const ReleaseCandidate& candidate) const
+{
+    if (candidate.impact)
+        return &*candidate.impact;
+    const auto facts = m_serverFacts.constFind(int(candidate.family()));
+    return facts == m_serverFacts.cend() ? nullptr : &*facts;
+}
+
+std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidate, LockAct act) const
+{
+    if (const QString obstacle = actObstacle(candidate.family(), act); !obstacle.isEmpty())
+        return makeError(ErrorKind::NotSupported, obstacle);
+    if (!candidate.found.noLock.isEmpty())
+        return makeError(ErrorKind::NotSupported, candidate.found.noLock);
+    if (const ReleaseImpact* facts = serverFacts(candidate)) {
+        if (std::optional<Error> refusal = refusalWithoutScripts(candidate.family(), candidate.seen.key, act, *facts))
+            return refusal;
+        if (const QString missing = missingRightsText(*facts, act); !missing.isEmpty())
+            return makeError(ErrorKind::Permission, missing);
+    }
+    const bool needsOneHolder = act == LockAct::TakeOver || act == LockAct::HandBack || act == LockAct::KillConnection;
+    if (needsOneHolder && candidate.chosen && candidate.chosen->size() > 1)
+        return makeError(ErrorKind::Usage, ReviewText::tr("This action applies to one holder. Select only one."));
+    if (act == LockAct::HandBack && m_act.newToken.isEmpty()) {
+        const auto taken = m_taken.constFind({ candidate.seen.database, candidate.seen.key });
+        if (taken == m_taken.cend() || taken->operatorToken != candidate.seen.token)
+            return makeError(ErrorKind::Usage, ReviewText::tr("This lock was not taken over from this window."));
+    }
+    if (act == LockAct::KillConnection && (!candidate.impact || candidate.impact->evidence.clients.isEmpty()))
+        return makeError(ErrorKind::Usage, ReviewText::tr("The holder's connection cannot be identified."));
+    return {};
+}
+
+QString ReleaseReview::obstacle(LockAct act) const
+{
+    if (act == LockAct::KillConnection && count() > 1)
+        return ReviewText::tr("Select a single lock.");
+    QString first;
+    for (const ReleaseCandidate& candidate : m_candidates) {
+        const std::optional<Error> obstacle = obstacleFor(candidate, act);
+        const bool isUnneeded
+            = act == LockAct::AddTtl && candidate.look == ReleaseCandidate::Look::Same && candidate.found.ttlMs >= 0;
+        if (!obstacle && !isUnneeded)
+            return {};
+        if (first.isEmpty())
+            first = obstacle ? obstacle->detail : ReviewText::tr("The lock already has a TTL.");
+    }
+    return first;
+}
+
+ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
+{
+    using Look = ReleaseCandidate::Look;
+    if (candidate.look == Look::Failed)
+        return { ReleaseOutcome::Refused, candidate.error };
+    if (candidate.look == Look::Gone)
+        return { ReleaseOutcome::AlreadyGone };
+    if (candidate.look == Look::Pending || candidate.excluded)
+        return { ReleaseOutcome::NotSent };
+    if (!candidate.skipReason.isEmpty())
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, candidate.skipReason) };
+    if (const qsizetype keys = otherKeysOf(candidate).size() + 1; keys > 1 && keys > m_keyLimit)
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, tooManyKeysText(keys, m_keyLimit)) };
+    if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
+        return { ReleaseOutcome::Refused, std::move(obstacle) };
+    if (std::optional<Error> unknown = unknownStructureError(candidate))
+        return { ReleaseOutcome::Refused, std::move(unknown) };
+    if (candidate.chosen && candidate.chosen->isEmpty())
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, ReviewText::tr("No holder is selected.")) };
+    if (lacksConnection())
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
+    const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
+    if (candidate.look == Look::HolderChanged && (!anyToken() || candidate.chosen) && !isLeftover)
+        return { ReleaseOutcome::HolderChanged, changeErrorOf(candidate) };
+    if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
+        return { ReleaseOutcome::Refused,
+            makeError(ErrorKind::Usage,
+                ReviewText::tr("the lock has no token, so it can only be released without a token check")) };
+    if (std::optional<Error> refusal
+        = predictedRefusal(commonTarget(candidate), candidate.found, serverFacts(candidate)))
+        return { ReleaseOutcome::Refused, std::move(refusal) };
+    // The key contains only holders that have expired.
+    if (!candidate.found.held && candidate.found.type != "string")
+        return { ReleaseOutcome::AlreadyGone };
+    if (isUnneeded(candidate.found, m_act))
+        return { ReleaseOutcome::Unneeded };
+    return { m_act.act == LockAct::Release ? ReleaseOutcome::Released : ReleaseOutcome::Done };
+}
+
+QString ReleaseReview::cautionAt(qsizetype index, ReleaseCaution caution) const
+{
+    const ReleaseCandidate& candidate = m_candidates.at(index);
+    if (!forecast(candidate).isSent())
+        return {};
+    if (caution == ReleaseCaution::MayBeNoLock)
+        return doubtOf(candidate);
+    if (m_act.act != LockAct::Release)
+        return {};
+    const std::optional<OldValueState> value = candidate.impact ? candidate.impact->oldValue : std::nullopt;
+    return restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
+}
+
+QStringList ReleaseReview::warningsAt(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
+    return shared.isEmpty() || !candidate.seen.hasToken || !forecast(candidate).isSent() ? QStringList()
+                                                                                         : QStringList { shared };
+}
+
+QStringList ReleaseReview::cautions(ReleaseCaution caution) const
+{
+    QStringList reasons;
+    for (qsizetype i = 0; i < count(); ++i) {
+        const QString why = cautionAt(i, caution);
+        if (!why.isEmpty() && !reasons.contains(why))
+            reasons.append(why);
+    }
+    return reasons;
+}
+
+bool ReleaseReview::lacksYes() const
+{
+    return std::any_of(releaseCautions.begin(), releaseCautions.end(),
+        [this](ReleaseCaution caution) { return !isAccepted(caution) && !cautions(caution).isEmpty(); });
+}
+
+ForceReleaseTarget ReleaseReview::commonTarget(const ReleaseCandidate& candidate) const
+{
+    ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token };
+    target.act = m_act.act;
+    target.ttlMs = m_act.ttlMs;
+    target.partly = m_act.partly;
+    target.place.database = candidate.seen.database;
+    target.isOneOfSeveral = candidate.found.holders.size() > 1;
+    // In a quorum, only one master was asked. The others decide when the script arrives.
+    const ReleaseImpact* facts = serverFacts(candidate);
+    target.withoutScript = facts && facts->scriptsDisabled && candidate.found.nodes.isEmpty();
+    if (m_act.act == LockAct::HandBack && !m_act.newToken.isEmpty()) {
+        target.newToken = m_act.newToken;
+    } else if (m_act.act == LockAct::HandBack) {
+        const TakenOver taken = m_taken.value({ candidate.seen.database, candidate.seen.key });
+        target.newToken = taken.oldToken;
+        target.ttlMs = taken.oldTtlMs;
+    }
+    if (m_act.act == LockAct::KillConnection) {
+        target.clientId = m_act.client.id;
+        target.clientAddress = m_act.client.address;
+    }
+    return target;
+}
+
+QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candidate) const
+{
+    ForceReleaseTarget target = commonTarget(candidate);
+    QByteArrayList tokens = meantTokens(candidate);
+    if (tokens.isEmpty()) {
+        // What names nobody cannot be compared: the look right before the act has to do.
+        target.anyToken = !candidate.chosen;
+        target.expectedToken.clear();
+        return QList { target } + otherKeyTargets(target, otherKeysOf(candidate), candidate.found.token);
+    }
+    // Releasing a writer also removes its own read holds, so the writer goes last.
+    if (candidate.found.mode == LockMode::Write && tokens.size() > 1 && tokens.removeOne(candidate.found.token))
+        tokens.append(candidate.found.token);
+    // One compared release for each holder: a holder that arrives in between keeps its part of the lock.
+    target.isOneOfSeveral = target.isOneOfSeveral || tokens.size() > 1;
+    QList<ForceReleaseTarget> targets(tokens.size(), target);
+    for (qsizetype i = 0; i < tokens.size(); ++i) {
+        targets[i].expectedToken = tokens.at(i);
+        if (isGuarded(candidate)) {
+            targets[i].guard = candidate.guards.value(tokens.at(i));
+            targets[i].guard->watch = candidate.watch;
+        }
+    }
+    return targets + otherKeyTargets(targets.constFirst(), otherKeysOf(candidate), tokens.constFirst());
+}
+
+QByteArrayList ReleaseReview::otherKeysOf(const ReleaseCandidate& candidate) const
+{
+    const bool isIncluded
+        = m_keyLimit > 0 && m_act.act == LockAct::Release && candidate.found.token == candidate.seen.token;
+    return isIncluded ? candidate.found.together : QByteArrayList();
+}
+
+QList<ForceReleaseTarget> ReleaseReview::targets() const
+{
+    QList<ForceReleaseTarget> targets;
+    for (const ReleaseCandidate& candidate : m_candidates) {
+        if (forecast(candidate).isSent())
+            targets += targetsOf(candidate);
+    }
+    return targets;
+}
+
+qsizetype ReleaseReview::targetCount() const
+{
+    return std::count_if(m_candidates.begin(), m_candidates.end(),
+        [this](const ReleaseCandidate& candidate) { return forecast(candidate).isSent(); });
+}
+
+QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const ReleaseForecast expected = forecast(candidate);
+    QList<ForceReleaseResult> outcomes;
+    for (const ForceReleaseTarget& target : targetsOf(candidate).mid(0, expected.isSent() ? -1 : 1)) {
+        ForceReleaseResult result;
+        result.target = target;
+        result.outcome = expected.outcome;
+        result.error = expected.error;
+        result.token = describeHolder(candidate.found, target.expectedToken).token;
+        if (expected.isSent())
+            predictOutcome(result, candidate.found, m_act);
+        outcomes.append(result);
+    }
+    return outcomes;
+}
+
+QList<ForceReleaseResult> ReleaseReview::expectedOutcomes() const
+{
+    QList<ForceReleaseResult> outcomes;
+    for (qsizetype i = 0; i < count(); ++i)
+        outcomes += expectedOutcomesAt(i);
+    return outcomes;
+}
+
+bool ReleaseReview::isReady(const QString& reason) const
+{
+    return allLooked() && !reason.trimmed().isEmpty() && targetCount() > 0 && !lacksYes();
+}
+
+} // namespace lockscope

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/releasereview.h"
+
+#include "families/familyregistry.h"
+#include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
+#include "families/model/valuekind.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "operations/model/actanswer.h"
+#include "operations/release/holdguards.h"
+
+#include <algorithm>
+
+// What ReleaseReview knows about each lock, and which holders the operator has selected.
+
+namespace lockscope {
+
+namespace {
+
+constexpr auto oldestLook = std::chrono::seconds(2);
+
+/// Two looks at a lock that names no holder: whether anything tells them apart.
+bool isSameValue(const LockInspection& one, const LockInspection& other)
+{
+    return one.type == other.type && one.valueBytes == other.valueBytes && one.freePermits == other.freePermits;
+}
+
+/// The holders that were shown; none where nothing names them.
+QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
+{
+    QList<QByteArray> tokens = holderTokens(listedHolders(candidate.seen));
+    if (tokens.isEmpty() && candidate.seen.hasToken)
+        tokens.append(candidate.seen.token);
+    else if (tokens.isEmpty() && candidate.found.freePermits)
+        tokens.append(QByteArray::number(*candidate.found.freePermits));
+    return tokens;
+}
+
+/// Describes the hold as it was selected, so that a change before the first read counts too.
+HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& token)
+{
+    constexpr auto idleResolution = std::chrono::seconds(2);
+    const LockRecord& seen = candidate.seen;
+    const LockInspection& found = candidate.found;
+    HoldGuard guard = holdGuardOf(found, token);
+    const std::vector<LockHolder> holders = listedHolders(seen);
+    if (const auto holder = std::ranges::find(holders, token, &LockHolder::token);
+        holder != holders.end() && holder->storedMs > 0)
+        return { .storedMs = holder->storedMs };
+    if (seen.renewals > 0)
+        guard.deadline.reset(); // renewals move it
+    else if (holders.size() < 2 && found.holders.size() < 2 && found.nodes.isEmpty())
+        guard.deadline = seen.deadline;
+    if (candidate.isAgeBound && !seen.hasDeadline()) {
+        guard.needsWatch = !valueSenseOf(token).isGenerated();
+        // Nothing of ours has accessed the key since a single listing read it.
+        guard.isBroken = seen.isReadOnce && found.idleSeconds >= 0
+            && std::chrono::seconds(found.idleSeconds) + idleResolution < found.at - seen.verifiedAt;
+    }
+    return guard;
+}
+
+} // namespace
+
+bool ReleaseCandidate::isStale(SteadyTime now) const
+{
+    const bool read = look != Look::Pending && look != Look::Failed;
+    return !read || now - found.at > oldestLook;
+}
+
+bool offersHolderChoice(const ReleaseCandidate& candidate)
+{
+    const std::vector<LockHolder>& holders = candidate.found.holders;
+    if (candidate.result || candidate.look == ReleaseCandidate::Look::Failed || holders.empty())
+        return false;
+    return holders.size() > 1 || (candidate.chosen && !candidate.chosen->contains(holders.front().token));
+}
+
+ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, bool severalDatabases)
+{
+    const QList<LockRecord> taken = locks.mid(0, maximum);
+    const bool namesDatabase = severalDatabases
+        || std::any_of(taken.begin(), taken.end(), [](const LockRecord& lock) { return lock.database != 0; });
+    for (const LockRecord& lock : taken) {
+        ReleaseCandidate candidate;
+        candidate.seen = lock;
+        candidate.namesDatabase = namesDatabase;
+        m_candidates.append(candidate);
+    }
+}
+
+ReleaseReview ReleaseReview::ofKey(const QByteArray& key, const std::optional<QByteArray>& token)
+{
+    return ofKeys({ { key, token } });
+}
+
+ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
+{
+    ReleaseReview review(QList<LockRecord> {});
+    for (const NamedHold& hold : holds) {
+        ReleaseCandidate candidate;
+        candidate.seen.key = hold.key;
+        candidate.seen.database = -1;
+        candidate.seen.token = hold.token.value_or(QByteArray());
+        candidate.seen.hasToken = hold.token.has_value();
+        candidate.isNamed = true;
+        review.m_candidates.append(candidate);
+    }
+    return review;
+}
+
+bool ReleaseReview::isGuarded(const ReleaseCandidate& candidate) const
+{
+    if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
+        return false;
+    return candidate.isAgeBound
+        || actingFamily(FamilyRegistry::instance(), candidate.family()).isSharedToken(candidate.seen.token);
+}
+
+bool ReleaseReview::lacksWatch(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const LockRecord& lock = candidate.seen;
+    if (candidate.watch || candidate.result || !isGuarded(candidate) || lock.hasDeadline())
+        return false;
+    // Other holders and application data also write to a structure, which only an age condition has to exclude.
+    const bool storesTimes
+        = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
+    return lock.type == KeyType::String || (candidate.isAgeBound && !storesTimes);
+}
+
+InspectRequest ReleaseReview::nextRequest(qsizetype index)
+{
+    ReleaseCandidate& candidate = m_candidates[index];
+    if (lacksWatch(index))
+        candidate.watch = std::make_shared<const char>();
+    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_keyLimit > 0 };
+}
+
+/// Once a read has shown that a hold ended, the same token belongs to another hold.
+void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
+{
+    if (!isGuarded(candidate))
+        return;
+    for (const QByteArray& token : meantTokens(candidate)) {
+        if (!candidate.guards.contains(token))
+            candidate.guards.insert(token, firstGuardOf(candidate, token));
+    }
+    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
+        guard->isBroken = !isSameHold(*guard, candidate.found, guard.key());
+}
+
+bool ReleaseReview::allLooked() const
+{
+    return std::none_of(m_candidates.begin(), m_candidates.end(),
+        [](const ReleaseCandidate& candidate) { return candidate.look == ReleaseCandidate::Look::Pending; });
+}
+
+bool ReleaseReview::finished() const
+{
+    return std::any_of(m_candidates.begin(), m_candidates.end(),
+        [](const ReleaseCandidate& candidate) { return candidate.result.has_value(); });
+}
+
+void ReleaseReview::setExcluded(qsizetype index, bool excluded)
+{
+    m_candidates[index].excluded = excluded;
+    // Nobody has said yes to what was left out.
+    if (!excluded)
+        m_accepted = {};
+}
+
+void ReleaseReview::setPending(qsizetype index) { m_candidates[index].look = ReleaseCandidate::Look::Pending; }
+
+void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspection)
+{
+    using Look = ReleaseCandidate::Look;
+    ReleaseCandidate& candidate = m_candidates[index];
+    candidate.error.reset();
+    if (!inspection) {
+        candidate.look = Look::Failed;
+        candidate.error = inspection.error();
+        return;
+    }
+    const LockInspection before = std::exchange(candidate.found, *inspection);
+    LockInspection& found = candidate.found;
+    // Only the first look searches for the other keys of the lock; they are those of this token.
+    if (found.together.isEmpty() && found.hasToken && before.hasToken && found.token == before.token)
+        found.together = before.together;
+    if (!found.exists) {
+        updateGuards(candidate);
+        candidate.look = Look::Gone;
+        return;
+    }
+    if (candidate.isNamed)
+        showFirst(candidate);
+    judgeLook(candidate, before);
+}
+
+void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const
+{
+    const LockInspection& found = candidate.found;
+    const QByteArrayList meant = candidate.chosen || m_aim == ReleaseAim::AllShown
+        ? meantTokens(candidate)
+        : QByteArrayList { candidate.seen.token };
+    updateGuards(candidate);
+    const auto held = std::ranges::find_if(meant, [&](const QByteArray& token) {
+        return mayBeHeldWith(found, token) && !(isGuarded(candidate) && candidate.guards.value(token).isBroken);
+    });
+    const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
+                                                : !found.hasToken && (!before.exists || isSameValue(before, found));
+    candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
+    // What was known beside the lock was known of its holder.
+    const QByteArray holder = held != meant.end() ? *held : found.token;
+    if (candidate.impact && (isSame || found.hasToken) && mayBeHeldWith(candidate.impact->seen, holder))
+        candidate.impact->seen = describeHolder(found, holder);
+    else
+        candidate.impact.reset();
+}
+
+/// The impact was read for the lock's first holder, and must describe the selected ones.
+void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
+{
+    if (!candidate.impact)
+        return;
+    const QByteArrayList meant = meantTokens(candidate);
+    candidate.impact->seen = describeHolder(candidate.found, meant.value(0, candidate.found.token));
+    candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
+    if (!candidate.impact->clientList.isEmpty())
+        candidate.impact->evidence = evidenceForHolders(*candidate.impact, meant);
+    // No other connection takes the place of the one that was chosen.
+    const QList<ClientSeen>& clients = candidate.impact->evidence.clients;
+    const auto chosen = std::find_if(
+        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
+    m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
+}
+
+QByteArrayList ReleaseReview::meantTokens(const ReleaseCandidate& candidate) const
+{
+    if (candidate.chosen)
+        return *candidate.chosen;
+    if (m_aim == ReleaseAim::AllShown)
+        return shownTokens(candidate);
+    if (m_aim == ReleaseAim::Shown)
+        return { candidate.seen.token };
+    return needsNamedHolders(candidate.found) ? holderTokens(candidate.found.holders) : QByteArrayList();
+}
+
+qsizetype ReleaseReview::keptHoldersAt(qsizetype index) const
+{
+    const LockInspection& found = at(index).found;
+    const QByteArrayList meant = holdersAt(index);
+    const auto count = qsizetype(std::max<quint64>(found.holderCount, found.holders.size()));
+    if (count < 2)
+        return 0;
+    return count - std::count_if(meant.begin(), meant.end(), [&found](const QByteArray& token) {
+        return mayBeHeldWith(found, token);
+    });
+}
+
+/// Nobody was shown anything yet: what is there now is what the decision is about.
+void ReleaseReview::showFirst(ReleaseCandidate& candidate)
+{
+    const LockRecord wanted = std::exchange(candidate.seen, recordOf(candidate.found));
+    candidate.isNamed = false;
+    candidate.seen.database = wanted.database;
+    if (!wanted.hasToken)
+        return;
+    candidate.isTokenGiven = true;
+    candidate.seen.hasToken = true;
+    candidate.seen.token = wanted.token;
+}
+
+void ReleaseReview::setImpact(qsizetype index, const Result<ReleaseImpact>& impact)
+{
+    if (!impact)
+        return setLook(index, tl::unexpected(impact.error()));
+    setLook(index, impact->seen);
+    m_candidates[index].impact = *impact;
+    focusImpact(m_candidates[index]);
+}
+
+void ReleaseReview::setServerFacts(FamilyId family, ReleaseImpact impact)
+{
+    // Permissions for keys and channels differ from lock to lock.
+    for (QStringList& rights : impact.missingRights)
+        rights.removeIf([](const QString& right) { return !right.startsWith(QLatin1Char('+')); });
+    m_serverFacts.insert(int(family), impact);
+}
+
+void ReleaseReview::adopt(qsizetype index)
+{
+    ReleaseCandidate& candidate = m_candidates[index];
+    if (candidate.look != ReleaseCandidate::Look::HolderChanged)
+        return;
+    LockRecord fresh = recordOf(candidate.found);
+    fresh.id = candidate.seen.id;
+    fresh.database = candidate.seen.database;
+    candidate.seen = fresh;
+    candidate.adopted = true;
+    candidate.isAgeBound = false;
+    candidate.guards.clear();
+    candidate.watch.reset();
+    // Of several new holders, none is a target until the operator selects it.
+    candidate.chosen = candidate.found.holders.size() > 1 ? std::optional(QByteArrayList()) : std::nullopt;
+    candidate.impact.reset();
+    candidate.look = ReleaseCandidate::Look::Same;
+    m_accepted = {};
+}
+
+void ReleaseReview::choose(qsizetype index, const QByteArrayList& tokens)
+{
+    using Look = ReleaseCandidate::Look;
+    ReleaseCandidate& candidate = m_candidates[index];
+    candidate.chosen = tokens;
+    LockRecord& seen = candidate.seen;
+    if (!tokens.isEmpty() && tokens.first() != seen.token) {
+        seen.token = tokens.first();
+        seen.extras.set(&LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(seen.family, seen.token)));
+    }
+    if (candidate.look != Look::Same && candidate.look != Look::HolderChanged)
+        return;
+    judgeLook(candidate, candidate.found);
+    focusImpact(candidate);
+}
+
+void ReleaseReview::expect(qsizetype index, const QByteArray& token)
+{
+    ReleaseCandidate& candidate = m_candidates[index];
+    if (!candidate.found.exists)
+        return;
+    candidate.guards.clear();
+    candidate.seen.token = token;
+    candidate.seen.hasToken = true;
+    candidate.isTokenGiven = true;
+    const std::optional<ReleaseImpact> impact = candidate.impact;
+    setLook(index, LockInspection(candidate.found));
+    candidate.impact = impact;
+    focusImpact(candidate);
+}
+
+void ReleaseReview::setAct(const ReleaseAct& act)
+{
+    m_act = act;
+    // Only a release may end whoever holds it; anything else means the holder that was shown.
+    if (act.act != LockAct::Release)
+        m_aim = ReleaseAim::Shown;
+    for (ReleaseCandidate& candidate : m_candidates) {
+        if (candidate.impact)
+            candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
+    }
+}
+
+} // namespace lockscope

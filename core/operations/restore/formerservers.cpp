@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/restore/formerservers.h"
+
+#include "operations/model/quorumround.h"
+#include "operations/model/serveridentity.h"
+#include "redis/topology/sentinelinquiry.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// The same servers, in whatever order they were given.
+bool areSameServers(const QString& a, const QString& b)
+{
+    QStringList left = a.split(QLatin1Char(','));
+    QStringList right = b.split(QLatin1Char(','));
+    left.sort();
+    right.sort();
+    return left == right;
+}
+
+/// CLUSTER NODES: `ID HOST:PORT@BUS[,NAME] FLAGS…` a line. Nodes that have failed are in it, too.
+bool isClusterNode(QByteArrayView nodes, const QString& server, const QString& via)
+{
+    const QList<QByteArray> lines = nodes.toByteArray().split('\n');
+    return std::any_of(lines.begin(), lines.end(), [&](const QByteArray& line) {
+        const QString place = QString::fromUtf8(line.split(' ').value(1));
+        const QString address = place.section(QLatin1Char('@'), 0, 0);
+        const qsizetype colon = address.lastIndexOf(QLatin1Char(':'));
+        const quint16 port = address.mid(colon + 1).toUShort();
+        const QString name = place.section(QLatin1Char(','), 1, 1);
+        return Endpoint { address.left(colon), port, {}, via }.text() == server
+            || (!name.isEmpty() && Endpoint { name, port, {}, via }.text() == server);
+    });
+}
+
+/// SENTINEL REPLICAS: a list of field, value, field, value each. A master that was replaced is one of them.
+QByteArray replicaNames(const ReplyView& replicas, const QString& via)
+{
+    QByteArrayList names;
+    for (const ReplyView replica : replicas) {
+        Endpoint place;
+        place.via = via;
+        for (auto part = replica.begin(); part != replica.end(); ++part) {
+            const QByteArrayView field = (*part).bytes();
+            if (++part == replica.end())
+                break;
+            if (field == "ip")
+                place.host = QString::fromUtf8((*part).bytes());
+            else if (field == "port")
+                place.port = quint16((*part).toInteger());
+        }
+        names.append(place.text().toUtf8());
+    }
+    return names.join('\n');
+}
+
+/// Whether most of the servers that an act went to are not those that answer in their places now.
+bool haveBeenReplaced(const QList<AuditServer>& then, const QList<ServerIdentity>& now)
+{
+    qsizetype others = 0;
+    for (const ServerIdentity& server : now) {
+        const auto former = std::find_if(
+            then.begin(), then.end(), [&server](const AuditServer& one) { return one.node == server.node; });
+        others += former != then.end()
+            && !isSameServer({ former->node, former->runId, former->replicationId, {} }, server);
+    }
+    return others > 0 && others >= quorumOf(then.size());
+}
+
+void askSentinels(const FormerServers& now, const QString& server, QObject* parent, UniqueFunction<void(bool)> handler)
+{
+    const SentinelInquiry::Question question { "REPLICAS",
+        [via = now.sentinels->endpoint().via](const ReplyView& replicas) { return replicaNames(replicas, via); } };
+    auto* inquiry = new SentinelInquiry(*now.sentinels, question, now.gate, now.timeout, parent);
+    auto judge = [inquiry, server = server.toUtf8(),
+                     handler = std::make_shared<UniqueFunction<void(bool)>>(std::move(handler))] {
+        inquiry->deleteLater();
+        const std::vector<SentinelAnswer>& answers = inquiry->answers();
+        (*handler)(std::any_of(answers.begin(), answers.end(), [&server](const SentinelAnswer& answer) {
+            return answer.words && answer.words->split('\n').contains(server);
+        }));
+    };
+    QObject::connect(inquiry, &SentinelInquiry::finished, parent, std::move(judge));
+    inquiry->start();
+}
+
+} // namespace
+
+void FormerServers::compare(const AuditEntry& entry, QObject* parent, UniqueFunction<void(bool isOurs)> handler) const
+{
+    QList<Connection*> links;
+    for (const QPointer<Connection>& master : masters) {
+        if (master)
+            links.append(master);
+    }
+    // The same address may lead to another server by now.
+    if (areSameServers(entry.server, nodeNames(links).join(QLatin1Char(','))))
+        return readIdentities(links,
+            [then = entry.servers, handler = std::move(handler)](
+                const Result<QList<ServerIdentity>>& now) mutable { handler(!haveBeenReplaced(then, *now)); });
+    if (sentinels)
+        return askSentinels(*this, entry.server, parent, std::move(handler));
+    if (links.isEmpty() || links.first()->spec().memberOf != Topology::Cluster)
+        return handler(false);
+    links.first()->send({ "CLUSTER", "NODES" },
+        [there = entry.server, via = links.first()->spec().endpoint().via, handler = std::move(handler)](
+            const Result<ReplyView>& reply) mutable { handler(reply && isClusterNode(reply->bytes(), there, via)); });
+}
+
+} // namespace lockscope

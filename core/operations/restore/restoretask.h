@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/auditwriter.h"
+#include "base/async/completion.h"
+#include "operations/execute/lockrouter.h"
+#include "operations/inspect/savedholder.h"
+#include "operations/model/actcontext.h"
+#include "operations/model/restorerequest.h"
+#include "operations/restore/formerservers.h"
+#include "operations/restore/savedttl.h"
+
+#include <functional>
+
+namespace lockscope {
+
+/// Undoes one audited act: Comparing → Looking → Recording → Sending → Completing → Done. Refuses what would
+/// not be an undoing: another deployment, a key that somebody has, a lease that has ended meanwhile, an act that ended
+/// nothing. Nothing is sent before the audit log has the intent on disk. Deletes itself when done.
+class RestoreTask final : public QObject {
+    Q_OBJECT
+public:
+    struct Target {
+        LockLocation place;
+        ActContext here; ///< the same for the log
+        FormerServers servers; ///< the one master that has the place, or all of a quorum
+    };
+    /// Router and log outlive it.
+    RestoreTask(LockRouter& router, AuditWriter& audit, Target target, const RestoreRequest& request, AuditOldValue old,
+        Completion<RestoreResult> answer, QObject* parent);
+    void start();
+
+Q_SIGNALS:
+    void restored(const QByteArray& key);
+    void keyTouched(const QByteArray& key, const lockscope::LockLocation& place);
+    void finished();
+
+private:
+    using Send = std::function<void(Connection&, UniqueFunction<void(RestoreOutcome, std::optional<Error>)>)>;
+
+    void onCompared(bool isOurs);
+    void look();
+    void lookAt(Connection& master, HolderRestoreHandler handler);
+    void onLook();
+    void record(qint64 ttlMs);
+    void send(qint64 intentId);
+    void onSent();
+    /// The same to every master; `next` once all have answered.
+    void askAll(const Send& send, void (RestoreTask::*next)());
+    void lookAfterwards();
+    void complete();
+    void finish(Result<RestoreResult> result);
+    [[nodiscard]] Status checkEntry() const;
+    [[nodiscard]] Error notReached() const;
+    /// What is left of the TTL, less the time that an answer takes; 0: nothing.
+    [[nodiscard]] qint64 remaining() const;
+
+    LockRouter& m_router;
+    AuditWriter& m_audit;
+    const Target m_target;
+    const RestoreRequest m_request;
+    const AuditOldValue m_old;
+    const std::optional<SavedHolder> m_holder; ///< if the entry saved one holder instead of the whole key
+    const std::optional<SavedTtl> m_ttlChange; ///< if the entry changed a TTL
+    const QByteArray m_excludingKey; ///< LockFamily::excludingKey(); must not exist
+    Completion<RestoreResult> m_answer;
+    RestoreResult m_result;
+    qsizetype m_awaited = 0;
+    qint64 m_roundTripMs = 0;
+};
+
+} // namespace lockscope

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/holds/holdhistory.h"
+
+#include "base/text/jsonwriter.h"
+#include "locks/names/keypattern.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockscope {
+
+namespace {
+
+constexpr quint32 fadeAt = 4096;
+constexpr int tooLongUntilUsual = 10;
+/// The next hold may be noticed before the end of the previous one.
+constexpr qint64 overlapToleranceMs = 2000;
+
+} // namespace
+
+int HoldHistory::bucketOf(Milliseconds held)
+{
+    const double ms = double(std::max<qint64>(1, held.count()));
+    return std::min(bucketCount - 1, int(std::log2(ms) * bucketsPerOctave));
+}
+
+Milliseconds HoldHistory::upperEnd(int bucket)
+{
+    return Milliseconds(qint64(std::ceil(std::exp2(double(bucket + 1) / bucketsPerOctave))));
+}
+
+HoldHistory::Pattern& HoldHistory::patternFor(const QByteArray& name)
+{
+    auto found = m_index.constFind(name);
+    if (found == m_index.constEnd()) {
+        makeRoom(name);
+        found = m_index.constFind(name);
+    }
+    Pattern& pattern = m_patterns[*found];
+    pattern.used = pattern.total + pattern.expiries > 0; // a name that is seen once has not earned its place
+    ++m_changes;
+    return pattern;
+}
+
+void HoldHistory::makeRoom(const QByteArray& name)
+{
+    if (m_patterns.size() < maximumPatterns) {
+        m_index.insert(name, m_patterns.size());
+        m_patterns.push_back({ name });
+        return;
+    }
+    while (std::exchange(m_patterns[m_hand].used, false))
+        m_hand = (m_hand + 1) % m_patterns.size();
+    m_index.remove(m_patterns[m_hand].name);
+    m_index.insert(name, m_hand);
+    m_patterns[m_hand] = { name };
+    m_hand = (m_hand + 1) % m_patterns.size();
+}
+
+void HoldHistory::fade(Pattern& pattern)
+{
+    while (pattern.total + pattern.expiries >= fadeAt) {
+        pattern.expiries /= 2;
+        pattern.total = 0;
+        for (quint16& count : pattern.counts) {
+            count /= 2;
+            pattern.total += count;
+        }
+    }
+}
+
+void HoldHistory::note(QByteArrayView key, Milliseconds held, HoldClass kind, qint64 endedMs)
+{
+    const std::lock_guard guard(m_mutex);
+    Pattern& pattern = patternFor(keyPatternOf(key));
+    const bool isNewWorkload = pattern.tooLongInARow >= tooLongUntilUsual;
+    if (kind == HoldClass::Usual) {
+        pattern.tooLongInARow = 0;
+    } else if (kind == HoldClass::Doubtful || !isNewWorkload) {
+        if (endedMs - held.count() < pattern.lastUnusualMs - overlapToleranceMs)
+            return;
+        pattern.lastUnusualMs = endedMs;
+        if (kind == HoldClass::TooLong) {
+            ++pattern.tooLongInARow;
+            return;
+        }
+    }
+    ++pattern.counts[size_t(bucketOf(held))];
+    ++pattern.total;
+    fade(pattern);
+}
+
+void HoldHistory::offer(FinishedHold hold)
+{
+    if (m_screen)
+        m_screen(std::move(hold));
+    else
+        note(hold.release.key, hold.held, hold.kind, hold.release.atMs);
+}
+
+void HoldHistory::noteExpiry(QByteArrayView key)
+{
+    const std::lock_guard guard(m_mutex);
+    Pattern& pattern = patternFor(keyPatternOf(key));
+    ++pattern.expiries;
+    fade(pattern);
+}
+
+Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped)
+{
+    quint32 above = 0;
+    for (int bucket = bucketCount - 1; bucket >= 0; --bucket) {
+        above += pattern.counts[size_t(bucket)];
+        if (above > skipped)
+            return upperEnd(bucket);
+    }
+    return {};
+}
+
+std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
+{
+    const std::lock_guard guard(m_mutex);
+    const auto found = m_index.constFind(keyPatternOf(key));
+    if (found == m_index.constEnd())
+        return {};
+    Pattern& pattern = m_patterns[*found];
+    pattern.used = true;
+    const bool isLeftToExpire = pattern.expiries >= 2 && pattern.expiries * 20 > pattern.total;
+    return Usual { longestWithout(pattern, pattern.total / 100), longestWithout(pattern, 1), pattern.total,
+        isLeftToExpire, pattern.name };
+}
+
+size_t HoldHistory::patternCount() const
+{
+    const std::lock_guard guard(m_mutex);
+    return m_patterns.size();
+}
+
+quint64 HoldHistory::changes() const
+{
+    const std::lock_guard guard(m_mutex);
+    return m_changes;
+}
+
+QByteArray HoldHistory::toJson() const
+{
+    std::unique_lock guard(m_mutex);
+    const std::vector<Pattern> patterns = m_patterns;
+    guard.unlock();
+    JsonWriter json;
+    json.beginObject();
+    json.name("version");
+    json.integer(jsonVersion);
+    json.name("patterns");
+    json.beginArray();
+    for (const Pattern& pattern : patterns) {
+        json.beginObject();
+        json.name("pattern");
+        json.string(QString::fromLatin1(pattern.name)); // one character for each byte
+        json.name("expiries");
+        json.integer(pattern.expiries);
+        json.name("holds"); // bucket, count, bucket, count…
+        json.beginArray();
+        for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
+            if (pattern.counts[bucket] == 0)
+                continue;
+            json.integer(qint64(bucket));
+            json.integer(pattern.counts[bucket]);
+        }
+        json.endArray();
+        json.endObject();
+    }
+    json.endArray();
+    json.endObject();
+    return json.take();
+}
+
+bool HoldHistory::addFromJson(const QByteArray& text)
+{
+    const QJsonObject document = QJsonDocument::fromJson(text).object();
+    if (document.value(QStringLiteral("version")).toInt() != jsonVersion)
+        return false;
+    const auto countIn
+        = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
+    const QJsonArray patterns = document.value(QStringLiteral("patterns")).toArray();
+    const std::lock_guard guard(m_mutex);
+    for (const QJsonValue& saved : patterns) {
+        Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
+        pattern.used = true;
+        pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
+        const QJsonArray holds = saved[QStringLiteral("holds")].toArray();
+        for (qsizetype i = 0; i + 1 < holds.size(); i += 2) {
+            const int bucket = holds[i].toInt(-1);
+            if (bucket < 0 || bucket >= bucketCount)
+                continue;
+            pattern.counts[size_t(bucket)] += countIn(holds[i + 1]);
+            pattern.total += countIn(holds[i + 1]);
+            fade(pattern);
+        }
+    }
+    return true;
+}
+
+} // namespace lockscope

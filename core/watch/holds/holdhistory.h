@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockevent.h"
+#include "watch/holds/earlierholds.h"
+
+#include <QByteArray>
+#include <QHash>
+
+#include <array>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <vector>
+
+namespace lockscope {
+
+/// What was known about a hold when it ended.
+enum class HoldClass : quint8 {
+    Usual,
+    /// Long, with no earlier holds to compare it with. The locks that one dead process left behind may be deleted
+    /// together, so of such holds that overlap, only one is learned.
+    Doubtful,
+    /// Reported as much longer than its peers. Not learned, unless many follow one another without a usual hold between
+    /// them: then the workload has changed.
+    TooLong,
+};
+
+/// A hold that ended before its deadline, and was not lost by the server.
+struct FinishedHold {
+    LockEvent release;
+    Milliseconds held { 0 };
+    HoldClass kind = HoldClass::Usual;
+};
+
+/// How long locks with similar names are usually held: one histogram for each key pattern (locks/names/keypattern.h).
+/// It keeps at most 1024 patterns of a quarter of a kilobyte each and drops those that are not used. Old holds fade as
+/// new ones arrive. Thread-safe: the engine learns while the watch session saves.
+class HoldHistory {
+public:
+    static constexpr quint32 fewestHolds = 3; ///< that a hold is compared with
+    static constexpr size_t maximumPatterns = 1024;
+    static constexpr int jsonVersion = 1;
+
+    struct Usual {
+        Milliseconds limit { 0 }; ///< p99 of the released holds, rounded up by at most a fifth
+        Milliseconds secondLongest { 0 }; ///< 0 with fewer than two holds
+        quint32 holds = 0; ///< released ones; may be 0
+        /// So many of these locks expire that the application probably never releases them (throttles, deduplication).
+        bool isLeftToExpire = false;
+        QByteArray pattern;
+    };
+
+    /// Learns a hold. `endedMs`: wall clock; needed unless the hold is usual.
+    void note(QByteArrayView key, Milliseconds held, HoldClass kind = HoldClass::Usual, qint64 endedMs = 0);
+    /// Passes the hold to the screen, which may call note() later. Without a screen, learns the hold at once.
+    void offer(FinishedHold hold);
+    /// Empty: none. Like offer(), only in the engine's thread.
+    void setScreen(std::function<void(FinishedHold)> screen) { m_screen = std::move(screen); }
+    [[nodiscard]] EarlierHolds& earlier() { return m_earlier; }
+    void noteExpiry(QByteArrayView key);
+    /// Nothing if no hold of such a key has ended yet.
+    [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
+    [[nodiscard]] size_t patternCount() const;
+
+    /// Grows with everything that is learned.
+    [[nodiscard]] quint64 changes() const;
+    /// A JSON document. It contains key patterns, and no tokens.
+    [[nodiscard]] QByteArray toJson() const;
+    /// Adds what toJson() wrote. False if the text is not such a document; nothing is added then.
+    [[nodiscard]] bool addFromJson(const QByteArray& text);
+
+private:
+    static constexpr int bucketsPerOctave = 4;
+    static constexpr int bucketCount = 34 * bucketsPerOctave; ///< up to half a year
+    struct Pattern {
+        QByteArray name;
+        std::array<quint16, bucketCount> counts {};
+        quint32 total = 0;
+        quint32 expiries = 0;
+        qint64 lastUnusualMs = 0; ///< when the last hold that was not usual and was counted ended
+        quint8 tooLongInARow = 0;
+        bool used = false; ///< since the last search for room
+    };
+
+    [[nodiscard]] static int bucketOf(Milliseconds held);
+    [[nodiscard]] static Milliseconds upperEnd(int bucket);
+    /// The upper end of the bucket that remains highest without the `skipped` longest holds.
+    [[nodiscard]] static Milliseconds longestWithout(const Pattern& pattern, quint32 skipped);
+    static void fade(Pattern& pattern);
+    [[nodiscard]] Pattern& patternFor(const QByteArray& name);
+    void makeRoom(const QByteArray& name);
+
+    std::function<void(FinishedHold)> m_screen;
+    EarlierHolds m_earlier;
+    mutable std::mutex m_mutex; // guards all that follows
+    std::vector<Pattern> m_patterns;
+    QHash<QByteArray, size_t> m_index;
+    size_t m_hand = 0; ///< where the search for room continues
+    quint64 m_changes = 0;
+};
+
+} // namespace lockscope

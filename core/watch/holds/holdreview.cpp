@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/holds/holdreview.h"
+
+#include "locks/names/leadername.h"
+#include "locks/suspicion.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr quint32 alwaysRepresentativeHolds = 200;
+constexpr Milliseconds shortestUnrenewedHold = 1min;
+/// A TTL of days protects no better than none, so nobody should have to wait for two thirds of it.
+constexpr Milliseconds longestUnrenewedHold = 30min;
+
+/// How many times longer than the p99 a hold must be. A small sample says little about the tail. 0: no comparison.
+int suspectFactor(const LockRecord& record, quint32 holds)
+{
+    const bool isRenewed = record.extras->rhythm && record.extras->rhythm->overdue == 0;
+    if (isRenewed) {
+        // A leader renews forever; its earlier terms, cut short by restarts, say nothing about this one.
+        if (holds < 5 || isLeaderName(record.key))
+            return 0;
+    }
+    if (holds < HoldHistory::fewestHolds)
+        return 0;
+    return holds >= 20 ? 4 : holds >= 8 ? 10 : 20;
+}
+
+/// The TTL that the lock got, if the holder has used too much of it without a renewal. Else 0.
+Milliseconds overdueLease(const LockRecord& record, SteadyTime now)
+{
+    // Each new reader or permit resets the TTL of a shared lock.
+    if (!record.hasDeadline() || record.renewals > 0 || record.mode != LockMode::Exclusive)
+        return {};
+    // The age from a token does not count here: the lock may have been renewed before the watch began.
+    const Milliseconds unrenewed = std::chrono::duration_cast<Milliseconds>(now - record.firstSeen)
+        + std::chrono::seconds(std::max<qint64>(record.idleSeconds(), 0));
+    const Milliseconds lease = unrenewed + record.remaining(now);
+    return unrenewed >= std::clamp(lease * 2 / 3, shortestUnrenewedHold, longestUnrenewedHold) ? lease : 0ms;
+}
+
+quint32 asUsualMs(Milliseconds time) { return quint32(std::clamp<qint64>(time.count(), 1, UINT32_MAX)); }
+
+} // namespace
+
+std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
+{
+    const LockDoubts* doubts = record.extras->doubts.get();
+    const bool hasStoppedRenewing = record.extras->rhythm && record.extras->rhythm->overdue >= 2;
+    if (record.acquiredAt == unknownTime || (doubts && doubts->link == HolderLink::Gone && !record.extras->rhythm)
+        || (hasStoppedRenewing && isSuspectedOf(record, SuspicionKind::MissedBeats)))
+        return {};
+    const HoldLength length = doubts ? doubts->holdLength() : HoldLength::Unknown;
+    if (length == HoldLength::LongerThanPeers)
+        return HoldClass::TooLong;
+    const bool isOldWithoutTtl = !record.hasDeadline() && record.surelyHeldFor(end) >= shortestUnrenewedHold;
+    const bool isDoubtful = length == HoldLength::LongForItsTtl || (isOldWithoutTtl && length != HoldLength::LikePeers);
+    return isDoubtful ? HoldClass::Doubtful : HoldClass::Usual;
+}
+
+LockDoubts reviewedDoubts(
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now)
+{
+    const LockDoubts before = record.extras->doubts ? *record.extras->doubts : LockDoubts();
+    LockDoubts doubts = before;
+    doubts.usualHoldMs = doubts.usualHolds = 0;
+    doubts.holdFactorLog2 = 0;
+    doubts.pattern.clear();
+    if (usual && usual->isLeftToExpire && record.hasDeadline() && record.renewals == 0) {
+        doubts.usualHolds = doubts.isPolled() ? 1 : 0; // the attempts on a throttle look like polling
+        return doubts;
+    }
+    const Milliseconds held = record.surelyHeldFor(now);
+    // Short holds end first. While most peers are still held, the few that have ended are not representative.
+    const bool isRepresentative = usual && usual->holds >= std::min(heldPeers, alwaysRepresentativeHolds);
+    const int factor = isRepresentative ? suspectFactor(record, usual->holds) : 0;
+    if (factor > 0 && held > usual->limit * factor) {
+        doubts.usualHoldMs = asUsualMs(usual->limit);
+        doubts.usualHolds = usual->holds;
+        doubts.holdFactorLog2 = quint8(std::bit_width(quint64(held / usual->limit)) - 1);
+        doubts.pattern = usual->pattern;
+    } else if (usual && record.heldFor(now) <= 2 * usual->secondLongest) {
+        doubts.usualHolds
+            = record.hasDeadline() && !doubts.isPolled() ? 0 : usual->holds; // only two rules need to know
+    } else if (const Milliseconds lease = overdueLease(record, now); lease > 0ms) {
+        doubts.usualHoldMs = asUsualMs(lease);
+    }
+    // Counts and limits drift with every hold of a peer. Only another conclusion is worth a new record.
+    const bool isSame = doubts.holdLength() == before.holdLength() && doubts.holdFactorLog2 == before.holdFactorLog2;
+    return isSame ? before : doubts;
+}
+
+} // namespace lockscope

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/output/texttable.h"
+#include "support/testsupport.h"
+
+using namespace lockscope;
+using cli::TextTable;
+
+class TextTableTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void columnsAreAsWideAsTheirCells();
+    void aLongCellPushesItsOwnLineOnly();
+    void manyRowsLeaveInPieces();
+};
+
+void TextTableTest::columnsAreAsWideAsTheirCells()
+{
+    QByteArray text;
+    TextTable table({ {}, { true }, {} }, [&text](const QByteArray& piece) { text += piece; });
+    table.add({ QStringLiteral("KEY"), QStringLiteral("TTL"), QStringLiteral("OWNER") });
+    table.add({ QStringLiteral("锁:7"), QStringLiteral("5 s"), QString() });
+    table.add({ QStringLiteral("lock:orders"), QStringLiteral("12 s"), QStringLiteral("web") });
+    QVERIFY(text.isEmpty());
+    table.flush();
+    QCOMPARE(text,
+        QByteArray("KEY           TTL  OWNER\n"
+                   "锁:7          5 s\n"
+                   "lock:orders  12 s  web\n"));
+    table.flush();
+    QCOMPARE(text.count('\n'), 3);
+}
+
+void TextTableTest::aLongCellPushesItsOwnLineOnly()
+{
+    QByteArray text;
+    TextTable table({ { false, 4 }, {} }, [&text](const QByteArray& piece) { text += piece; });
+    table.add({ QStringLiteral("abcdefgh"), QStringLiteral("1") });
+    table.add({ QStringLiteral("a"), QStringLiteral("2") });
+    table.flush();
+    QCOMPARE(text, QByteArray("abcdefgh  1\na     2\n"));
+}
+
+void TextTableTest::manyRowsLeaveInPieces()
+{
+    int pieces = 0;
+    qsizetype lines = 0;
+    qsizetype longest = 0;
+    TextTable table({ {} }, [&](const QByteArray& piece) {
+        ++pieces;
+        lines += piece.count('\n');
+        longest = std::max(longest, piece.size());
+    });
+    constexpr int rows = 35'000;
+    for (int i = 0; i < rows; ++i)
+        table.add({ QString::number(i) });
+    table.flush();
+    QCOMPARE(lines, qsizetype(rows));
+    QVERIFY(pieces > 3);
+    QVERIFY(longest < 100'000);
+}
+
+QTEST_GUILESS_MAIN(TextTableTest)
+#include "tst_texttable.moc"

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <QDirIterator>
+#include <QMap>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The text of each source file, by its path from the project's root.
+using Sources = QMap<QString, QString>;
+
+constexpr int mostFilesPerFolder = 50;
+
+Sources projectSources()
+{
+    Sources sources;
+    const QDir root(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    for (const QString& top : { u"core"_s, u"ui"_s, u"app"_s }) {
+        for (QDirIterator files(root.filePath(top), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+            QFile file(files.next());
+            if (file.open(QIODevice::ReadOnly))
+                sources.insert(root.relativeFilePath(file.fileName()), QString::fromUtf8(file.readAll()));
+        }
+    }
+    return sources;
+}
+
+QString folderOf(const QString& path) { return path.section(u'/', 0, -2); }
+
+QStringList crowdedFolders(const Sources& sources)
+{
+    QMap<QString, int> counts;
+    QStringList crowded;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        if (++counts[folderOf(file.key())] == mostFilesPerFolder + 1)
+            crowded.append(folderOf(file.key()));
+    }
+    return crowded;
+}
+
+/// The parts of each large module, lowest first. A part includes only earlier parts. "." is the module's own folder.
+QStringList partsOf(const QString& module)
+{
+    static const QMap<QString, QString> parts {
+        { u"core/base"_s, u"text platform . platform/desktop files config async"_s },
+        { u"core/locks"_s, u"names . status changes evidence"_s },
+        { u"core/families"_s, u"model heuristics declared libraries ."_s },
+        { u"core/operations"_s, u"model inspect execute restore release lease ."_s },
+        { u"core/lab"_s, u"model strategies faults servers adapters check clients report ."_s },
+        { u"ui/common"_s, u"style widgets ."_s },
+        { u"app/cli"_s, u"output options session tui commands ."_s },
+    };
+    return parts.value(module).split(u' ', Qt::SkipEmptyParts);
+}
+
+QString partOf(const QString& path)
+{
+    const QString part = folderOf(path).section(u'/', 2);
+    return part.isEmpty() ? u"."_s : part;
+}
+
+/// A registry lists the members that later parts define, and some members look each other up in it.
+bool isRegistration(const QString& path, const QString& included)
+{
+    return path == u"core/lab/model/fault.cpp" || path == u"core/lab/model/strategyregistry.cpp"
+        || (path.endsWith(u".cpp") && included == u"core/families/familyregistry.h");
+}
+
+QStringList includesAgainstTheOrder(const Sources& sources)
+{
+    static const QRegularExpression include(u"#include \"([^\"]+\\.h)\""_s);
+    QStringList faults;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        const QString module = file.key().section(u'/', 0, 1);
+        const QStringList parts = partsOf(module);
+        if (parts.isEmpty())
+            continue;
+        const qsizetype rank = parts.indexOf(partOf(file.key()));
+        if (rank < 0)
+            faults.append(file.key() + u" is in an unknown part"_s);
+        for (auto matches = include.globalMatch(file.value()); matches.hasNext();) {
+            const QString included = module.section(u'/', 0, 0) + u'/' + matches.next().captured(1);
+            if (included.section(u'/', 0, 1) == module && parts.indexOf(partOf(included)) > rank
+                && !isRegistration(file.key(), included))
+                faults.append(file.key() + u" includes "_s + included);
+        }
+    }
+    return faults;
+}
+
+} // namespace
+
+class LayoutTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void noFolderIsCrowded();
+    void partsIncludeOnlyEarlierParts();
+
+private:
+    Sources m_sources;
+};
+
+void LayoutTest::initTestCase()
+{
+    m_sources = projectSources();
+    QVERIFY2(m_sources.size() > 100, "the sources were not found");
+}
+
+void LayoutTest::noFolderIsCrowded()
+{
+    QCOMPARE(crowdedFolders(m_sources).join(u' '), QString());
+
+    Sources sample;
+    for (int file = 0; file < mostFilesPerFolder; ++file)
+        sample.insert(u"core/base/%1.h"_s.arg(file), {});
+    sample.insert(u"core/base/text/a.h"_s, {});
+    QCOMPARE(crowdedFolders(sample), QStringList());
+    sample.insert(u"core/base/more.h"_s, {});
+    QCOMPARE(crowdedFolders(sample), QStringList { u"core/base"_s });
+}
+
+void LayoutTest::partsIncludeOnlyEarlierParts()
+{
+    const QStringList faults = includesAgainstTheOrder(m_sources);
+    QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+
+    const Sources sample { { u"app/cli/commands/a.cpp"_s, u"#include \"cli/output/b.h\""_s },
+        { u"app/cli/misc/c.cpp"_s, {} }, { u"app/cli/output/b.h"_s, u"#include \"cli/run.h\""_s } };
+    const QStringList expected { u"app/cli/misc/c.cpp is in an unknown part"_s,
+        u"app/cli/output/b.h includes app/cli/run.h"_s };
+    QCOMPARE(includesAgainstTheOrder(sample), expected);
+}
+
+QTEST_GUILESS_MAIN(LayoutTest)
+#include "tst_layout.moc"

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/steppedclock.h"
+#include "watch/holds/holdreview.h"
+#include "watch/state/locktracker.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr SteadyTime reviewTime { 500h };
+
+/// A lock that was seen to be acquired `held` ago. `ttl` 0: none.
+LockRecord heldLock(Milliseconds held, Milliseconds ttl, const QByteArray& key = "lock:job:9")
+{
+    LockRecord record;
+    record.key = key;
+    record.firstSeen = record.acquiredAt = reviewTime - held;
+    record.verifiedAt = reviewTime;
+    record.deadline = ttl > 0ms ? record.firstSeen + ttl : noDeadline;
+    return record;
+}
+
+LockRecord renewedLock(Milliseconds held, const QByteArray& key)
+{
+    LockRecord record = heldLock(held, held + 10s, key);
+    record.renewals = 1000;
+    record.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>());
+    return record;
+}
+
+HoldLength lengthOf(const LockRecord& record, HoldHistory& history)
+{
+    return reviewedDoubts(record, history.usual(record.key), 1, reviewTime).holdLength();
+}
+
+void noteHolds(HoldHistory& history, int count, Milliseconds held, const QByteArray& key = "lock:job:1")
+{
+    for (int i = 0; i < count; ++i)
+        history.note(key, held);
+}
+
+} // namespace
+
+class TestHoldReview : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void threePeersAreEnough();
+    void mostOfALongTtlIsSuspect();
+    void tokenAgeDoesNotProveMissingRenewals();
+    void leaderIsHealthy();
+    void keysLeftToExpireAreHealthy();
+    void earlyReleasesAmongManyHeldKeysProveNothing();
+    void oneIncidentDoesNotBecomeUsual();
+    void historySurvivesAsJson();
+};
+
+void TestHoldReview::threePeersAreEnough()
+{
+    HoldHistory history;
+    noteHolds(history, 2, 1s);
+    QCOMPARE(lengthOf(heldLock(40s, 1h), history), HoldLength::Unknown);
+    noteHolds(history, 1, 1s);
+    QCOMPARE(lengthOf(heldLock(40s, 1h), history), HoldLength::LongerThanPeers);
+    QCOMPARE(lengthOf(heldLock(15s, 1h), history), HoldLength::Unknown); // a small sample needs a wide margin
+    noteHolds(history, 17, 1s);
+    QCOMPARE(lengthOf(heldLock(15s, 1h), history), HoldLength::LongerThanPeers);
+    QCOMPARE(lengthOf(heldLock(40s, 1h, "lock:other:9"), history), HoldLength::Unknown);
+}
+
+void TestHoldReview::mostOfALongTtlIsSuspect()
+{
+    HoldHistory history;
+    QCOMPARE(lengthOf(heldLock(150s, 300s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(210s, 300s), history), HoldLength::LongForItsTtl);
+    QCOMPARE(lengthOf(heldLock(29s, 30s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(31min, 240h), history), HoldLength::LongForItsTtl);
+    noteHolds(history, 2, 200s);
+    QCOMPARE(lengthOf(heldLock(210s, 300s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(210s, 0s), history), HoldLength::LikePeers);
+}
+
+void TestHoldReview::tokenAgeDoesNotProveMissingRenewals()
+{
+    HoldHistory history;
+    LockRecord found = heldLock(2s, 90s);
+    found.acquiredAt = reviewTime - 48h;
+    found.isAcquiredAtEarliest = true;
+    QCOMPARE(lengthOf(found, history), HoldLength::Unknown);
+    found.setIdleSeconds(210);
+    QCOMPARE(lengthOf(found, history), HoldLength::LongForItsTtl);
+}
+
+void TestHoldReview::leaderIsHealthy()
+{
+    HoldHistory history;
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:scheduler"), history), HoldLength::Unknown);
+    noteHolds(history, 4, 5s, "lock:scheduler");
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:scheduler"), history), HoldLength::Unknown);
+    noteHolds(history, 50, 5s, "lock:leader");
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:leader"), history), HoldLength::Unknown);
+    noteHolds(history, 5, 1s);
+    QCOMPARE(lengthOf(renewedLock(1min, "lock:job:9"), history), HoldLength::LongerThanPeers); // hung, with a watchdog
+}
+
+void TestHoldReview::keysLeftToExpireAreHealthy()
+{
+    HoldHistory history;
+    noteHolds(history, 3, 1s); // released only when the job fails
+    history.noteExpiry("lock:job:2");
+    history.noteExpiry("lock:job:3");
+    QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::Unknown);
+    noteHolds(history, 100, 1s);
+    QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::LongerThanPeers);
+}
+
+/// Deduplication keys stay until they expire, except for a few whose job fails at once.
+void TestHoldReview::earlyReleasesAmongManyHeldKeysProveNothing()
+{
+    SteppedClock clock;
+    LockTracker tracker(clock, {});
+    noteHolds(tracker.holds(), 3, 500ms);
+    for (int i = 0; i < 30; ++i) {
+        KeyReading reading;
+        reading.outcome = KeyReading::Outcome::Present;
+        reading.sample.key = "lock:job:" + QByteArray::number(i);
+        reading.sample.value = "7f9c2ba4e88f827d6160455076058" + QByteArray::number(100 + i);
+        reading.sample.ttlMs = 600'000;
+        reading.sentAt = reading.receivedAt = clock.now();
+        tracker.apply(reading, {});
+    }
+    for (int second = 0; second < 60; ++second) {
+        clock.advance(1s);
+        QVERIFY(!tracker.reviewHolds(1024));
+    }
+    noteHolds(tracker.holds(), 100, 500ms);
+    QVERIFY(tracker.reviewHolds(1024));
+}
+
+void TestHoldReview::oneIncidentDoesNotBecomeUsual()
+{
+    HoldHistory history;
+    noteHolds(history, 30, 1s);
+    qint64 endedMs = 0;
+    const auto hang = [&] { history.note("lock:job:1", 1h, HoldClass::TooLong, endedMs += 3'600'000); };
+    for (int incident = 0; incident < 20; ++incident) {
+        hang();
+        noteHolds(history, 1, 1s);
+    }
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::LongerThanPeers);
+    // The locks of one dead process are one incident.
+    for (int lock = 0; lock < 30; ++lock)
+        history.note("lock:job:1", 1h, HoldClass::TooLong, endedMs + 3'600'000);
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::LongerThanPeers);
+    // Nothing but long holds: the workload has changed.
+    for (int hold = 0; hold < 11; ++hold)
+        hang();
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::Unknown);
+}
+
+void TestHoldReview::historySurvivesAsJson()
+{
+    HoldHistory first;
+    noteHolds(first, 30, 1s, "lock:\xff:1");
+    first.noteExpiry("lock:once");
+    HoldHistory second;
+    QVERIFY(second.addFromJson(first.toJson()));
+    QCOMPARE(second.toJson(), first.toJson());
+    QCOMPARE(lengthOf(heldLock(1min, 1h, "lock:\xff:2"), second), HoldLength::LongerThanPeers);
+
+    QVERIFY(!second.addFromJson(first.toJson().chopped(5)));
+    QVERIFY(!second.addFromJson(R"({"version":2,"patterns":[]})"));
+    QVERIFY(second.addFromJson(
+        R"({"version":1,"patterns":[7,{"pattern":"x","expiries":-4,"holds":[-1,5,999,5,40,1e18,40,70000,3]}]})"));
+    QVERIFY(second.usual("x").value_or(HoldHistory::Usual()).holds < 4096);
+}
+
+QTEST_GUILESS_MAIN(TestHoldReview)
+#include "tst_holdreview.moc"

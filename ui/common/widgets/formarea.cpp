@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/widgets/formarea.h"
+
+#include "common/widgets/screenroom.h"
+
+#include <QAbstractSpinBox>
+#include <QApplication>
+#include <QComboBox>
+#include <QEvent>
+#include <QLayout>
+#include <QScrollBar>
+#include <QTimer>
+
+namespace lockscope {
+
+FormArea::FormArea(QWidget* parent)
+    : QScrollArea(parent)
+{
+    setWidgetResizable(true);
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::NoFocus);
+    // In the window from the beginning: parts that come into it later would lose their place in the order of the tabs.
+    setWidget(new QWidget(parent));
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* /*old*/, QWidget* now) {
+        if (now && widget()->isAncestorOf(now))
+            ensureWidgetVisible(now);
+    });
+}
+
+void FormArea::makeRoom()
+{
+    // Not now: the layouts hear only from the event loop what was shown or said.
+    QTimer::singleShot(0, this, [this] {
+        QWidget* dialog = window();
+        setMinimumWidth(widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width());
+        dialog->layout()->activate();
+        const QSize seen = viewport()->size();
+        const int needed
+            = widget()->hasHeightForWidth() ? widget()->heightForWidth(seen.width()) : widget()->sizeHint().height();
+        const QSize wanted = fitToScreen(*dialog, { dialog->width(), dialog->height() + needed - seen.height() });
+        if (wanted.height() > dialog->height())
+            dialog->resize(dialog->width(), wanted.height());
+    });
+}
+
+void FormArea::showEvent(QShowEvent* event)
+{
+    for (QWidget* input : widget()->findChildren<QWidget*>()) {
+        if (!qobject_cast<QComboBox*>(input) && !qobject_cast<QAbstractSpinBox*>(input))
+            continue;
+        input->setFocusPolicy(Qt::StrongFocus); // not by the wheel
+        input->installEventFilter(this);
+    }
+    QScrollArea::showEvent(event);
+}
+
+bool FormArea::eventFilter(QObject* watched, QEvent* event)
+{
+    const auto* input = qobject_cast<QWidget*>(watched);
+    if (event->type() != QEvent::Wheel || !input || input == widget() || input->hasFocus())
+        return QScrollArea::eventFilter(watched, event);
+    event->ignore(); // so that it comes to us
+    return true;
+}
+
+} // namespace lockscope

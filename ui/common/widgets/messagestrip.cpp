@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/widgets/messagestrip.h"
+
+#include "base/diagnosis.h"
+#include "base/errortext.h"
+#include "common/style/icons.h"
+#include "common/widgets/asidelayout.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/screenroom.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QTimer>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int messageIconSize = 18;
+constexpr int narrowStrip = 200;
+
+QString sentence(QString text)
+{
+    if (!text.isEmpty())
+        text[0] = text[0].toUpper();
+    return text;
+}
+
+} // namespace
+
+void growWindow(const QWidget& widget)
+{
+    // Not now: the layouts hear only from the event loop what was shown or said.
+    QTimer::singleShot(0, &widget, [&widget] {
+        QWidget* window = widget.window();
+        const QLayout* layout = window->layout();
+        // Pages claim the height that they would like for one that they need.
+        if (!window->isVisible() || !layout || !layout->hasHeightForWidth() || window->findChild<QStackedWidget*>())
+            return;
+        const int width = window->width();
+        const QSize wanted = fitToScreen(*window, { width, layout->totalMinimumHeightForWidth(width) });
+        if (wanted.height() > window->height())
+            window->resize(width, wanted.height());
+    });
+}
+
+QString toneIcon(Tone tone)
+{
+    switch (tone) {
+    case Tone::Positive:
+        return QStringLiteral("check");
+    case Tone::Warning:
+        return QStringLiteral("warning");
+    case Tone::Danger:
+        return QStringLiteral("danger");
+    case Tone::Info:
+    case Tone::Neutral:
+        break;
+    }
+    return QStringLiteral("info");
+}
+
+MessageStrip::MessageStrip(QWidget* parent)
+    : QFrame(parent)
+    , m_icon(new QLabel(this))
+    , m_text(textLabel({}, this))
+    , m_detail(textLabel({}, this))
+    , m_buttons(new QHBoxLayout)
+    , m_close(new QToolButton(this))
+{
+    m_close->setIcon(themedIcon(QStringLiteral("close")));
+    m_close->setAutoRaise(true);
+    m_close->setToolTip(tr("Close this message"));
+    m_close->setAccessibleName(tr("Close this message"));
+    m_close->hide();
+    connect(m_close, &QToolButton::clicked, this, [this] {
+        clear();
+        Q_EMIT closed();
+    });
+
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(2);
+    texts->addWidget(m_text);
+    texts->addWidget(m_detail);
+    auto* layout = new QHBoxLayout(this);
+    layout->setContentsMargins(14, 8, 10, 8);
+    layout->setSpacing(10);
+    layout->addWidget(m_icon, 0, Qt::AlignTop);
+    layout->addLayout(new AsideLayout(texts, m_buttons), 1);
+    layout->addWidget(m_close, 0, Qt::AlignTop);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    hide();
+}
+
+void MessageStrip::showMessage(Tone tone, const QString& text, const QString& detail)
+{
+    m_tone = tone;
+    m_text->setText(text);
+    m_detail->setText(detail);
+    m_detail->setVisible(!detail.isEmpty());
+    setAccessibleName(detail.isEmpty() ? text : text + QStringLiteral(" ") + detail);
+    updateIcon();
+    update();
+    show();
+    growWindow(*this);
+    Q_EMIT messageShown();
+}
+
+void MessageStrip::showError(const Error& error)
+{
+    showMessage(Tone::Danger, sentence(errorMessage(error)), sentence(errorHint(error)));
+}
+
+void MessageStrip::showTroubles(const QList<Error>& troubles)
+{
+    const Error& worst = troubles.first();
+    QStringList further { sentence(errorHint(worst)) };
+    for (qsizetype i = 1; i < troubles.size(); ++i)
+        further += sentence(errorNote(troubles.at(i)));
+    showMessage(hidesLocks(troubleOf(worst)) ? Tone::Danger : Tone::Warning, sentence(errorMessage(worst)),
+        further.join(QLatin1Char('\n')));
+}
+
+void MessageStrip::clear()
+{
+    m_text->clear();
+    m_detail->clear();
+    hide();
+}
+
+QString MessageStrip::text() const { return m_text->text(); }
+
+QString MessageStrip::detail() const { return m_detail->text(); }
+
+QPushButton* MessageStrip::addButton(const QString& text)
+{
+    auto* button = new QPushButton(text, this);
+    // Enter in a dialog must not reach a strip's button by accident.
+    button->setAutoDefault(false);
+    m_buttons->addWidget(button);
+    return button;
+}
+
+void MessageStrip::setClosable(bool closable) { m_close->setVisible(closable); }
+
+QSize MessageStrip::sizeHint() const
+{
+    // Layouts never make it higher than this: it must do for a text that wraps more often than in the usual width.
+    const int narrow = qMax(minimumSizeHint().width(), narrowStrip);
+    const QSize usual = layout()->totalSizeHint();
+    return { usual.width(), qMax(usual.height(), layout()->totalHeightForWidth(narrow)) };
+}
+
+void MessageStrip::paintEvent(QPaintEvent*)
+{
+    const ThemeColors& colors = currentColors();
+    QPainter painter(this);
+    painter.fillRect(rect(), colors.ground(m_tone));
+    painter.fillRect(QRect(0, 0, 4, height()), colors.tone(m_tone));
+}
+
+void MessageStrip::changeEvent(QEvent* event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        updateIcon();
+}
+
+void MessageStrip::updateIcon()
+{
+    m_icon->setPixmap(
+        tintedPixmap(toneIcon(m_tone), currentColors().tone(m_tone), messageIconSize, devicePixelRatioF()));
+}
+
+} // namespace lockscope
