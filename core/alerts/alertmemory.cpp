@@ -39,22 +39,7 @@ public:
         : m_moment(moment)
     {
     }
-    void number(const char* name, qint64 value)
-    {
-        json.name(name);
-        json.integer(value);
-    }
-    void flag(const char* name, bool value)
-    {
-        json.name(name);
-        json.boolean(value);
-    }
-    void text(const char* name, const QString& value)
-    {
-        json.name(name);
-        json.string(value);
-    }
-    void since(const char* name, SteadyTime time) { number(name, msSince(time, m_moment)); }
+    void since(const char* name, SteadyTime time) { json.field(name, msSince(time, m_moment)); }
     void lock(const LockRecord& record);
 
     JsonWriter json;
@@ -67,17 +52,16 @@ private:
 
 void MemoryWriter::doubts(const LockDoubts& doubts)
 {
-    json.name("doubts");
-    json.beginObject();
-    flag("gone", doubts.link == HolderLink::Gone);
-    text("identity", latin(doubts.identity));
-    text("address", latin(doubts.address));
+    json.beginObject("doubts");
+    json.field("gone", doubts.link == HolderLink::Gone);
+    json.field("identity", latin(doubts.identity));
+    json.field("address", latin(doubts.address));
     since("last_ms", doubts.lastConnected);
     since("gone_ms", doubts.goneSince);
-    number("usual_ms", doubts.usualHoldMs);
-    number("usual_holds", doubts.usualHolds);
-    number("times", doubts.holdFactorLog2);
-    text("pattern", latin(doubts.pattern));
+    json.field("usual_ms", doubts.usualHoldMs);
+    json.field("usual_holds", doubts.usualHolds);
+    json.field("times", doubts.holdFactorLog2);
+    json.field("pattern", latin(doubts.pattern));
     if (doubts.isPolled()) {
         since("polled_ms", doubts.polledSince);
         since("last_polled_ms", doubts.lastPolled);
@@ -87,22 +71,21 @@ void MemoryWriter::doubts(const LockDoubts& doubts)
 
 void MemoryWriter::lock(const LockRecord& record)
 {
-    json.name("lock");
-    json.beginObject();
+    json.beginObject("lock");
     since("held_ms", record.surelyHeldSince()); // it is restored as a lower bound
     if (record.hasDeadline())
-        number("ttl_ms", record.remaining(m_moment.now).count());
-    number("node", record.node);
-    number("waiters", record.extras->waiters);
-    text("owner", record.extras->owner);
+        json.field("ttl_ms", record.remaining(m_moment.now).count());
+    json.field("node", record.node);
+    json.field("waiters", record.extras->waiters);
+    json.field("owner", record.extras->owner);
     if (record.hasToken)
-        text("print", latin(isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token))));
+        json.field("print", latin(isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token))));
     if (record.extras->doubts)
         doubts(*record.extras->doubts);
     if (const auto& rhythm = record.extras->rhythm) {
         since("beat_ms", rhythm->lastBeat);
-        number("period_ms", rhythm->periodMs);
-        number("overdue", rhythm->overdue);
+        json.field("period_ms", rhythm->periodMs);
+        json.field("overdue", rhythm->overdue);
     }
     json.endObject();
 }
@@ -159,20 +142,19 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
     MemoryWriter to(moment);
     JsonWriter& json = to.json;
     json.beginObject();
-    json.name("groups");
-    json.beginArray();
+    json.beginArray("groups");
     QHash<const AlertGroup*, qint64> numbers;
     for (const AlertGroup& group : m_groups) {
         numbers.insert(&group, numbers.size());
         Notice last = noticeOf(group, moment);
         last.state = group.state;
         json.beginObject();
-        to.number("cause", qint64(group.cause.kind));
-        to.text("name", group.cause.name);
-        to.flag("told", group.isTold);
-        to.flag("pending_told", group.isPendingTold);
-        to.text("told_rule", group.toldAs.rule);
-        to.text("told_severity", alertSeverityName(group.toldAs.severity));
+        json.field("cause", qint64(group.cause.kind));
+        json.field("name", group.cause.name);
+        json.field("told", group.isTold);
+        json.field("pending_told", group.isPendingTold);
+        json.field("told_rule", group.toldAs.rule);
+        json.field("told_severity", alertSeverityName(group.toldAs.severity));
         to.since("joined_ms", group.lastJoined);
         to.since("ended_ms", group.endedAt);
         json.name("notice");
@@ -180,33 +162,30 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
         json.endObject();
     }
     json.endArray();
-    json.name("subjects");
-    json.beginArray();
+    json.beginArray("subjects");
     for (const auto& [name, subject] : m_subjects) {
         // What is not known now has stopped the time of what waits for its time.
         const SteadyTime known = subject.unknownSince.value_or(moment.now);
         json.beginObject();
-        to.number("db", subject.database);
-        to.text("key", latin(subject.key));
-        to.number("count", subject.count);
+        json.field("db", subject.database);
+        json.field("key", latin(subject.key));
+        json.field("count", subject.count);
         if (subject.lock)
             to.lock(*subject.lock);
-        json.name("findings");
-        json.beginArray();
+        json.beginArray("findings");
         for (const AlertFinding& finding : subject.findings) {
             json.beginObject();
-            to.text("rule", m_rules[finding.rule].name);
-            json.name("since");
-            writeMoment(json, finding.sinceMs);
-            to.flag("ready", finding.isReady);
-            to.flag("announced", finding.isAnnounced);
-            to.number("ready_ms", msUntil(finding.readyAt, known));
-            to.number("ends_ms", msUntil(finding.endsAt, moment.now));
-            to.number("waiters", finding.fewestWaiters);
-            to.text("evidence", finding.evidence);
+            json.field("rule", m_rules[finding.rule].name);
+            writeMoment(json, "since", finding.sinceMs);
+            json.field("ready", finding.isReady);
+            json.field("announced", finding.isAnnounced);
+            json.field("ready_ms", msUntil(finding.readyAt, known));
+            json.field("ends_ms", msUntil(finding.endsAt, moment.now));
+            json.field("waiters", finding.fewestWaiters);
+            json.field("evidence", finding.evidence);
             if (finding.endedHoldMs)
-                to.number("ended_hold_ms", *finding.endedHoldMs);
-            to.number("group", numbers.value(finding.group, -1));
+                json.field("ended_hold_ms", *finding.endedHoldMs);
+            json.field("group", numbers.value(finding.group, -1));
             if (finding.lock && !hasSameHolder(*finding.lock, *subject.lock))
                 to.lock(*finding.lock);
             json.endObject();
@@ -216,12 +195,11 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
     }
     json.endArray();
     if (m_hidden && m_hidden->isTold) {
-        to.text("hidden", m_hidden->why);
-        to.number("hidden_since_ms", m_hidden->sinceMs);
+        json.field("hidden", m_hidden->why);
+        json.field("hidden_since_ms", m_hidden->sinceMs);
     }
-    to.text("blind", m_blindId);
-    json.name("blind_since");
-    writeMoment(json, m_blindSinceMs);
+    json.field("blind", m_blindId);
+    writeMoment(json, "blind_since", m_blindSinceMs);
     json.endObject();
     return json.take();
 }

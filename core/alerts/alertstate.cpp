@@ -69,8 +69,7 @@ template <typename Write> Status saveObject(const QString& path, const Write& wr
         return made;
     JsonWriter json;
     json.beginObject();
-    json.name("version");
-    json.integer(stateVersion);
+    json.field("version", stateVersion);
     write(json);
     json.endObject();
     return saveFile(path, json.take() + '\n');
@@ -126,22 +125,14 @@ Coverage storedCoverage(const QJsonObject& state)
 void writeHookRun(JsonWriter& json, const HookRun& run)
 {
     json.beginObject();
-    json.name("hook");
-    json.string(run.hook);
-    json.name("notice");
-    json.string(run.notice);
-    json.name("state");
-    json.string(noticeStateName(run.state));
-    json.name("at");
-    writeMoment(json, run.atMs);
-    json.name("took_ms");
-    json.integer(run.tookMs);
-    json.name("ok");
-    json.boolean(run.hasSucceeded);
-    json.name("result");
-    json.string(run.result);
-    json.name("output");
-    json.string(run.output);
+    json.field("hook", run.hook);
+    json.field("notice", run.notice);
+    json.field("state", noticeStateName(run.state));
+    writeMoment(json, "at", run.atMs);
+    json.field("took_ms", run.tookMs);
+    json.field("ok", run.hasSucceeded);
+    json.field("result", run.result);
+    json.field("output", run.output);
     json.endObject();
 }
 
@@ -256,39 +247,29 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
 {
     return saveObject(files.state, [&](JsonWriter& json) {
         const auto list = [&json](const char* name, const auto& items, const auto& write) {
-            json.name(name);
-            json.beginArray();
+            json.beginArray(name);
             for (const auto& item : items)
                 write(json, item);
             json.endArray();
         };
-        json.name("saved_at");
-        writeMoment(json, state.savedMs);
-        json.name("heartbeat_ms");
-        json.integer(state.heartbeatMs);
-        json.name("partial");
-        json.boolean(!state.remarks.coverage.isComplete());
+        writeMoment(json, "saved_at", state.savedMs);
+        json.field("heartbeat_ms", state.heartbeatMs);
+        json.field("partial", !state.remarks.coverage.isComplete());
         list("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
         list("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
-        json.name("process");
-        json.integer(QCoreApplication::applicationPid());
-        json.name("server");
-        json.string(state.server);
+        json.field("process", QCoreApplication::applicationPid());
+        json.field("server", state.server);
         if (state.blindness) {
-            json.name("blind");
-            json.beginObject();
-            json.name("since");
-            writeMoment(json, state.blindness->sinceMs);
-            json.name("why");
-            json.string(state.blindness->why);
+            json.beginObject("blind");
+            writeMoment(json, "since", state.blindness->sinceMs);
+            json.field("why", state.blindness->why);
             json.endObject();
         }
         list("notices", state.notices, writeNotice);
         list("hook_runs", state.runs, writeHookRun);
         list("open", state.open, [](JsonWriter& to, const HookTask& task) {
             to.beginObject();
-            to.name("hook");
-            to.string(task.hook.name);
+            to.field("hook", task.hook.name);
             to.name("notice");
             writeNotice(to, task.notice);
             to.endObject();
@@ -320,8 +301,7 @@ Status addSilence(const AlertFiles& files, const Silence& silence)
     if (silence.untilMs > silence.madeMs)
         silences->append(silence);
     return saveObject(files.silences, [&silences](JsonWriter& json) {
-        json.name("silences");
-        json.beginArray();
+        json.beginArray("silences");
         for (const Silence& one : std::as_const(*silences))
             writeSilence(json, one);
         json.endArray();

@@ -15,21 +15,14 @@ QString text(const QJsonObject& json, const char* name) { return json.value(QLat
 void writeLock(JsonWriter& json, const NoticedLock& lock)
 {
     json.beginObject();
-    json.name("db");
-    json.integer(lock.database);
-    json.name("evidence");
-    json.stringOrNull(lock.evidence);
-    json.name("held_bound");
-    json.stringOrNull(lock.heldMs < 0 ? QString() : QString(heldBoundName(lock.heldBound)));
-    json.name("held_ms");
-    json.integerOrNull(lock.heldMs < 0 ? std::nullopt : std::optional(lock.heldMs));
-    json.name("holder");
-    json.stringOrNull(lock.holder);
+    json.field("db", lock.database);
+    json.fieldOrNull("evidence", lock.evidence);
+    json.fieldOrNull("held_bound", lock.heldMs < 0 ? QString() : QString(heldBoundName(lock.heldBound)));
+    json.field("held_ms", lock.heldMs < 0 ? std::nullopt : std::optional(lock.heldMs));
+    json.fieldOrNull("holder", lock.holder);
     json.bytes("key", lock.key);
-    json.name("node");
-    json.string(lock.node);
-    json.name("waiters");
-    json.integerOrNull(lock.waiters < 0 ? std::nullopt : std::optional<qint64>(lock.waiters));
+    json.field("node", lock.node);
+    json.field("waiters", lock.waiters < 0 ? std::nullopt : std::optional<qint64>(lock.waiters));
     json.endObject();
 }
 
@@ -53,12 +46,9 @@ NoticedLock lockFromJson(const QJsonObject& json)
 
 } // namespace
 
-void writeMoment(JsonWriter& json, qint64 ms)
+void writeMoment(JsonWriter& json, QByteArrayView name, qint64 ms)
 {
-    if (ms == 0)
-        json.null();
-    else
-        json.time(ms);
+    json.timeField(name, ms == 0 ? std::nullopt : std::optional(ms));
 }
 
 qint64 momentFromJson(const QJsonValue& value)
@@ -70,20 +60,13 @@ qint64 momentFromJson(const QJsonValue& value)
 void writeSilence(JsonWriter& json, const Silence& silence)
 {
     json.beginObject();
-    json.name("by");
-    json.stringOrNull(silence.by);
-    json.name("made_at");
-    writeMoment(json, silence.madeMs);
-    json.name("match");
-    json.string(silence.match);
-    json.name("reason");
-    json.string(silence.reason);
-    if (!silence.selector.isEmpty()) {
-        json.name("selector");
-        json.string(silence.selector);
-    }
-    json.name("until");
-    writeMoment(json, silence.untilMs);
+    json.fieldOrNull("by", silence.by);
+    writeMoment(json, "made_at", silence.madeMs);
+    json.field("match", silence.match);
+    json.field("reason", silence.reason);
+    if (!silence.selector.isEmpty())
+        json.field("selector", silence.selector);
+    writeMoment(json, "until", silence.untilMs);
     json.endObject();
 }
 
@@ -96,66 +79,50 @@ Silence silenceFromJson(const QJsonObject& json)
 
 void writeNotice(JsonWriter& json, const Notice& notice)
 {
-    const auto write = [&json](const char* name, const auto& text) {
-        json.name(name);
-        json.string(text);
-    };
-    const auto writeOrNull = [&json](const char* name, const QString& text) {
-        json.name(name);
-        json.stringOrNull(text);
-    };
     json.beginObject();
-    write("cause", notice.cause);
-    json.name("changed_at");
-    writeMoment(json, notice.changedMs);
-    write("evidence", notice.evidence);
-    writeOrNull("holder", notice.holder);
-    write("id", notice.id);
-    json.name("joined");
-    json.beginArray();
+    json.field("cause", notice.cause);
+    writeMoment(json, "changed_at", notice.changedMs);
+    json.field("evidence", notice.evidence);
+    json.fieldOrNull("holder", notice.holder);
+    json.field("id", notice.id);
+    json.beginArray("joined");
     for (const QByteArray& key : notice.joined)
         json.string(displayText(key));
     json.endArray();
-    json.name("key_count");
-    json.integer(qint64(notice.keyCount));
-    json.name("keys");
-    json.beginArray();
+    json.field("key_count", qint64(notice.keyCount));
+    json.beginArray("keys");
     for (const NoticedLock& lock : notice.locks)
         json.string(displayText(lock.key));
     json.endArray();
-    json.name("locks");
-    json.beginArray();
+    json.beginArray("locks");
     for (const NoticedLock& lock : notice.locks)
         writeLock(json, lock);
     json.endArray();
-    writeOrNull("look", notice.look);
-    writeOrNull("mend", notice.mend);
-    json.name("replaces");
+    json.fieldOrNull("look", notice.look);
+    json.fieldOrNull("mend", notice.mend);
     if (notice.replaces) {
-        json.beginObject();
-        write("rule", notice.replaces->rule);
-        write("severity", alertSeverityName(notice.replaces->severity));
+        json.beginObject("replaces");
+        json.field("rule", notice.replaces->rule);
+        json.field("severity", alertSeverityName(notice.replaces->severity));
         json.endObject();
     } else {
-        json.null();
+        json.field("replaces", std::nullopt);
     }
-    write("rule", notice.rule);
-    json.name("rules");
-    json.beginArray();
+    json.field("rule", notice.rule);
+    json.beginArray("rules");
     for (const QString& rule : notice.rules)
         json.string(rule);
     json.endArray();
-    write("server", notice.server);
-    write("severity", alertSeverityName(notice.severity));
+    json.field("server", notice.server);
+    json.field("severity", alertSeverityName(notice.severity));
     json.name("silenced");
     if (notice.silenced)
         writeSilence(json, *notice.silenced);
     else
         json.null();
-    json.name("since");
-    writeMoment(json, notice.sinceMs);
-    write("state", noticeStateName(notice.state));
-    writeOrNull("trace", notice.trace);
+    writeMoment(json, "since", notice.sinceMs);
+    json.field("state", noticeStateName(notice.state));
+    json.fieldOrNull("trace", notice.trace);
     json.endObject();
 }
 

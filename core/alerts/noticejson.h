@@ -20,7 +20,7 @@ void writeSilence(JsonWriter& json, const Silence& silence);
 [[nodiscard]] Silence silenceFromJson(const QJsonObject& json);
 
 /// RFC 3339 in UTC with milliseconds; 0 is null.
-void writeMoment(JsonWriter& json, qint64 ms);
+void writeMoment(JsonWriter& json, QByteArrayView name, qint64 ms);
 [[nodiscard]] qint64 momentFromJson(const QJsonValue& value); ///< 0: none
 
 } // namespace lockscope

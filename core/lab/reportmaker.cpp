@@ -242,25 +242,16 @@ QByteArray ReportMaker::json(const LockOperation& operation) const
 {
     JsonWriter writer;
     writer.beginObject();
-    writer.name("client");
-    writer.integer(operation.client);
-    writer.name("section");
-    writer.integer(operation.section);
-    writer.name("key");
-    writer.integer(operation.key);
-    writer.name("op");
-    writer.string(phaseName(operation.phase));
-    writer.name("outcome");
-    writer.string(outcomeName(operation.outcome));
-    writer.name("from_us");
-    writer.integer(operation.invoked / 1000);
-    writer.name("to_us");
-    writer.integerOrNull(
-        operation.returned == LockOperation::never ? std::nullopt : std::optional(operation.returned / 1000));
-    if (operation.mode == SectionMode::Read) {
-        writer.name("mode");
-        writer.string(QLatin1StringView("read"));
-    }
+    writer.field("client", operation.client);
+    writer.field("section", operation.section);
+    writer.field("key", operation.key);
+    writer.field("op", phaseName(operation.phase));
+    writer.field("outcome", outcomeName(operation.outcome));
+    writer.field("from_us", operation.invoked / 1000);
+    writer.field(
+        "to_us", operation.returned == LockOperation::never ? std::nullopt : std::optional(operation.returned / 1000));
+    if (operation.mode == SectionMode::Read)
+        writer.field("mode", QLatin1StringView("read"));
     writer.endObject();
     return writer.take();
 }

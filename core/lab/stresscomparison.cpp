@@ -24,16 +24,8 @@ public:
     QByteArray write();
 
 private:
-    void number(const char* name, double value)
-    {
-        m_writer.name(name);
-        m_writer.number(value);
-    }
-    void count(const char* name, quint64 value)
-    {
-        m_writer.name(name);
-        m_writer.integer(qint64(value));
-    }
+    void number(const char* name, double value) { m_writer.field(name, value); }
+    void count(const char* name, quint64 value) { m_writer.field(name, qint64(value)); }
     void estimate(const char* name, const Estimate& estimate);
     void strategy(const ComparedStrategy& strategy);
     void run(const RunFigures& figures);
@@ -44,18 +36,13 @@ private:
 
 void ComparisonWriter::estimate(const char* name, const Estimate& estimate)
 {
-    m_writer.name(name);
     if (estimate.count == 0)
-        return m_writer.null();
-    m_writer.beginObject();
+        return m_writer.field(name, std::nullopt);
+    m_writer.beginObject(name);
     number("mean", estimate.mean);
     for (const auto& [field, value] :
         { std::pair("ci95_low", estimate.low()), std::pair("ci95_high", estimate.high()) }) {
-        m_writer.name(field);
-        if (estimate.hasInterval())
-            m_writer.number(value);
-        else
-            m_writer.null();
+        m_writer.field(field, estimate.hasInterval() ? std::optional(value) : std::nullopt);
     }
     count("n", quint64(estimate.count));
     m_writer.endObject();
@@ -64,8 +51,7 @@ void ComparisonWriter::estimate(const char* name, const Estimate& estimate)
 void ComparisonWriter::run(const RunFigures& figures)
 {
     m_writer.beginObject();
-    m_writer.name("seed");
-    m_writer.string(QString::number(figures.seed)); // 64 bits: more than a JSON number keeps
+    m_writer.field("seed", QString::number(figures.seed)); // 64 bits: more than a JSON number keeps
     count("sections", figures.sections);
     number("sections_per_s", figures.sectionsPerSecond);
     number("acquire_p99_ms", figures.acquireP99);
@@ -78,14 +64,12 @@ void ComparisonWriter::run(const RunFigures& figures)
 void ComparisonWriter::strategy(const ComparedStrategy& strategy)
 {
     m_writer.beginObject();
-    m_writer.name("strategy");
-    m_writer.string(QByteArrayView(strategy.name));
-    m_writer.name("verdict");
-    m_writer.string(strategy.runs.empty() ? QLatin1StringView("not_run") : stressVerdictName(strategy.verdict()));
+    m_writer.field("strategy", QByteArrayView(strategy.name));
+    m_writer.field(
+        "verdict", strategy.runs.empty() ? QLatin1StringView("not_run") : stressVerdictName(strategy.verdict()));
     count("violation_count", strategy.violations());
     count("violated_runs", quint64(strategy.violatedRuns()));
-    m_writer.name("faults_not_injected");
-    m_writer.beginArray();
+    m_writer.beginArray("faults_not_injected");
     const QStringList missed = strategy.faultsNotInjected();
     for (const QString& fault : missed)
         m_writer.string(fault);
@@ -94,8 +78,7 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
     estimate("acquire_p99_ms", strategy.acquireP99);
     estimate("attempts_per_section", strategy.attemptsPerSection);
     estimate("fairness", strategy.fairness);
-    m_writer.name("runs");
-    m_writer.beginArray();
+    m_writer.beginArray("runs");
     for (const RunFigures& figures : strategy.runs)
         run(figures);
     m_writer.endArray();
@@ -105,16 +88,13 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
 QByteArray ComparisonWriter::write()
 {
     m_writer.beginObject();
-    m_writer.name("comparison");
-    m_writer.beginArray();
+    m_writer.beginArray("comparison");
     for (const ComparedStrategy& one : m_report.strategies)
         strategy(one);
     m_writer.endArray();
     count("repeats", quint64(m_report.plan.repeats));
-    m_writer.name("started_at");
-    m_writer.time(m_report.startedAt.toMSecsSinceEpoch());
-    m_writer.name("interrupted");
-    m_writer.boolean(m_report.interrupted);
+    m_writer.timeField("started_at", m_report.startedAt.toMSecsSinceEpoch());
+    m_writer.field("interrupted", m_report.interrupted);
     writeStressConfig(m_writer, m_report.plan.load);
     m_writer.endObject();
     return m_writer.take();

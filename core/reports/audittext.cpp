@@ -12,42 +12,24 @@ namespace lockscope {
 
 namespace {
 
-void writeText(JsonWriter& json, QByteArrayView name, const QString& text)
-{
-    json.name(name);
-    json.string(text);
-}
-
-void writeTextOrNull(JsonWriter& json, QByteArrayView name, const QString& text)
-{
-    json.name(name);
-    json.stringOrNull(text);
-}
-
 void writeTimeOrNull(JsonWriter& json, QByteArrayView name, qint64 ms)
 {
-    json.name(name);
-    if (ms > 0)
-        json.time(ms);
-    else
-        json.null();
+    json.timeField(name, ms > 0 ? std::optional(ms) : std::nullopt);
 }
 
 void writeNumberOrNull(JsonWriter& json, QByteArrayView name, qint64 value, bool known)
 {
-    json.name(name);
-    json.integerOrNull(known ? std::optional(value) : std::nullopt);
+    json.field(name, known ? std::optional(value) : std::nullopt);
 }
 
 void writeNodes(JsonWriter& json, const QList<AuditNodeResult>& nodes)
 {
-    json.name("nodes");
-    json.beginArray();
+    json.beginArray("nodes");
     for (const AuditNodeResult& node : nodes) {
         json.beginObject();
-        writeText(json, "node", node.node);
-        writeText(json, "outcome", QString::fromUtf8(node.outcome));
-        writeTextOrNull(json, "error", node.error);
+        json.field("node", node.node);
+        json.field("outcome", QString::fromUtf8(node.outcome));
+        json.fieldOrNull("error", node.error);
         json.endObject();
     }
     json.endArray();
@@ -55,37 +37,33 @@ void writeNodes(JsonWriter& json, const QList<AuditNodeResult>& nodes)
 
 void writeAftermath(JsonWriter& json, const std::optional<AuditAftermath>& aftermath)
 {
-    json.name("next_holder");
     if (!aftermath)
-        return json.null();
-    json.beginObject();
-    writeTextOrNull(json, "token_fingerprint", aftermath->nextFingerprint);
+        return json.field("next_holder", std::nullopt);
+    json.beginObject("next_holder");
+    json.fieldOrNull("token_fingerprint", aftermath->nextFingerprint);
     writeNumberOrNull(json, "after_ms", aftermath->afterMs, aftermath->afterMs >= 0);
-    json.name("watched_ms");
-    json.integer(aftermath->watchedMs);
+    json.field("watched_ms", aftermath->watchedMs);
     json.endObject();
 }
 
 void writeWhoAndWhere(JsonWriter& json, const AuditEntry& entry)
 {
-    json.name("id");
-    json.integer(entry.id);
+    json.field("id", entry.id);
     writeTimeOrNull(json, "at", entry.atMs);
-    writeText(json, "os_user", entry.osUser);
-    writeText(json, "host", entry.host);
-    writeText(json, "redis_user", entry.redisUser);
-    writeTextOrNull(json, "environment", entry.environment);
-    writeText(json, "server", entry.server);
-    json.name("db");
-    json.integer(entry.database);
+    json.field("os_user", entry.osUser);
+    json.field("host", entry.host);
+    json.field("redis_user", entry.redisUser);
+    json.fieldOrNull("environment", entry.environment);
+    json.field("server", entry.server);
+    json.field("db", entry.database);
 }
 
 void writeOutcome(JsonWriter& json, const AuditEntry& entry)
 {
-    writeTextOrNull(json, "outcome", entry.outcome);
+    json.fieldOrNull("outcome", entry.outcome);
     writeTimeOrNull(json, "outcome_at", entry.outcomeAtMs);
-    writeTextOrNull(json, "outcome_fingerprint", entry.outcomeFingerprint);
-    writeTextOrNull(json, "error", entry.error);
+    json.fieldOrNull("outcome_fingerprint", entry.outcomeFingerprint);
+    json.fieldOrNull("error", entry.error);
     writeNodes(json, entry.nodes);
     writeAftermath(json, entry.aftermath);
     writeNumberOrNull(json, "restored_by", entry.restoredBy, entry.restoredBy > 0);
@@ -129,16 +107,16 @@ QByteArray auditEntryToJson(const AuditEntry& entry)
     JsonWriter json;
     json.beginObject();
     writeWhoAndWhere(json, entry);
-    writeText(json, "action", entry.action);
-    writeTextOrNull(json, "family", entry.family);
+    json.field("action", entry.action);
+    json.fieldOrNull("family", entry.family);
     json.bytes("key", entry.key);
-    writeTextOrNull(json, "token_fingerprint", entry.tokenFingerprint);
-    writeTextOrNull(json, "type", entry.type);
+    json.fieldOrNull("token_fingerprint", entry.tokenFingerprint);
+    json.fieldOrNull("type", entry.type);
     writeNumberOrNull(json, "ttl_ms", entry.ttlMs, entry.ttlMs >= 0);
-    writeText(json, "old_value", oldValueStateName(entry.oldValueState));
+    json.field("old_value", oldValueStateName(entry.oldValueState));
     writeTimeOrNull(json, "value_read_at", entry.valueReadAt);
-    writeText(json, "reason", entry.reason);
-    writeTextOrNull(json, "ticket", entry.ticket);
+    json.field("reason", entry.reason);
+    json.fieldOrNull("ticket", entry.ticket);
     writeNumberOrNull(json, "related_id", entry.relatedId, entry.relatedId > 0);
     writeOutcome(json, entry);
     json.endObject();
@@ -149,15 +127,12 @@ QByteArray auditVerdictToJson(const AuditVerdict& verdict)
 {
     JsonWriter json;
     json.beginObject();
-    json.name("whole");
-    json.boolean(verdict.whole);
-    json.name("rows");
-    json.integer(verdict.rows);
-    json.name("entries");
-    json.integer(verdict.entries);
-    writeTextOrNull(json, "head", QString::fromLatin1(verdict.head));
+    json.field("whole", verdict.whole);
+    json.field("rows", verdict.rows);
+    json.field("entries", verdict.entries);
+    json.fieldOrNull("head", QString::fromLatin1(verdict.head));
     writeNumberOrNull(json, "bad_row", verdict.badRow, verdict.badRow > 0);
-    writeTextOrNull(json, "fault", verdict.fault);
+    json.fieldOrNull("fault", verdict.fault);
     json.endObject();
     return json.take();
 }
@@ -166,15 +141,13 @@ QByteArray restoreResultToJson(const RestoreResult& result)
 {
     JsonWriter json;
     json.beginObject();
-    json.name("audit_id");
-    json.integer(result.auditId);
+    json.field("audit_id", result.auditId);
     writeNumberOrNull(json, "restore_id", result.restoreId, result.restoreId > 0);
     json.bytes("key", result.key);
-    writeText(json, "server", result.server);
-    json.name("db");
-    json.integer(result.database);
-    writeText(json, "outcome", restoreOutcomeName(result.outcome));
-    writeTextOrNull(json, "token_fingerprint", result.tokenFingerprint);
+    json.field("server", result.server);
+    json.field("db", result.database);
+    json.field("outcome", restoreOutcomeName(result.outcome));
+    json.fieldOrNull("token_fingerprint", result.tokenFingerprint);
     writeNumberOrNull(json, "ttl_ms", result.ttlMs, result.ttlMs >= 0);
     if (!result.nodes.isEmpty())
         writeNodes(json, auditNodes(result));

@@ -5,17 +5,13 @@ namespace lockscope {
 
 void writeBlindSpots(JsonWriter& json, const Coverage& coverage)
 {
-    json.name("blind_spots");
-    json.beginArray();
+    json.beginArray("blind_spots");
     const QList<BlindSpot> spots = coverage.blindSpots();
     for (const BlindSpot& spot : spots) {
         json.beginObject();
-        json.name("kind");
-        json.string(blindSpotName(spot.kind));
-        json.name("message");
-        json.string(spot.message);
-        json.name("could_change_answer");
-        json.boolean(spot.couldChangeAnswer);
+        json.field("kind", blindSpotName(spot.kind));
+        json.field("message", spot.message);
+        json.field("could_change_answer", spot.couldChangeAnswer);
         json.endObject();
     }
     json.endArray();
@@ -23,8 +19,7 @@ void writeBlindSpots(JsonWriter& json, const Coverage& coverage)
 
 void writeCoverage(JsonWriter& json, const Coverage& coverage)
 {
-    json.name("complete");
-    json.boolean(coverage.isComplete());
+    json.field("complete", coverage.isComplete());
     writeBlindSpots(json, coverage);
 }
 

@@ -13,16 +13,9 @@ namespace lockscope {
 
 namespace {
 
-void writeProblemText(JsonWriter& json, const char* name, const QString& text)
-{
-    json.name(QByteArrayView(name));
-    json.stringOrNull(text);
-}
-
 void writeProblemCount(JsonWriter& json, const char* name, qint64 count)
 {
-    json.name(QByteArrayView(name));
-    json.integerOrNull(count < 0 ? std::nullopt : std::optional(count));
+    json.field(name, count < 0 ? std::nullopt : std::optional(count));
 }
 
 void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
@@ -42,10 +35,10 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
     if (isTraced) {
         writeTracedHolderFields(json, evidence->holders.first());
     } else {
-        writeProblemText(json, "addr", isLinked ? displayText(doubts->address) : QString());
-        writeProblemText(json, "name", isLinked ? displayText(doubts->identity) : QString());
-        writeProblemText(json, "certainty", traceCertaintyName(TraceCertainty::Probable));
-        writeProblemText(json, "last_active_at", {});
+        json.fieldOrNull("addr", isLinked ? displayText(doubts->address) : QString());
+        json.fieldOrNull("name", isLinked ? displayText(doubts->identity) : QString());
+        json.fieldOrNull("certainty", traceCertaintyName(TraceCertainty::Probable));
+        json.fieldOrNull("last_active_at", {});
     }
     writeOwner(json, hints);
     json.endObject();
@@ -53,20 +46,18 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
 
 void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 {
-    json.name("keys");
-    json.beginArray();
+    json.beginArray("keys");
     for (const QByteArray& key : problem.keys)
         json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key));
     json.endArray();
     writeProblemCount(json, "db", problem.database);
-    json.name("locks");
-    json.beginArray();
+    json.beginArray("locks");
     for (const SharedLock& lock : problem.locks) {
         json.beginObject();
         json.bytes("key", lock->key);
-        writeProblemText(json, "family", FamilyRegistry::instance().name(lock->family));
-        writeProblemText(json, "token_fingerprint", lock->hasToken ? tokenFingerprint(lock->token) : QString());
-        writeProblemText(json, "job", lock->extras->job);
+        json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
+        json.fieldOrNull("token_fingerprint", lock->hasToken ? tokenFingerprint(lock->token) : QString());
+        json.fieldOrNull("job", lock->extras->job);
         writeProblemCount(json, "ttl_ms", lock->hasDeadline() ? lock->remaining(now).count() : -1);
         json.endObject();
     }
@@ -78,14 +69,13 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     const SteadyTime now = incident.diagnosis.takenAt;
     const LockRecord* lock = problem.representative();
     json.beginObject();
-    writeProblemText(json, "kind", problemKindName(problem.kind));
-    writeProblemText(json, "severity", traceSeverityName(problem.severity));
-    writeProblemText(json, "certainty", traceCertaintyName(problem.certainty));
-    writeProblemText(json, "finding", problem.finding ? traceKindName(problem.finding->kind) : QLatin1StringView());
+    json.fieldOrNull("kind", problemKindName(problem.kind));
+    json.fieldOrNull("severity", traceSeverityName(problem.severity));
+    json.fieldOrNull("certainty", traceCertaintyName(problem.certainty));
+    json.fieldOrNull("finding", problem.finding ? traceKindName(problem.finding->kind) : QLatin1StringView());
     writeProblemLocks(json, problem, now);
-    writeProblemText(json, "summary", problemSummary(problem));
-    json.name("evidence");
-    json.beginArray();
+    json.fieldOrNull("summary", problemSummary(problem));
+    json.beginArray("evidence");
     const QString waiters = lock && problem.isContended ? waitersText(*lock, problem.verdict, now) : QString();
     for (const QString& text :
         QStringList { problemHolderText(problem, now), waiters } + problemEvidence(problem, now)) {
@@ -95,17 +85,15 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     json.endArray();
     writeProblemHolder(json, lock);
     // The locks of a group have the same liveness, but those of a finding need not.
-    writeProblemText(
-        json, "liveness", livenessName(lock || !problem.finding ? problem.verdict.liveness : Liveness::Unknown));
+    json.fieldOrNull("liveness", livenessName(lock || !problem.finding ? problem.verdict.liveness : Liveness::Unknown));
     writeProblemCount(json, "waiters", problem.waiters);
     const bool isStanding = problem.kind != ProblemKind::Misuse && problem.kind != ProblemKind::LeaseTooShort;
     writeProblemCount(json, "blocked_ms", isStanding && problem.isContended ? problem.verdict.heldFor.count() : -1);
-    json.name("next");
-    json.beginArray();
+    json.beginArray("next");
     for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
         json.beginObject();
-        writeProblemText(json, "text", step.text);
-        writeProblemText(json, "command", step.command);
+        json.fieldOrNull("text", step.text);
+        json.fieldOrNull("command", step.command);
         json.endObject();
     }
     json.endArray();
@@ -114,30 +102,28 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
 
 void writeIncidentHistory(JsonWriter& json, const Incident& incident)
 {
-    json.name("timeline");
-    json.beginArray();
+    json.beginArray("timeline");
     for (const auto& [key, hold] : incident.timeline) {
         json.beginObject();
         json.bytes("key", key);
-        writeProblemText(json, "token_fingerprint", hold.fingerprint);
+        json.fieldOrNull("token_fingerprint", hold.fingerprint);
         writeOwner(json, hold.owner);
-        writeOptionalTime(json, "from", hold.fromMs);
-        writeOptionalTime(json, "until", hold.untilMs);
-        writeProblemText(json, "ended", holdEndName(hold.ended));
+        json.timeField("from", hold.fromMs);
+        json.timeField("until", hold.untilMs);
+        json.fieldOrNull("ended", holdEndName(hold.ended));
         json.endObject();
     }
     json.endArray();
-    json.name("actions");
-    json.beginArray();
+    json.beginArray("actions");
     for (const AuditEntry& entry : incident.actions) {
         json.beginObject();
         writeProblemCount(json, "audit_id", entry.id);
-        writeOptionalTime(json, "at", entry.atMs);
+        json.timeField("at", entry.atMs);
         json.bytes("key", entry.key);
-        writeProblemText(json, "action", entry.action);
-        writeProblemText(json, "outcome", entry.outcome);
-        writeProblemText(json, "user", entry.osUser);
-        writeProblemText(json, "reason", entry.reason);
+        json.fieldOrNull("action", entry.action);
+        json.fieldOrNull("outcome", entry.outcome);
+        json.fieldOrNull("user", entry.osUser);
+        json.fieldOrNull("reason", entry.reason);
         json.endObject();
     }
     json.endArray();
@@ -150,16 +136,14 @@ QByteArray incidentToJson(const Incident& incident)
     const ProblemReport& diagnosis = incident.diagnosis;
     JsonWriter json;
     json.beginObject();
-    writeProblemText(json, "server", incident.server);
-    writeOptionalTime(json, "taken_at", diagnosis.takenAtMs);
-    json.name("traced");
-    json.boolean(diagnosis.wasTraced);
+    json.fieldOrNull("server", incident.server);
+    json.timeField("taken_at", diagnosis.takenAtMs);
+    json.field("traced", diagnosis.wasTraced);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
     writeCoverage(json, diagnosis.coverage);
     writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));
     writeProblemCount(json, "possibly_stuck", qint64(diagnosis.otherSuspects));
-    json.name("problems");
-    json.beginArray();
+    json.beginArray("problems");
     for (const Problem& problem : diagnosis.problems)
         writeProblem(json, problem, incident);
     json.endArray();

@@ -20,16 +20,11 @@ void writeProposal(JsonWriter& json, const PatternProposal& proposal)
     json.beginObject();
     json.bytes("match", proposal.match);
     writeFamily(json, proposal.family);
-    json.name("confidence");
-    json.number(rounded(double(proposal.confidence)));
-    json.name("count");
-    json.integer(qint64(proposal.count));
-    json.name("no_ttl");
-    json.integer(qint64(proposal.noTtl));
-    json.name("purity");
-    json.number(rounded(double(proposal.purity)));
-    json.name("share");
-    json.number(rounded(proposal.share));
+    json.field("confidence", rounded(double(proposal.confidence)));
+    json.field("count", qint64(proposal.count));
+    json.field("no_ttl", qint64(proposal.noTtl));
+    json.field("purity", rounded(double(proposal.purity)));
+    json.field("share", rounded(proposal.share));
     writeKeys(json, "examples", proposal.examples);
     json.endObject();
 }
@@ -41,22 +36,17 @@ QByteArray discoveryToJson(const DiscoveryReport& report)
     const Completeness& whole = report.server.completeness;
     JsonWriter json;
     json.beginObject();
-    json.name("proposals");
-    json.beginArray();
+    json.beginArray("proposals");
     for (const PatternProposal& proposal : report.proposals)
         writeProposal(json, proposal);
     json.endArray();
     writeServer(json, report.server, { report.takenAt, report.takenAtMs });
     writeOmissions(json, report.server);
     writeCoverage(json, coverageOf(report));
-    json.name("keys_scanned");
-    json.integer(qint64(whole.keysScanned));
-    json.name("keys_expected");
-    json.integer(qint64(whole.keysExpected));
-    json.name("keys_read");
-    json.integer(qint64(report.keysRead));
-    json.name("taken_at");
-    json.time(report.takenAtMs);
+    json.field("keys_scanned", qint64(whole.keysScanned));
+    json.field("keys_expected", qint64(whole.keysExpected));
+    json.field("keys_read", qint64(report.keysRead));
+    json.timeField("taken_at", report.takenAtMs);
     json.endObject();
     return json.take();
 }

@@ -32,29 +32,20 @@ void writeHolderToken(JsonWriter& json, bool isPast, bool hasToken, const QByteA
     writeToken(json, "token", hasToken && !isPast, token);
     if (!isPast)
         return;
-    json.name("token_fingerprint");
-    json.stringOrNull(hasToken ? QString::fromLatin1(token.mid(1)) : QString());
+    json.fieldOrNull("token_fingerprint", hasToken ? QString::fromLatin1(token.mid(1)) : QString());
 }
 
 /// Each field is present only where it applies.
 void writeEnding(JsonWriter& json, const LockEvent& event)
 {
-    if (const std::optional<HoldEnd> end = holdEndOf(event)) {
-        json.name("ended");
-        json.string(holdEndName(*end));
-    }
-    if (event.loss != LossCause::None) {
-        json.name("loss");
-        json.string(lossCauseName(event.loss));
-    }
-    if (!event.forcedBy.isEmpty()) {
-        json.name("forced_by");
-        json.string(event.forcedBy);
-    }
-    if (event.unread) {
-        json.name("unread");
-        json.boolean(true);
-    }
+    if (const std::optional<HoldEnd> end = holdEndOf(event))
+        json.field("ended", holdEndName(*end));
+    if (event.loss != LossCause::None)
+        json.field("loss", lossCauseName(event.loss));
+    if (!event.forcedBy.isEmpty())
+        json.field("forced_by", event.forcedBy);
+    if (event.unread)
+        json.field("unread", true);
 }
 
 QList<OwnerHint> hintsOf(FamilyId family, bool hasToken, const QByteArray& token)
@@ -90,59 +81,45 @@ struct CommonPart {
 void writeWhere(JsonWriter& json, const QByteArray& key, int database, QByteArrayView node)
 {
     json.bytes("key", key);
-    json.name("db");
-    json.integer(database);
-    json.name("node");
-    json.string(node);
+    json.field("db", database);
+    json.field("node", node);
 }
 
 void writeRhythm(JsonWriter& json, const RenewalRhythm* rhythm, const JsonInstant& now)
 {
     const bool isKnown = rhythm && rhythm->periodMs > 0;
-    json.name("renewal_period_ms");
-    json.integerOrNull(isKnown ? std::optional(qint64(rhythm->periodMs)) : std::nullopt);
-    writeOptionalTime(json, "last_renewal", rhythm ? std::optional(now.wallOf(rhythm->lastBeat)) : std::nullopt);
-    json.name("missed_beats");
-    json.integer(rhythm ? rhythm->missed : 0);
+    json.field("renewal_period_ms", isKnown ? std::optional(qint64(rhythm->periodMs)) : std::nullopt);
+    json.timeField("last_renewal", rhythm ? std::optional(now.wallOf(rhythm->lastBeat)) : std::nullopt);
+    json.field("missed_beats", rhythm ? rhythm->missed : 0);
 }
 
 void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& now)
 {
     const bool mortal = record.hasDeadline();
-    json.name("ttl_ms");
-    json.integerOrNull(mortal ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt);
-    writeOptionalTime(json, "expires_at", mortal ? std::optional(now.wallOf(record.deadline)) : std::nullopt);
-    writeOptionalTime(json, "first_seen", now.wallOf(record.firstSeen));
+    json.field("ttl_ms", mortal ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt);
+    json.timeField("expires_at", mortal ? std::optional(now.wallOf(record.deadline)) : std::nullopt);
+    json.timeField("first_seen", now.wallOf(record.firstSeen));
     // Without `at_most` beside it, the creation time of a token would pass for an observed acquisition.
     const bool isAcquisitionKnown = record.acquiredAt != unknownTime && record.acquiredAt == record.heldSince();
-    writeOptionalTime(
-        json, "acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
-    json.name("held_ms");
-    json.integer(qMax<qint64>(
-        0, record.isAgeFrozen() ? record.heldFor(now.steady).count() : now.wallMs - now.wallOf(record.heldSince())));
-    json.name("held_bound");
-    json.string(heldBoundName(record.heldBound(now.steady)));
-    json.name("held_proven");
-    json.boolean(record.isAgeProven());
-    json.name("idle_s");
-    json.integerOrNull(record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
-    json.name("renewals");
-    json.integer(record.renewals);
+    json.timeField("acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
+    json.field("held_ms",
+        qMax<qint64>(0,
+            record.isAgeFrozen() ? record.heldFor(now.steady).count() : now.wallMs - now.wallOf(record.heldSince())));
+    json.field("held_bound", heldBoundName(record.heldBound(now.steady)));
+    json.field("held_proven", record.isAgeProven());
+    json.field("idle_s", record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
+    json.field("renewals", record.renewals);
     writeRhythm(json, record.extras->rhythm.get(), now);
 }
 
 void writeSuspicions(JsonWriter& json, const LockRecord& record, const JsonInstant& now)
 {
-    json.name("suspicions");
-    json.beginArray();
+    json.beginArray("suspicions");
     for (const Suspicion& suspicion : suspicionsOf(record)) {
         json.beginObject();
-        json.name("kind");
-        json.string(suspicionName(suspicion.kind));
-        json.name("score");
-        json.number(suspicion.score / 100.0);
-        json.name("evidence");
-        json.string(suspicionEvidence(record, suspicion.kind, now.steady));
+        json.field("kind", suspicionName(suspicion.kind));
+        json.field("score", suspicion.score / 100.0);
+        json.field("evidence", suspicionEvidence(record, suspicion.kind, now.steady));
         json.endObject();
     }
     json.endArray();
@@ -151,21 +128,14 @@ void writeSuspicions(JsonWriter& json, const LockRecord& record, const JsonInsta
 void writeVerdict(JsonWriter& json, const LockRecord& record, SteadyTime now)
 {
     const Assessment verdict = assess(record, now);
-    json.name("liveness");
-    json.string(livenessName(verdict.liveness));
-    json.name("problem");
-    if (verdict.problem)
-        json.string(problemKindName(*verdict.problem));
-    else
-        json.null();
+    json.field("liveness", livenessName(verdict.liveness));
+    json.field("problem", verdict.problem ? std::optional(problemKindName(*verdict.problem)) : std::nullopt);
 }
 
 void writeQueue(JsonWriter& json, std::optional<qint64> waiters, std::optional<qint64> fence)
 {
-    json.name("waiters");
-    json.integerOrNull(waiters);
-    json.name("fence");
-    json.integerOrNull(fence);
+    json.field("waiters", waiters);
+    json.field("fence", fence);
 }
 
 /// A token that is no text is `{"token_base64":…}`; of a master that keeps its holder from us, `{}`.
@@ -185,8 +155,7 @@ void writeVote(JsonWriter& json, const LockVote& vote, bool isPast = false)
 
 void writeVotes(JsonWriter& json, const LockVotes* votes, const CommonPart& common, bool isPast)
 {
-    json.name("votes");
-    json.beginObject();
+    json.beginObject("votes");
     for (size_t i = 0; votes && i < votes->byNode.size(); ++i) {
         json.name(common.nodeName(quint16(i)));
         writeVote(json, votes->byNode[i], isPast);
@@ -197,8 +166,7 @@ void writeVotes(JsonWriter& json, const LockVotes* votes, const CommonPart& comm
 /// The same of a look.
 void writeVotes(JsonWriter& json, const QList<NodeLook>& nodes)
 {
-    json.name("votes");
-    json.beginObject();
+    json.beginObject("votes");
     for (const NodeLook& node : nodes) {
         json.name(node.node.toUtf8());
         writeVote(json, { node.exists && !node.error, node.hasToken, false, node.token });
@@ -209,12 +177,9 @@ void writeVotes(JsonWriter& json, const QList<NodeLook>& nodes)
 void writeNature(JsonWriter& json, FamilyId family, float confidence, const QByteArray& type, LockMode mode)
 {
     writeFamily(json, family);
-    json.name("confidence");
-    json.number(double(confidence));
-    json.name("type");
-    json.string(QByteArrayView(type));
-    json.name("mode");
-    json.string(lockModeName(mode));
+    json.field("confidence", double(confidence));
+    json.field("type", QByteArrayView(type));
+    json.field("mode", lockModeName(mode));
 }
 
 /// `count` of all, also where only some were read; `ttlMs` is that of the whole lock, for holders without one of their
@@ -222,23 +187,19 @@ void writeNature(JsonWriter& json, FamilyId family, float confidence, const QByt
 void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quint64 count, std::optional<qint64> ttlMs,
     qint64 passed, bool isPast = false)
 {
-    json.name("holders");
-    json.beginArray();
+    json.beginArray("holders");
     for (const LockHolder& holder : holders) {
         json.beginObject();
         if (isPast)
             writeHolderToken(json, isPast, true, holder.token);
         else
             json.bytes("token", holder.token);
-        json.name("ttl_ms");
-        json.integerOrNull(holder.ttlMs < 0 ? ttlMs : std::optional(qMax<qint64>(0, holder.ttlMs - passed)));
-        json.name("count");
-        json.integer(holder.count);
+        json.field("ttl_ms", holder.ttlMs < 0 ? ttlMs : std::optional(qMax<qint64>(0, holder.ttlMs - passed)));
+        json.field("count", holder.count);
         json.endObject();
     }
     json.endArray();
-    json.name("holder_count");
-    json.integer(qint64(std::max<quint64>(count, holders.size())));
+    json.field("holder_count", qint64(std::max<quint64>(count, holders.size())));
 }
 
 std::optional<qint64> countOrNull(qint64 count) { return count >= 0 ? std::optional(count) : std::nullopt; }
@@ -269,16 +230,13 @@ void writeLockFields(
     writeTimes(json, record, now);
     const std::optional<qint64> fence = record.hasToken && !isPast ? fenceOfToken(record.token) : std::nullopt;
     writeQueue(json, countOrNull(record.extras->waiters), isPast ? past->holder.fence : fence);
-    json.name("state");
-    json.string(contractState(record));
+    json.field("state", contractState(record));
     writeVotes(json, record.extras->votes.get(), common, isPast);
     writeSuspicions(json, record, now);
     writeVerdict(json, record, now.steady);
     if (record.extras->doubt) {
-        json.name("verdict");
-        json.string(isPossible(record) ? QLatin1StringView("possible") : QLatin1StringView("lock"));
-        json.name("doubt");
-        json.string(doubtText(record));
+        json.field("verdict", isPossible(record) ? QLatin1StringView("possible") : QLatin1StringView("lock"));
+        json.field("doubt", doubtText(record));
     }
 }
 
@@ -303,82 +261,60 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     const auto ttl = ttlOrNull(seen.ttlMs);
     writeHolders(json, seen.holders, seen.holderCount, ttl, 0);
     writeOwner(json, seen.owner);
-    json.name("ttl_ms");
-    json.integerOrNull(ttl);
-    writeOptionalTime(json, "expires_at", ttl ? std::optional(seen.atMs + *ttl) : std::nullopt);
-    writeOptionalTime(json, "first_seen", seen.atMs);
+    json.field("ttl_ms", ttl);
+    json.timeField("expires_at", ttl ? std::optional(seen.atMs + *ttl) : std::nullopt);
+    json.timeField("first_seen", seen.atMs);
     const HeldBound bound = seen.heldMs < 0 ? HeldBound::AtLeast : seen.heldBound;
-    writeOptionalTime(
-        json, "acquired_at", bound == HeldBound::AtLeast ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
-    json.name("held_ms");
-    json.integer(std::max<qint64>(seen.heldMs, 0));
-    json.name("held_bound");
-    json.string(heldBoundName(bound));
+    json.timeField("acquired_at", bound == HeldBound::AtLeast ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
+    json.field("held_ms", std::max<qint64>(seen.heldMs, 0));
+    json.field("held_bound", heldBoundName(bound));
     // A single read cannot prove an age that comes from the idle time.
-    json.name("held_proven");
-    json.boolean(seen.idleSeconds <= 1 || bound != HeldBound::AtLeast);
-    json.name("renewals");
-    json.integer(0);
+    json.field("held_proven", seen.idleSeconds <= 1 || bound != HeldBound::AtLeast);
+    json.field("renewals", 0);
     writeRhythm(json, nullptr, {});
     writeQueue(json, countOrNull(seen.waiters), seen.fence);
-    json.name("state");
-    json.string(lockStateName(lookedState(seen)));
+    json.field("state", lockStateName(lookedState(seen)));
     writeVotes(json, seen.nodes);
     writeSuspicions(json, seenOnce(seen), { seen.at, seen.atMs });
 }
 
 void writeWaiters(JsonWriter& json, const LockInspection& seen)
 {
-    json.name("waiters_reason");
-    json.stringOrNull(seen.waiters >= 0 ? QString() : seen.waitersReason);
-    json.name("first_waiters");
-    json.beginArray();
+    json.fieldOrNull("waiters_reason", seen.waiters >= 0 ? QString() : seen.waitersReason);
+    json.beginArray("first_waiters");
     for (const QByteArray& waiter : seen.firstWaiters) {
         json.beginObject();
         json.bytes("token", waiter);
         json.endObject();
     }
     json.endArray();
-    json.name("free_permits");
-    json.integerOrNull(seen.freePermits);
-    json.name("held");
-    json.boolean(seen.exists && seen.held);
+    json.field("free_permits", seen.freePermits);
+    json.field("held", seen.exists && seen.held);
 }
 
 void writeAuxiliaryFacts(JsonWriter& json, const LockInspection& seen)
 {
-    json.name("exists");
-    json.boolean(seen.exists);
-    json.name("value_bytes");
-    json.integer(seen.valueBytes);
-    json.name("idle_s");
-    json.integerOrNull(ttlOrNull(seen.idleSeconds));
-    json.name("rule");
-    json.string(seen.rule);
-    json.name("no_lock");
-    json.stringOrNull(seen.noLock);
-    json.name("doubt");
-    json.stringOrNull(seen.doubt);
+    json.field("exists", seen.exists);
+    json.field("value_bytes", seen.valueBytes);
+    json.field("idle_s", ttlOrNull(seen.idleSeconds));
+    json.field("rule", seen.rule);
+    json.fieldOrNull("no_lock", seen.noLock);
+    json.fieldOrNull("doubt", seen.doubt);
     writeWaiters(json, seen);
-    json.name("together");
-    json.beginArray();
+    json.beginArray("together");
     for (const QByteArray& key : seen.together) {
         json.beginObject();
         json.bytes("key", key);
         json.endObject();
     }
     json.endArray();
-    json.name("auxiliary");
-    json.beginArray();
+    json.beginArray("auxiliary");
     for (const AuxiliaryFound& found : seen.auxiliary) {
         json.beginObject();
         json.bytes("key", found.key);
-        json.name("role");
-        json.string(found.role);
-        json.name("type");
-        json.string(QByteArrayView(found.type));
-        json.name("ttl_ms");
-        json.integerOrNull(ttlOrNull(found.ttlMs));
+        json.field("role", found.role);
+        json.field("type", QByteArrayView(found.type));
+        json.field("ttl_ms", ttlOrNull(found.ttlMs));
         json.endObject();
     }
     json.endArray();
@@ -419,8 +355,7 @@ void writeLocks(JsonWriter& json, const LockSnapshot& snapshot, const QHash<quin
 {
     const JsonInstant now { snapshot.takenAt, snapshot.takenAtMs };
     const LockPieces pieces(snapshot, details);
-    json.name("locks");
-    json.beginArray();
+    json.beginArray("locks");
     JsonWriter second(false);
     WorkAhead ahead;
     for (size_t piece = 0; piece < pieces.count(); piece += 2) {
@@ -437,8 +372,7 @@ void writeLocks(JsonWriter& json, const LockSnapshot& snapshot, const QHash<quin
     json.endArray();
     writeServer(json, snapshot.status, now);
     writeOmissions(json, snapshot.status);
-    json.name("taken_at");
-    json.time(snapshot.takenAtMs);
+    json.timeField("taken_at", snapshot.takenAtMs);
 }
 
 } // namespace
@@ -468,8 +402,7 @@ void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const st
     JsonWriter json;
     json.beginObject();
     writeLocks(json, past.snapshot, &past.details, sink);
-    json.name("as_of");
-    json.time(past.snapshot.takenAtMs);
+    json.timeField("as_of", past.snapshot.takenAtMs);
     writeCoverage(json, coverage ? *coverage : coverageOf(past));
     if (!past.filters.isEmpty())
         writeFilters(json, "filters", past.filters);
@@ -483,28 +416,19 @@ QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool i
     const bool ofLock = event.kind != LockEventKind::Gap;
     JsonWriter json;
     json.beginObject();
-    json.name("at");
-    json.time(event.atMs);
-    json.name("event");
-    json.string(lockEventName(event.kind));
-    if (!ofLock) {
-        json.name("since");
-        json.time(event.sinceMs);
-    }
+    json.timeField("at", event.atMs);
+    json.field("event", lockEventName(event.kind));
+    if (!ofLock)
+        json.timeField("since", event.sinceMs);
     writeToken(json, "key", ofLock, event.key);
-    json.name("db");
-    json.integer(event.database);
-    json.name("node");
-    json.string(status.nodeName(event.node));
+    json.field("db", event.database);
+    json.field("node", status.nodeName(event.node));
     writeFamily(json, event.family);
     writeHolderToken(json, isPast, event.hasToken, event.token);
     writeToken(json, "previous_token", event.hasPreviousToken && !isPast, event.previousToken);
-    json.name("ttl_ms");
-    json.integerOrNull(ttlOrNull(event.ttlMs));
-    json.name("source");
-    json.string(lockEventSourceName(event.source));
-    json.name("certain");
-    json.boolean(event.certain);
+    json.field("ttl_ms", ttlOrNull(event.ttlMs));
+    json.field("source", lockEventSourceName(event.source));
+    json.field("certain", event.certain);
     writeEnding(json, event);
     json.endObject();
     return json.take();
@@ -514,14 +438,10 @@ QByteArray leftOutToJson(quint64 events, quint64 sinceStart, const Clock& clock)
 {
     JsonWriter json;
     json.beginObject();
-    json.name("at");
-    json.time(clock.wallNow().toMSecsSinceEpoch());
-    json.name("event");
-    json.string(QLatin1StringView("left_out"));
-    json.name("count");
-    json.integer(qint64(events));
-    json.name("total");
-    json.integer(qint64(sinceStart));
+    json.timeField("at", clock.wallNow().toMSecsSinceEpoch());
+    json.field("event", QLatin1StringView("left_out"));
+    json.field("count", qint64(events));
+    json.field("total", qint64(sinceStart));
     json.endObject();
     return json.take();
 }

@@ -14,14 +14,10 @@ namespace {
 
 void writeError(JsonWriter& json, const Error& error)
 {
-    json.name("error");
-    json.beginObject();
-    json.name("code");
-    json.string(errorName(error.kind));
-    json.name("message");
-    json.string(errorMessage(error));
-    json.name("hint");
-    json.string(errorHint(error));
+    json.beginObject("error");
+    json.field("code", errorName(error.kind));
+    json.field("message", errorMessage(error));
+    json.field("hint", errorHint(error));
     writeTrouble(json, error);
     json.endObject();
 }
@@ -40,23 +36,19 @@ bool mayBeTakenOver(const ForceReleaseResult& result)
 /// What a look found after an outcome that stayed unknown.
 void writeAfterwards(JsonWriter& json, const std::optional<LockInspection>& seen)
 {
-    json.name("afterwards");
     if (!seen)
-        return json.null();
-    json.beginObject();
-    json.name("exists");
-    json.boolean(seen->exists);
+        return json.field("afterwards", std::nullopt);
+    json.beginObject("afterwards");
+    json.field("exists", seen->exists);
     writeToken(json, "token", seen->exists && seen->hasToken, seen->token);
-    json.name("ttl_ms");
-    json.integerOrNull(ttlOrNull(seen->ttlMs));
+    json.field("ttl_ms", ttlOrNull(seen->ttlMs));
     json.endObject();
 }
 
 void writeActDetails(JsonWriter& json, const ForceReleaseResult& result)
 {
     const bool leased = result.outcome == ReleaseOutcome::Done || result.outcome == ReleaseOutcome::Unneeded;
-    json.name("old_ttl_ms");
-    json.integerOrNull(leased && result.oldTtlMs >= 0 ? std::optional(result.oldTtlMs) : std::nullopt);
+    json.field("old_ttl_ms", leased && result.oldTtlMs >= 0 ? std::optional(result.oldTtlMs) : std::nullopt);
     if (result.target.act == LockAct::TakeOver)
         writeToken(json, "operator_token", mayBeTakenOver(result), result.target.newToken);
 }
@@ -66,8 +58,7 @@ void writeLeft(JsonWriter& json, const QList<QByteArray>& keys)
 {
     if (keys.isEmpty())
         return;
-    json.name("left");
-    json.beginArray();
+    json.beginArray("left");
     for (const QByteArray& key : keys) {
         json.beginObject();
         json.bytes("key", key);
@@ -78,17 +69,13 @@ void writeLeft(JsonWriter& json, const QList<QByteArray>& keys)
 
 void writeNext(JsonWriter& json, const std::optional<NextHolder>& next)
 {
-    json.name("next_holder");
     if (!next)
-        return json.null();
-    json.beginObject();
-    json.name("kind");
-    json.string(nextHolderName(next->kind));
+        return json.field("next_holder", std::nullopt);
+    json.beginObject("next_holder");
+    json.field("kind", nextHolderName(next->kind));
     writeToken(json, "token", !next->token.isEmpty(), next->token);
-    json.name("after_ms");
-    json.integerOrNull(next->afterMs >= 0 ? std::optional(next->afterMs) : std::nullopt);
-    json.name("watched_ms");
-    json.integer(next->watchedMs);
+    json.field("after_ms", next->afterMs >= 0 ? std::optional(next->afterMs) : std::nullopt);
+    json.field("watched_ms", next->watchedMs);
     json.endObject();
 }
 
@@ -97,17 +84,13 @@ void writeNodeResults(JsonWriter& json, const QList<NodeRelease>& nodes)
 {
     if (nodes.isEmpty())
         return;
-    json.name("nodes");
-    json.beginArray();
+    json.beginArray("nodes");
     for (const NodeRelease& node : nodes) {
         json.beginObject();
-        json.name("node");
-        json.string(node.node);
-        json.name("outcome");
-        json.string(releaseOutcomeName(node.outcome));
+        json.field("node", node.node);
+        json.field("outcome", releaseOutcomeName(node.outcome));
         writeToken(json, "token", !node.token.isEmpty(), node.token);
-        json.name("error");
-        json.stringOrNull(node.error ? errorMessage(*node.error) : QString());
+        json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
         json.endObject();
     }
     json.endArray();
@@ -121,28 +104,23 @@ QByteArray releaseResultToJson(const ForceReleaseResult& result)
     json.beginObject();
     json.bytes("key", result.target.key);
     writeFamily(json, result.target.family);
-    json.name("outcome");
-    json.string(releaseOutcomeName(result.outcome));
+    json.field("outcome", releaseOutcomeName(result.outcome));
     const bool tokenKnown = result.outcome == ReleaseOutcome::Released || result.outcome == ReleaseOutcome::Done
         || result.outcome == ReleaseOutcome::Unneeded || result.outcome == ReleaseOutcome::HolderChanged;
     writeToken(json, "token", tokenKnown, result.token);
-    json.name("act");
-    json.string(lockActName(result.target.act));
+    json.field("act", lockActName(result.target.act));
     if (result.target.act != LockAct::Release)
         writeActDetails(json, result);
     writeLeft(json, result.left);
     writeNodeResults(json, result.nodes);
     writeNext(json, result.next);
     writeAfterwards(json, result.afterwards);
-    json.name("audit_id");
-    json.integerOrNull(result.auditId > 0 ? std::optional(result.auditId) : std::nullopt);
-    json.name("no_way_back");
-    json.stringOrNull(result.noWayBack);
+    json.field("audit_id", result.auditId > 0 ? std::optional(result.auditId) : std::nullopt);
+    json.fieldOrNull("no_way_back", result.noWayBack);
     if (result.error) {
         writeError(json, *result.error);
     } else {
-        json.name("error");
-        json.null();
+        json.field("error", std::nullopt);
     }
     json.endObject();
     return json.take();

@@ -30,18 +30,13 @@ QString releasedNodesText(const QList<NodeRelease>& nodes)
 
 void writeReleasedNodes(JsonWriter& json, const QList<NodeRelease>& nodes)
 {
-    json.name("nodes");
-    json.beginArray();
+    json.beginArray("nodes");
     for (const NodeRelease& node : nodes) {
         json.beginObject();
-        json.name("node");
-        json.string(node.node);
-        json.name("outcome");
-        json.string(releaseOutcomeName(node.outcome));
-        json.name("found_fingerprint");
-        node.token.isEmpty() ? json.null() : json.string(fingerprintOf(node.token));
-        json.name("error");
-        json.stringOrNull(node.error ? errorMessage(*node.error) : QString());
+        json.field("node", node.node);
+        json.field("outcome", releaseOutcomeName(node.outcome));
+        json.field("found_fingerprint", node.token.isEmpty() ? std::nullopt : std::optional(fingerprintOf(node.token)));
+        json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
         json.endObject();
     }
     json.endArray();
@@ -73,30 +68,23 @@ QByteArray releaseReportCsv(const ForceReleaseRequest& request, const QList<Forc
 QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<ForceReleaseResult>& results)
 {
     JsonWriter json;
-    const auto text = [&json](const char* name, const QString& value) {
-        json.name(name);
-        json.stringOrNull(value);
-    };
     json.beginObject();
-    json.name("at");
-    json.time(QDateTime::currentMSecsSinceEpoch());
-    text("reason", request.reason);
-    text("ticket", request.ticket);
-    json.name("results");
-    json.beginArray();
+    json.timeField("at", QDateTime::currentMSecsSinceEpoch());
+    json.fieldOrNull("reason", request.reason);
+    json.fieldOrNull("ticket", request.ticket);
+    json.beginArray("results");
     for (const ForceReleaseResult& result : results) {
         json.beginObject();
         json.bytes("key", result.target.key);
-        text("family", FamilyRegistry::instance().name(result.target.family));
-        text("act", lockActName(result.target.act));
-        text("outcome", releaseOutcomeName(result.outcome));
-        text("expected_fingerprint", fingerprintOf(result.target.expectedToken));
-        text("found_fingerprint", fingerprintOf(result.token));
-        text("error", result.error ? errorMessage(*result.error) : QString());
-        text("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
-        text("next_fingerprint", result.next ? fingerprintOf(result.next->token) : QString());
-        json.name("next_after_ms");
-        json.integerOrNull(
+        json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
+        json.fieldOrNull("act", lockActName(result.target.act));
+        json.fieldOrNull("outcome", releaseOutcomeName(result.outcome));
+        json.fieldOrNull("expected_fingerprint", fingerprintOf(result.target.expectedToken));
+        json.fieldOrNull("found_fingerprint", fingerprintOf(result.token));
+        json.fieldOrNull("error", result.error ? errorMessage(*result.error) : QString());
+        json.fieldOrNull("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
+        json.fieldOrNull("next_fingerprint", result.next ? fingerprintOf(result.next->token) : QString());
+        json.field("next_after_ms",
             result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
         writeReleasedNodes(json, result.nodes);
         json.endObject();

@@ -14,19 +14,15 @@ namespace lockscope {
 
 void writeFamily(JsonWriter& json, FamilyId family)
 {
-    json.name("family");
-    if (family == FamilyId::None)
-        json.null();
-    else
-        json.string(FamilyRegistry::instance().name(family));
+    json.field(
+        "family", family == FamilyId::None ? std::nullopt : std::optional(FamilyRegistry::instance().name(family)));
 }
 
 void writeToken(JsonWriter& json, const char* name, bool known, const QByteArray& token)
 {
     if (known)
         return json.bytes(name, token);
-    json.name(name);
-    json.null();
+    json.field(name, std::nullopt);
 }
 
 std::optional<qint64> ttlOrNull(qint64 ttlMs)
@@ -36,8 +32,7 @@ std::optional<qint64> ttlOrNull(qint64 ttlMs)
 
 void writeKeys(JsonWriter& json, const char* name, const QList<QByteArray>& keys)
 {
-    json.name(name);
-    json.beginArray();
+    json.beginArray(name);
     for (const QByteArray& key : keys) {
         if (isUtf8(key)) {
             json.string(QByteArrayView(key));
@@ -50,57 +45,34 @@ void writeKeys(JsonWriter& json, const char* name, const QList<QByteArray>& keys
     json.endArray();
 }
 
-void writeOptionalTime(JsonWriter& json, const char* name, std::optional<qint64> epochMs)
-{
-    json.name(name);
-    if (epochMs)
-        json.time(*epochMs);
-    else
-        json.null();
-}
-
 namespace {
-
-void writeCount(JsonWriter& json, const char* name, quint64 count)
-{
-    json.name(name);
-    json.integer(qint64(count));
-}
 
 void writeListening(JsonWriter& json, const WatchStatus& status)
 {
-    json.name("listening");
-    json.string(listenModeName(status.listening));
-    json.name("listen");
-    json.string(listenChoiceName(status.listenChoice));
-    json.name("blind_spots");
-    json.beginArray();
+    json.field("listening", listenModeName(status.listening));
+    json.field("listen", listenChoiceName(status.listenChoice));
+    json.beginArray("blind_spots");
     for (const ListenLimit spot : listenLimits(status.listening, status.eventsDeferred > 0))
         json.string(listenLimitName(spot));
     json.endArray();
-    writeCount(json, "events_total", status.eventsTotal);
-    writeCount(json, "events_merged", status.eventsMerged);
-    writeCount(json, "events_deferred", status.eventsDeferred);
-    writeCount(json, "verify_backlog", status.verifyBacklog);
-    json.name("budget_keys_per_s");
-    json.integerOrNull(status.budgetKeysPerSecond > 0 ? std::optional(qint64(std::llround(status.budgetKeysPerSecond)))
-                                                      : std::nullopt);
+    json.field("events_total", status.eventsTotal);
+    json.field("events_merged", status.eventsMerged);
+    json.field("events_deferred", status.eventsDeferred);
+    json.field("verify_backlog", status.verifyBacklog);
+    json.field("budget_keys_per_s",
+        status.budgetKeysPerSecond > 0 ? std::optional(qint64(std::llround(status.budgetKeysPerSecond)))
+                                       : std::nullopt);
 }
 
 void writeCompleteness(JsonWriter& json, const WatchStatus& status, const JsonInstant& now)
 {
     const Completeness& whole = status.completeness;
-    json.name("complete");
-    json.boolean(coverageOf(status).isComplete());
-    writeOptionalTime(
-        json, "completed_at", whole.completedAt ? std::optional(now.wallOf(*whole.completedAt)) : std::nullopt);
-    json.name("pass_ms");
-    json.integer(whole.passTime.count());
-    json.name("keys_scanned");
-    json.integer(qint64(whole.keysScanned));
-    json.name("keys_expected");
-    json.integer(qint64(whole.keysExpected));
-    writeOptionalTime(json, "gap_since", status.gapOpen ? std::optional(status.gapSinceMs) : std::nullopt);
+    json.field("complete", coverageOf(status).isComplete());
+    json.timeField("completed_at", whole.completedAt ? std::optional(now.wallOf(*whole.completedAt)) : std::nullopt);
+    json.field("pass_ms", whole.passTime.count());
+    json.field("keys_scanned", qint64(whole.keysScanned));
+    json.field("keys_expected", qint64(whole.keysExpected));
+    json.timeField("gap_since", status.gapOpen ? std::optional(status.gapSinceMs) : std::nullopt);
 }
 
 /// A script names the version that it was taken from, but other versions of the library usually send it too.
@@ -113,15 +85,12 @@ QString possibleVersions(const FoundFingerprint& found)
 
 void writeFingerprints(JsonWriter& json, const QList<FoundFingerprint>& fingerprints)
 {
-    json.name("fingerprints");
-    json.beginArray();
+    json.beginArray("fingerprints");
     for (const FoundFingerprint& found : fingerprints) {
         json.beginObject();
         writeFamily(json, found.family);
-        json.name("script");
-        json.string(QString::fromUtf8(found.script));
-        json.name("version");
-        json.string(possibleVersions(found));
+        json.field("script", QString::fromUtf8(found.script));
+        json.field("version", possibleVersions(found));
         json.endObject();
     }
     json.endArray();
@@ -144,8 +113,7 @@ QLatin1StringView linkName(LinkState link)
 
 void writeDatabases(JsonWriter& json, const WatchStatus& status)
 {
-    json.name("dbs");
-    json.beginArray();
+    json.beginArray("dbs");
     if (status.databases.isEmpty())
         json.integer(status.database);
     for (const qint32 database : status.databases)
@@ -155,52 +123,35 @@ void writeDatabases(JsonWriter& json, const WatchStatus& status)
 
 void writeScan(JsonWriter& json, const ScanSource& scan)
 {
-    json.name("scan");
-    json.beginObject();
-    json.name("wanted");
-    json.string(scan.wanted ? QLatin1StringView("replica") : QLatin1StringView("master"));
-    json.name("replica");
-    json.stringOrNull(scan.replica);
-    json.name("lag_bytes");
-    json.integerOrNull(scan.lagBytes);
-    json.name("lag_s");
-    json.integerOrNull(scan.lagSeconds);
-    json.name("master_silent_s");
-    json.integerOrNull(scan.silentSeconds);
-    json.name("why_master");
-    json.stringOrNull(scan.whyMaster);
+    json.beginObject("scan");
+    json.field("wanted", scan.wanted ? QLatin1StringView("replica") : QLatin1StringView("master"));
+    json.fieldOrNull("replica", scan.replica);
+    json.field("lag_bytes", scan.lagBytes);
+    json.field("lag_s", scan.lagSeconds);
+    json.field("master_silent_s", scan.silentSeconds);
+    json.fieldOrNull("why_master", scan.whyMaster);
     json.endObject();
 }
 
 void writeNodeState(JsonWriter& json, const NodeStatus& node)
 {
     json.beginObject();
-    json.name("node");
-    json.string(node.name);
-    json.name("link");
-    json.string(linkName(node.link));
-    json.name("complete");
-    json.boolean(node.completeness.complete && node.unreadable == 0);
-    json.name("listening");
-    json.string(listenModeName(node.listening));
-    json.name("flavour");
-    json.string(QString::fromUtf8(node.flavour));
-    json.name("version");
-    json.string(QString::fromUtf8(node.version));
-    json.name("role");
-    json.string(QString::fromUtf8(node.role));
+    json.field("node", node.name);
+    json.field("link", linkName(node.link));
+    json.field("complete", node.completeness.complete && node.unreadable == 0);
+    json.field("listening", listenModeName(node.listening));
+    json.field("flavour", QString::fromUtf8(node.flavour));
+    json.field("version", QString::fromUtf8(node.version));
+    json.field("role", QString::fromUtf8(node.role));
     writeScan(json, node.scan);
-    json.name("clock_offset_ms");
-    json.integerOrNull(node.clockOffset ? std::optional(qint64(node.clockOffset->count())) : std::nullopt);
-    json.name("error");
-    json.stringOrNull(node.error ? errorMessage(*node.error) : QString());
+    json.field("clock_offset_ms", node.clockOffset ? std::optional(qint64(node.clockOffset->count())) : std::nullopt);
+    json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
     json.endObject();
 }
 
 void writeNodeStates(JsonWriter& json, const WatchStatus& status)
 {
-    json.name("node_states");
-    json.beginArray();
+    json.beginArray("node_states");
     for (const NodeStatus& node : status.nodes) {
         if (node.isMember)
             writeNodeState(json, node);
@@ -211,16 +162,12 @@ void writeNodeStates(JsonWriter& json, const WatchStatus& status)
 /// What the server says of itself that an operator must know.
 void writeTroubles(JsonWriter& json, const QList<Error>& troubles)
 {
-    json.name("troubles");
-    json.beginArray();
+    json.beginArray("troubles");
     for (const Error& trouble : troubles) {
         json.beginObject();
-        json.name("node");
-        json.string(trouble.endpoint);
-        json.name("message");
-        json.string(errorMessage(trouble));
-        json.name("hint");
-        json.string(errorHint(trouble));
+        json.field("node", trouble.endpoint);
+        json.field("message", errorMessage(trouble));
+        json.field("hint", errorHint(trouble));
         writeTrouble(json, trouble);
         json.endObject();
     }
@@ -239,37 +186,31 @@ bool isCount(const QByteArray& name, const QString& value)
 
 void writeOwner(JsonWriter& json, const QList<OwnerHint>& hints)
 {
-    json.name("owner");
-    json.beginObject();
+    json.beginObject("owner");
     for (const OwnerHint& hint : hints) {
-        json.name(hint.name);
         if (isCount(hint.name, hint.value))
-            json.integer(hint.value.toLongLong());
+            json.field(hint.name, hint.value.toLongLong());
         else
-            json.string(hint.value);
+            json.field(hint.name, hint.value);
     }
     json.endObject();
 }
 
 void writeOmissions(JsonWriter& json, const WatchStatus& status)
 {
-    writeCount(json, "possible", status.possible);
-    writeCount(json, "sampled_out", status.sampledOut);
-    writeCount(json, "unreadable", status.unreadable);
+    json.field("possible", status.possible);
+    json.field("sampled_out", status.sampledOut);
+    json.field("unreadable", status.unreadable);
     writeKeys(json, "unreadable_keys", status.unreadableKeys);
-    json.name("dbs_left_out");
-    json.beginArray();
+    json.beginArray("dbs_left_out");
     for (const qint32 database : status.databasesLeftOut)
         json.integer(database);
     json.endArray();
-    json.name("dbs_with_keys");
-    json.beginArray();
+    json.beginArray("dbs_with_keys");
     for (const DatabaseKeys& found : status.elsewhere) {
         json.beginObject();
-        json.name("db");
-        json.integer(found.database);
-        json.name("keys");
-        json.integer(qint64(found.keys));
+        json.field("db", found.database);
+        json.field("keys", qint64(found.keys));
         json.endObject();
     }
     json.endArray();
@@ -278,10 +219,8 @@ void writeOmissions(JsonWriter& json, const WatchStatus& status)
 void writeTrouble(JsonWriter& json, const Error& error)
 {
     const Diagnosis diagnosis = diagnose(error);
-    json.name("trouble");
-    json.stringOrNull(QString(troubleName(diagnosis.trouble)));
-    json.name("commands");
-    json.beginArray();
+    json.fieldOrNull("trouble", QString(troubleName(diagnosis.trouble)));
+    json.beginArray("commands");
     for (const QString& command : diagnosis.commands)
         json.string(command);
     json.endArray();
@@ -289,34 +228,25 @@ void writeTrouble(JsonWriter& json, const Error& error)
 
 void writeServer(JsonWriter& json, const WatchStatus& status, const JsonInstant& now)
 {
-    json.name("server");
-    json.beginObject();
-    json.name("nodes");
-    json.beginArray();
+    json.beginObject("server");
+    json.beginArray("nodes");
     for (const NodeStatus& node : status.nodes) {
         if (node.isMember)
             json.string(node.name);
     }
     json.endArray();
-    json.name("followed_from");
-    json.stringOrNull(status.followedFrom);
-    json.name("db");
-    json.integer(status.database);
+    json.fieldOrNull("followed_from", status.followedFrom);
+    json.field("db", status.database);
     writeDatabases(json, status);
-    json.name("quorum");
-    json.integerOrNull(status.quorum > 0 ? std::optional(qint64(status.quorum)) : std::nullopt);
+    json.field("quorum", status.quorum > 0 ? std::optional(qint64(status.quorum)) : std::nullopt);
     writeNodeStates(json, status);
     writeTroubles(json, status.troubles);
-    json.name("flavour");
-    json.string(QString::fromUtf8(status.serverFlavour));
-    json.name("version");
-    json.string(QString::fromUtf8(status.serverVersion));
-    json.name("role");
-    json.string(QString::fromUtf8(status.serverRole));
+    json.field("flavour", QString::fromUtf8(status.serverFlavour));
+    json.field("version", QString::fromUtf8(status.serverVersion));
+    json.field("role", QString::fromUtf8(status.serverRole));
     writeListening(json, status);
     writeScan(json, status.scan);
-    json.name("read_only");
-    json.boolean(status.readOnly);
+    json.field("read_only", status.readOnly);
     writeFingerprints(json, status.fingerprints);
     writeCompleteness(json, status, now);
     json.endObject();

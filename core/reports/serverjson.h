@@ -30,7 +30,6 @@ void writeToken(JsonWriter& json, const char* name, bool known, const QByteArray
 void writeKeys(JsonWriter& json, const char* name, const QList<QByteArray>& keys);
 /// Nothing for what never ends; never more than the contract's largest.
 [[nodiscard]] std::optional<qint64> ttlOrNull(qint64 ttlMs);
-void writeOptionalTime(JsonWriter& json, const char* name, std::optional<qint64> epochMs);
 /// What diagnose() makes of it, for programs: `trouble` and `commands`.
 void writeTrouble(JsonWriter& json, const Error& error);
 /// The field `server`: what was asked, how complete the picture is, and how each node fares.

@@ -14,33 +14,22 @@ QString tracedUtf8(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fr
 
 void writeTracedClient(JsonWriter& json, const TracedClient& client)
 {
-    json.name("addr");
-    json.string(tracedUtf8(client.address));
-    json.name("name");
-    json.stringOrNull(client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
-    json.name("host");
-    json.stringOrNull(client.host);
-    json.name("client_name");
-    json.stringOrNull(tracedUtf8(client.name));
-    json.name("library");
-    json.stringOrNull(tracedUtf8(client.library));
-    json.name("thread");
-    json.stringOrNull(tracedUtf8(client.thread));
+    json.field("addr", tracedUtf8(client.address));
+    json.fieldOrNull("name", client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
+    json.fieldOrNull("host", client.host);
+    json.fieldOrNull("client_name", tracedUtf8(client.name));
+    json.fieldOrNull("library", tracedUtf8(client.library));
+    json.fieldOrNull("thread", tracedUtf8(client.thread));
 }
 
 void writeTracedTime(JsonWriter& json, QByteArrayView name, qint64 epochMs)
 {
-    json.name(name);
-    if (epochMs > 0)
-        json.time(epochMs);
-    else
-        json.null();
+    json.timeField(name, epochMs > 0 ? std::optional(epochMs) : std::nullopt);
 }
 
 void writeTracedCount(JsonWriter& json, QByteArrayView name, qint64 count)
 {
-    json.name(name);
-    json.integerOrNull(count < 0 ? std::nullopt : std::optional(count));
+    json.field(name, count < 0 ? std::nullopt : std::optional(count));
 }
 
 void writeTracedHolder(JsonWriter& json, const TracedHolder& holder)
@@ -58,20 +47,17 @@ void writeTracedClients(JsonWriter& json, const TracedLock& lock)
         json.null();
     else
         writeTracedHolder(json, lock.holders.first());
-    json.name("holders");
-    json.beginArray();
+    json.beginArray("holders");
     for (const TracedHolder& holder : lock.holders)
         writeTracedHolder(json, holder);
     json.endArray();
-    json.name("waiters");
-    json.beginArray();
+    json.beginArray("waiters");
     for (const TracedWaiter& waiter : lock.waiters) {
         json.beginObject();
         writeTracedClient(json, waiter.client);
         writeTracedCount(json, "attempts", waiter.attempts);
         writeTracedCount(json, "waiting_ms", waiter.waitingMs);
-        json.name("style");
-        json.string(QLatin1StringView(styles[size_t(waiter.style)]));
+        json.field("style", QLatin1StringView(styles[size_t(waiter.style)]));
         json.endObject();
     }
     json.endArray();
@@ -83,17 +69,13 @@ void writeTracedLock(JsonWriter& json, const TracedLock& lock)
     json.beginObject();
     json.bytes("key", lock.key);
     writeTracedCount(json, "db", lock.database);
-    json.name("node");
-    json.stringOrNull(lock.node);
-    json.name("family");
-    json.stringOrNull(lock.family);
-    json.name("recognised");
-    json.boolean(lock.isRecognised);
-    json.name("state");
-    json.string(QLatin1StringView(states[size_t(lock.state)]));
+    json.fieldOrNull("node", lock.node);
+    json.fieldOrNull("family", lock.family);
+    json.field("recognised", lock.isRecognised);
+    json.field("state", QLatin1StringView(states[size_t(lock.state)]));
     writeTracedCount(json, "held_ms", lock.heldMs.value_or(-1));
-    json.name("held_bound");
-    json.stringOrNull(lock.heldMs ? QString::fromLatin1(lock.isHeldExact ? "exact" : "at_least") : QString());
+    json.fieldOrNull(
+        "held_bound", lock.heldMs ? QString::fromLatin1(lock.isHeldExact ? "exact" : "at_least") : QString());
     writeTracedCount(json, "ttl_ms", lock.ttlMs.value_or(-1));
     writeTracedCount(json, "idle_s", lock.idleSeconds);
     writeTracedCount(json, "acquisitions", lock.acquisitions);
@@ -106,8 +88,7 @@ void writeTracedLock(JsonWriter& json, const TracedLock& lock)
 
 void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<TracedClient>& clients)
 {
-    json.name(name);
-    json.beginArray();
+    json.beginArray(name);
     for (const TracedClient& client : clients)
         json.string(tracedUtf8(client.address));
     json.endArray();
@@ -116,26 +97,19 @@ void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<Tra
 void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
 {
     json.beginObject();
-    json.name("kind");
-    json.string(traceKindName(finding.kind));
-    json.name("severity");
-    json.string(traceSeverityName(finding.severity));
-    json.name("certainty");
-    json.string(traceCertaintyName(finding.certainty));
-    json.name("keys");
-    json.beginArray();
+    json.field("kind", traceKindName(finding.kind));
+    json.field("severity", traceSeverityName(finding.severity));
+    json.field("certainty", traceCertaintyName(finding.certainty));
+    json.beginArray("keys");
     for (const QByteArray& key : finding.keys)
         json.string(tracedUtf8(key));
     json.endArray();
     writeTracedAddresses(json, "clients", finding.clients);
     writeTracedAddresses(json, "victims", finding.victims);
     writeTracedCount(json, "count", finding.count);
-    json.name("evidence");
-    json.string(finding.evidence);
-    json.name("fix");
-    json.string(finding.fix);
-    json.name("cycle");
-    json.beginArray();
+    json.field("evidence", finding.evidence);
+    json.field("fix", finding.fix);
+    json.beginArray("cycle");
     for (const DeadlockStep& step : finding.cycle) {
         json.beginObject();
         writeTracedClient(json, step.client);
@@ -149,8 +123,7 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
 
 void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& texts)
 {
-    json.name(name);
-    json.beginArray();
+    json.beginArray(name);
     for (const QString& text : texts)
         json.string(text);
     json.endArray();
@@ -161,28 +134,20 @@ void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& 
 void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder)
 {
     writeTracedClient(json, holder.client);
-    json.name("certainty");
-    json.string(traceCertaintyName(holder.certainty));
+    json.field("certainty", traceCertaintyName(holder.certainty));
     writeTracedTime(json, "last_active_at", holder.lastActiveMs);
     writeTracedTime(json, "last_renewed_at", holder.lastRenewedMs);
-    json.name("connected");
-    if (holder.isConnected)
-        json.boolean(*holder.isConnected);
-    else
-        json.null();
+    json.field("connected", holder.isConnected);
 }
 
 QByteArray traceToJson(const TraceReport& report)
 {
     JsonWriter json;
     json.beginObject();
-    json.name("complete");
-    json.boolean(report.isComplete());
+    json.field("complete", report.isComplete());
     writeBlindSpots(json, report.coverage);
-    json.name("stopped_because");
-    json.stringOrNull(traceStopName(report.stop));
-    json.name("stop_detail");
-    json.stringOrNull(report.stopDetail);
+    json.fieldOrNull("stopped_because", traceStopName(report.stop));
+    json.fieldOrNull("stop_detail", report.stopDetail);
     writeTracedTime(json, "started_at", report.startedMs);
     writeTracedCount(json, "duration_ms", report.durationMs);
     writeTracedTexts(json, "nodes", report.nodes);
@@ -191,13 +156,11 @@ QByteArray traceToJson(const TraceReport& report)
     writeTracedCount(json, "skipped_lines", report.skippedLines);
     writeTracedCount(json, "omitted_locks", report.omittedLocks);
     writeTracedCount(json, "audit_id", report.auditId > 0 ? report.auditId : -1);
-    json.name("locks");
-    json.beginArray();
+    json.beginArray("locks");
     for (const TracedLock& lock : report.locks)
         writeTracedLock(json, lock);
     json.endArray();
-    json.name("findings");
-    json.beginArray();
+    json.beginArray("findings");
     for (const TraceFinding& finding : report.findings)
         writeTraceFinding(json, finding);
     json.endArray();

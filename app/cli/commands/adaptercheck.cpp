@@ -29,20 +29,14 @@ QByteArray adapterCheckJson(const AdapterCheckReport& report)
 {
     JsonWriter json;
     json.beginObject();
-    json.name("passed");
-    json.boolean(adapterCheckStatus(report) == 0);
-    json.name("adapter_name");
-    json.stringOrNull(report.name);
-    json.name("steps");
-    json.beginArray();
+    json.field("passed", adapterCheckStatus(report) == 0);
+    json.fieldOrNull("adapter_name", report.name);
+    json.beginArray("steps");
     for (const AdapterCheckStep& step : report.steps) {
         json.beginObject();
-        json.name("step");
-        json.string(adapterStepName(step.kind));
-        json.name("outcome");
-        json.string(adapterOutcomeName(step.outcome));
-        json.name("message");
-        json.string(step.text);
+        json.field("step", adapterStepName(step.kind));
+        json.field("outcome", adapterOutcomeName(step.outcome));
+        json.field("message", step.text);
         json.endObject();
     }
     json.endArray();

@@ -88,17 +88,10 @@ void AskCommand::tell(Session& session, const AskReport& report, std::optional<b
     json.beginObject();
     json.bytes("key", invocation().key());
     json.bytes("channel", report.channel);
-    json.name("listeners");
-    json.integer(report.listeners);
-    json.name("nodes");
-    json.integer(report.nodes);
-    json.name("nodes_counted");
-    json.integer(report.nodesCounted);
-    json.name("let_go");
-    if (hasLetGo)
-        json.boolean(*hasLetGo);
-    else
-        json.null();
+    json.field("listeners", report.listeners);
+    json.field("nodes", report.nodes);
+    json.field("nodes_counted", report.nodesCounted);
+    json.field("let_go", hasLetGo);
     json.endObject();
     session.write(json.take() + '\n');
 }

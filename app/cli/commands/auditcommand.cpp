@@ -207,10 +207,8 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
     }
     JsonWriter json;
     json.beginObject();
-    json.name("exported");
-    json.integer(*written);
-    json.name("file");
-    json.string(m_exportFile);
+    json.field("exported", *written);
+    json.field("file", m_exportFile);
     json.endObject();
     session.write(json.take() + '\n');
     return 0;

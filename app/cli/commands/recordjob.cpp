@@ -189,18 +189,12 @@ void RecordJob::conclude() const
                         .arg(durationText(length), m_totals.file));
     JsonWriter json;
     json.beginObject();
-    if (!m_name.isEmpty()) {
-        json.name("deployment");
-        json.string(m_name);
-    }
-    json.name("file");
-    json.string(m_totals.file);
-    json.name("events");
-    json.integer(qint64(m_totals.events));
-    json.name("bytes");
-    json.integer(m_totals.fileBytes);
-    json.name("since");
-    json.time(m_totals.sinceMs);
+    if (!m_name.isEmpty())
+        json.field("deployment", m_name);
+    json.field("file", m_totals.file);
+    json.field("events", qint64(m_totals.events));
+    json.field("bytes", m_totals.fileBytes);
+    json.timeField("since", m_totals.sinceMs);
     json.endObject();
     m_session.write(json.take() + '\n');
 }

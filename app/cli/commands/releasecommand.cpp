@@ -52,8 +52,7 @@ Result<int> ReleaseCommand::run(Session& session)
     JsonWriter json;
     json.beginObject();
     json.bytes("key", invocation().key());
-    json.name("outcome");
-    json.string(QByteArrayView("released"));
+    json.field("outcome", QByteArrayView("released"));
     json.endObject();
     session.write(json.take() + '\n');
     return 0;

@@ -37,14 +37,10 @@ int refuseTrace(Session& session, const QString& risks)
     }
     JsonWriter json;
     json.beginObject();
-    json.name("error");
-    json.beginObject();
-    json.name("code");
-    json.string(QLatin1StringView("trace_unsafe"));
-    json.name("message");
-    json.string(risks);
-    json.name("hint");
-    json.string(hint);
+    json.beginObject("error");
+    json.field("code", QLatin1StringView("trace_unsafe"));
+    json.field("message", risks);
+    json.field("hint", hint);
     json.endObject();
     json.endObject();
     session.streams().err->write(json.take() + '\n');

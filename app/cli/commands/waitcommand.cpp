@@ -100,10 +100,8 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         JsonWriter json;
         json.beginObject();
         json.bytes("key", invocation().key());
-        json.name("free");
-        json.boolean(isFree);
-        json.name("waited_ms");
-        json.integer(waited().count());
+        json.field("free", isFree);
+        json.field("waited_ms", waited().count());
         writeCoverage(json, coverage);
         json.endObject();
         session.write(json.take() + '\n');

@@ -32,15 +32,11 @@ QByteArray votesText(const AcquireGrant& grant)
 /// Node → token or null, as in the JSON of a lock.
 void writeVotes(JsonWriter& writer, const AcquireGrant& grant)
 {
-    writer.name("votes");
-    writer.beginObject();
-    for (const NodeAnswer& node : grant.nodes) {
-        writer.name(node.node.toUtf8());
-        if (node.vote == NodeVote::Yes && isUtf8(grant.token))
-            writer.string(QByteArrayView(grant.token));
-        else
-            writer.null();
-    }
+    writer.beginObject("votes");
+    for (const NodeAnswer& node : grant.nodes)
+        writer.field(node.node.toUtf8(),
+            node.vote == NodeVote::Yes && isUtf8(grant.token) ? std::optional(QByteArrayView(grant.token))
+                                                              : std::nullopt);
     writer.endObject();
 }
 
@@ -58,14 +54,10 @@ QByteArray grantText(const AcquireGrant& grant, bool json)
     writer.beginObject();
     writer.bytes("key", grant.key);
     writer.bytes("token", grant.token);
-    writer.name("ttl_ms");
-    writer.integer(grant.ttl.count());
-    writer.name("validity_ms");
-    writer.integer(grant.validity.count());
-    writer.name("valid_until");
-    writer.time(wallTimeOf(grant.validUntil, SystemClock::instance()).toMSecsSinceEpoch());
-    writer.name("fence");
-    writer.integerOrNull(grant.fence);
+    writer.field("ttl_ms", grant.ttl.count());
+    writer.field("validity_ms", grant.validity.count());
+    writer.timeField("valid_until", wallTimeOf(grant.validUntil, SystemClock::instance()).toMSecsSinceEpoch());
+    writer.field("fence", grant.fence);
     if (!grant.nodes.isEmpty())
         writeVotes(writer, grant);
     writer.endObject();

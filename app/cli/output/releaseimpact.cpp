@@ -29,8 +29,7 @@ QLatin1StringView aliveName(HolderEvidence::Verdict verdict)
 
 void writeStrings(JsonWriter& json, const char* name, const QStringList& texts)
 {
-    json.name(name);
-    json.beginArray();
+    json.beginArray(name);
     for (const QString& text : texts)
         json.string(text);
     json.endArray();
@@ -38,16 +37,13 @@ void writeStrings(JsonWriter& json, const char* name, const QStringList& texts)
 
 void writeClients(JsonWriter& json, const HolderEvidence& evidence)
 {
-    json.name("clients");
-    json.beginArray();
+    json.beginArray("clients");
     for (const ClientSeen& client : evidence.clients) {
         json.beginObject();
-        json.name("id");
-        json.integer(client.id);
+        json.field("id", client.id);
         json.bytes("address", client.address);
         json.bytes("name", client.name);
-        json.name("why");
-        json.string(client.why);
+        json.field("why", client.why);
         json.endObject();
     }
     json.endArray();
@@ -71,36 +67,26 @@ QByteArray impactText(const ReleaseImpact& impact, const ForceReleaseTarget& tar
 
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target)
 {
-    json.name("impact");
-    json.beginObject();
-    json.name("alive");
-    json.string(aliveName(impact.evidence.verdict));
-    json.name("connections");
-    json.integer(impact.evidence.connections);
+    json.beginObject("impact");
+    json.field("alive", aliveName(impact.evidence.verdict));
+    json.field("connections", impact.evidence.connections);
     writeClients(json, impact.evidence);
-    json.name("waiters");
-    json.integerOrNull(impact.seen.waiters >= 0 ? std::optional(impact.seen.waiters) : std::nullopt);
-    json.name("fence");
-    json.integerOrNull(impact.seen.fence);
-    json.name("afterwards");
-    json.string(impactLines(impact).afterwards.text);
-    json.name("danger");
-    json.stringOrNull(dangerText(impact.seen.family));
-    json.name("gentler");
+    json.field("waiters", impact.seen.waiters >= 0 ? std::optional(impact.seen.waiters) : std::nullopt);
+    json.field("fence", impact.seen.fence);
+    json.field("afterwards", impactLines(impact).afterwards.text);
+    json.fieldOrNull("danger", dangerText(impact.seen.family));
     const std::optional<LockAct> gentler = gentlerAct(impact.seen.family);
-    gentler ? json.string(lockActName(*gentler)) : json.null();
+    json.field("gentler", gentler ? std::optional(lockActName(*gentler)) : std::nullopt);
     if (impact.rightsKnown) {
         writeStrings(json, "missing_rights", impact.missingRights.value(target.act));
     } else {
-        json.name("missing_rights");
-        json.null();
+        json.field("missing_rights", std::nullopt);
     }
     QStringList others;
     for (const QByteArray& key : impact.otherSlots)
         others.append(displayText(key));
     writeStrings(json, "other_slots", others);
-    json.name("command");
-    json.string(actCommands({ target }));
+    json.field("command", actCommands({ target }));
     json.endObject();
 }
 

@@ -75,8 +75,7 @@ void writeTokenOrNull(JsonWriter& json, bool hasToken, const QByteArray& token)
 {
     if (hasToken)
         return json.bytes("token", token);
-    json.name("token");
-    json.null();
+    json.field("token", std::nullopt);
 }
 
 /// Of independent masters: what each one has, and what would become of it there.
@@ -84,19 +83,14 @@ void writeForecasts(JsonWriter& json, const LockInspection& found, const ForceRe
 {
     if (found.nodes.isEmpty())
         return;
-    json.name("nodes");
-    json.beginArray();
+    json.beginArray("nodes");
     for (const NodeForecast& node : forecastNodes(found.nodes, target)) {
         json.beginObject();
-        json.name("node");
-        json.string(node.look.node);
+        json.field("node", node.look.node);
         writeTokenOrNull(json, node.look.exists && node.look.hasToken, node.look.token);
-        json.name("ttl_ms");
-        json.integerOrNull(node.look.ttlMs >= 0 ? std::optional(node.look.ttlMs) : std::nullopt);
-        json.name("outcome");
-        json.string(plannedName(target.act, node.outcome));
-        json.name("error");
-        node.look.error ? json.string(errorMessage(*node.look.error)) : json.null();
+        json.field("ttl_ms", node.look.ttlMs >= 0 ? std::optional(node.look.ttlMs) : std::nullopt);
+        json.field("outcome", plannedName(target.act, node.outcome));
+        json.field("error", node.look.error ? std::optional(errorMessage(*node.look.error)) : std::nullopt);
         json.endObject();
     }
     json.endArray();
@@ -157,25 +151,16 @@ void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index,
     const LockInspection found = describeHolder(review.at(index).found, target.expectedToken);
     json.beginObject();
     json.bytes("key", target.key);
-    json.name("family");
-    json.string(FamilyRegistry::instance().name(target.family));
+    json.field("family", FamilyRegistry::instance().name(target.family));
     writeTokenOrNull(json, found.hasToken, found.token);
-    json.name("ttl_ms");
-    json.integerOrNull(found.ttlMs >= 0 ? std::optional(found.ttlMs) : std::nullopt);
-    json.name("outcome");
-    json.string(plannedName(target.act, expected.outcome));
-    json.name("act");
-    json.string(lockActName(target.act));
-    json.name("reason");
-    json.stringOrNull(expected.error ? errorMessage(*expected.error) : QString());
-    json.name("doubt");
-    json.stringOrNull(review.cautionAt(index, ReleaseCaution::MayBeNoLock));
-    json.name("no_way_back");
-    json.stringOrNull(review.cautionAt(index, ReleaseCaution::NoWayBack));
-    json.name("new_ttl_ms");
-    json.integerOrNull(needsTtl(target.act) && target.ttlMs >= 0 ? std::optional(target.ttlMs) : std::nullopt);
-    json.name("warnings");
-    json.beginArray();
+    json.field("ttl_ms", found.ttlMs >= 0 ? std::optional(found.ttlMs) : std::nullopt);
+    json.field("outcome", plannedName(target.act, expected.outcome));
+    json.field("act", lockActName(target.act));
+    json.fieldOrNull("reason", expected.error ? errorMessage(*expected.error) : QString());
+    json.fieldOrNull("doubt", review.cautionAt(index, ReleaseCaution::MayBeNoLock));
+    json.fieldOrNull("no_way_back", review.cautionAt(index, ReleaseCaution::NoWayBack));
+    json.field("new_ttl_ms", needsTtl(target.act) && target.ttlMs >= 0 ? std::optional(target.ttlMs) : std::nullopt);
+    json.beginArray("warnings");
     for (const QString& warning : review.warningsAt(index))
         json.string(warning);
     json.endArray();
@@ -277,17 +262,14 @@ QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selecti
 {
     JsonWriter json;
     json.beginObject();
-    json.name("dry_run");
-    json.boolean(true);
-    json.name("targets");
-    json.beginArray();
+    json.field("dry_run", true);
+    json.beginArray("targets");
     for (qsizetype i = 0; i < review.count(); ++i) {
         for (const ForceReleaseResult& expected : review.expectedOutcomesAt(i))
             writeTarget(json, review, i, expected);
     }
     json.endArray();
-    json.name("possible");
-    json.integer(selection.possibleCount());
+    json.field("possible", selection.possibleCount());
     writeCoverage(json, selection.coverage());
     json.endObject();
     return json.take() + '\n';
@@ -394,8 +376,7 @@ QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSe
         text += (i > 0 ? "," : "") + releaseResultToJson(results.at(i));
     JsonWriter rest;
     rest.beginObject();
-    rest.name("possible");
-    rest.integer(selection.possibleCount());
+    rest.field("possible", selection.possibleCount());
     writeCoverage(rest, selection.coverage());
     rest.endObject();
     return text + "]," + rest.take().sliced(1) + '\n';

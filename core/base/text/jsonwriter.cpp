@@ -192,22 +192,6 @@ void JsonWriter::number(double value)
     m_size -= digits + longest - std::to_chars(digits, digits + longest, hundredths / 100).ptr;
 }
 
-void JsonWriter::integerOrNull(std::optional<qint64> value)
-{
-    if (value)
-        integer(*value);
-    else
-        null();
-}
-
-void JsonWriter::stringOrNull(const QString& text)
-{
-    if (text.isEmpty())
-        null();
-    else
-        string(text);
-}
-
 void JsonWriter::time(qint64 epochMs)
 {
     using namespace std::chrono;

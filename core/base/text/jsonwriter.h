@@ -9,6 +9,7 @@
 #include <cstring>
 #include <functional>
 #include <optional>
+#include <type_traits>
 #include <utility>
 
 namespace lockscope {
@@ -38,6 +39,37 @@ public:
     void endObject() { close('}'); }
     void beginArray() { open('['); }
     void endArray() { close(']'); }
+    template <class Name> void beginObject(const Name& fieldName)
+    {
+        name(fieldName);
+        beginObject();
+    }
+    template <class Name> void beginArray(const Name& fieldName)
+    {
+        name(fieldName);
+        beginArray();
+    }
+
+    /// Writes one field. The C++ type of `value` selects the JSON type: bool, integer, floating point, or any text that
+    /// string() accepts. An empty optional is null. The name is a template parameter so that a literal keeps its size.
+    template <class Name, class Value> void field(const Name& fieldName, const Value& value)
+    {
+        name(fieldName);
+        typed(value);
+    }
+    /// Writes null for an empty text.
+    template <class Name> void fieldOrNull(const Name& fieldName, const QString& text)
+    {
+        name(fieldName);
+        text.isEmpty() ? null() : string(text);
+    }
+    /// Writes a time as time() does, or null.
+    template <class Name> void timeField(const Name& fieldName, std::optional<qint64> epochMs)
+    {
+        name(fieldName);
+        epochMs ? time(*epochMs) : null();
+    }
+
     /// A name of our own, plain ASCII.
     void name(QByteArrayView name);
     template <size_t size> void name(const char (&literal)[size])
@@ -65,8 +97,6 @@ public:
         separate();
         std::memcpy(extend(4), "null", 4);
     }
-    void integerOrNull(std::optional<qint64> value);
-    void stringOrNull(const QString& text); ///< empty: null
     /// RFC 3339 in UTC with milliseconds, from milliseconds since the epoch.
     void time(qint64 epochMs);
     /// A value that another writer has written.
@@ -75,6 +105,19 @@ public:
     void bytes(QByteArrayView fieldName, QByteArrayView bytes);
 
 private:
+    template <class Value> void typed(const Value& value)
+    {
+        if constexpr (std::is_same_v<Value, bool>)
+            boolean(value);
+        else if constexpr (std::is_integral_v<Value>)
+            integer(qint64(value));
+        else if constexpr (std::is_floating_point_v<Value>)
+            number(double(value));
+        else
+            string(value);
+    }
+    template <class Value> void typed(const std::optional<Value>& value) { value ? typed(*value) : null(); }
+    void typed(std::nullopt_t) { null(); }
     void separate()
     {
         if (!std::exchange(m_first, false))

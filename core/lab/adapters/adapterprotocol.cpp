@@ -24,30 +24,21 @@ QByteArray adapterServerUrl(const ConnectionSpec& server)
 void writeAdapterServer(JsonWriter& json, const ConnectionSpec& server)
 {
     json.beginObject();
-    json.name("url");
-    json.string(QByteArrayView(adapterServerUrl(server)));
-    json.name("host");
-    json.string(server.endpoint().host);
-    json.name("port");
-    json.integer(server.endpoint().port);
-    json.name("db");
-    json.integer(server.database);
-    json.name("username");
-    json.stringOrNull(server.user);
-    json.name("password");
-    json.stringOrNull(QString::fromUtf8(server.password.reveal()));
+    json.field("url", QByteArrayView(adapterServerUrl(server)));
+    json.field("host", server.endpoint().host);
+    json.field("port", server.endpoint().port);
+    json.field("db", server.database);
+    json.fieldOrNull("username", server.user);
+    json.fieldOrNull("password", QString::fromUtf8(server.password.reveal()));
     json.endObject();
 }
 
 void beginAdapterRequest(JsonWriter& json, qint64 id, QLatin1StringView operation, Milliseconds ttl)
 {
     json.beginObject();
-    json.name("id");
-    json.integer(id);
-    json.name("op");
-    json.string(operation);
-    json.name("ttl_ms");
-    json.integer(ttl.count());
+    json.field("id", id);
+    json.field("op", operation);
+    json.field("ttl_ms", ttl.count());
 }
 
 bool isAbsentFromReply(const QJsonValue& value) { return value.isUndefined() || value.isNull(); }
@@ -98,14 +89,10 @@ QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup)
 {
     JsonWriter json;
     beginAdapterRequest(json, id, QLatin1StringView("init"), setup.ttl);
-    json.name("protocol");
-    json.integer(adapterProtocolVersion);
-    json.name("client");
-    json.integer(setup.client);
-    json.name("prefix");
-    json.string(QByteArrayView(setup.prefix));
-    json.name("servers");
-    json.beginArray();
+    json.field("protocol", adapterProtocolVersion);
+    json.field("client", setup.client);
+    json.field("prefix", QByteArrayView(setup.prefix));
+    json.beginArray("servers");
     for (const ConnectionSpec& server : setup.servers)
         writeAdapterServer(json, server);
     json.endArray();
@@ -117,8 +104,7 @@ QByteArray adapterLockRequest(qint64 id, LockPhase phase, const QByteArray& key,
 {
     JsonWriter json;
     beginAdapterRequest(json, id, adapterOperationName(phase), ttl);
-    json.name("key");
-    json.string(QByteArrayView(key));
+    json.field("key", QByteArrayView(key));
     json.endObject();
     return json.take() + '\n';
 }

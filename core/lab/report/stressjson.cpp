@@ -21,24 +21,15 @@ public:
     QByteArray write(bool withHistory);
 
 private:
-    void count(const char* name, quint64 value)
-    {
-        m_writer.name(name);
-        m_writer.integer(qint64(value));
-    }
-    void text(const char* name, const QString& value)
-    {
-        m_writer.name(name);
-        m_writer.string(value);
-    }
+    void count(const char* name, quint64 value) { m_writer.field(name, qint64(value)); }
+    void text(const char* name, const QString& value) { m_writer.field(name, value); }
     /// Nanoseconds as milliseconds; null for what did not come.
     void time(const char* name, qint64 ns)
     {
-        m_writer.name(name);
         if (ns < 0 || ns == std::numeric_limits<qint64>::max())
-            m_writer.null();
+            m_writer.field(name, std::nullopt);
         else
-            m_writer.number(double(ns / 1000) / 1000.0); // NOLINT(bugprone-integer-division): whole microseconds
+            m_writer.field(name, double(ns / 1000) / 1000.0); // NOLINT(bugprone-integer-division): whole microseconds
     }
     void latencies(const char* name, const Histogram& histogram);
     void party(const char* name, const ViolationParty& party);
@@ -60,8 +51,7 @@ private:
 void ReportWriter::latencies(const char* name, const Histogram& histogram)
 {
     const LatencySummary summary = LatencySummary::of(histogram);
-    m_writer.name(name);
-    m_writer.beginObject();
+    m_writer.beginObject(name);
     for (const auto& [field, value] : { std::pair { "p50", summary.p50 }, std::pair { "p90", summary.p90 },
              std::pair { "p99", summary.p99 }, std::pair { "p999", summary.p999 }, std::pair { "max", summary.max } }) {
         time(field, summary.count > 0 ? value * 1000 : -1);
@@ -72,15 +62,12 @@ void ReportWriter::latencies(const char* name, const Histogram& histogram)
 
 void ReportWriter::party(const char* name, const ViolationParty& party)
 {
-    m_writer.name(name);
     if (party.client < 0)
-        return m_writer.null();
-    m_writer.beginObject();
-    m_writer.name("client");
-    m_writer.integer(party.client);
+        return m_writer.field(name, std::nullopt);
+    m_writer.beginObject(name);
+    m_writer.field("client", party.client);
     m_writer.bytes("token", party.token);
-    m_writer.name("section");
-    m_writer.integer(party.section);
+    m_writer.field("section", party.section);
     if (party.entered > 0) {
         time("invoked_ms", party.invoked);
         time("entered_ms", party.entered);
@@ -93,15 +80,12 @@ void ReportWriter::party(const char* name, const ViolationParty& party)
 void ReportWriter::violation(const Violation& violation)
 {
     m_writer.beginObject();
-    m_writer.name("kind");
-    m_writer.string(violationName(violation.kind));
-    m_writer.name("cause");
-    m_writer.string(causeName(violation.cause));
+    m_writer.field("kind", violationName(violation.kind));
+    m_writer.field("cause", causeName(violation.cause));
     m_writer.bytes("key", violation.key);
     party("first", violation.first);
     party("second", violation.second);
-    m_writer.name("culprit");
-    m_writer.integerOrNull(violation.culprit < 0 ? std::nullopt : std::optional<qint64>(violation.culprit));
+    m_writer.field("culprit", violation.culprit < 0 ? std::nullopt : std::optional<qint64>(violation.culprit));
     time("from_ms", violation.from);
     time("until_ms", violation.until);
     m_writer.endObject();
@@ -109,11 +93,9 @@ void ReportWriter::violation(const Violation& violation)
 
 void ReportWriter::violations()
 {
-    m_writer.name("verdict");
-    m_writer.string(stressVerdictName(m_report.verdict()));
+    m_writer.field("verdict", stressVerdictName(m_report.verdict()));
     count("violation_count", m_report.violationCount());
-    m_writer.name("violations");
-    m_writer.beginArray();
+    m_writer.beginArray("violations");
     for (const Violation& one : m_report.violations)
         violation(one);
     m_writer.endArray();
@@ -121,11 +103,9 @@ void ReportWriter::violations()
 
 void ReportWriter::adapter()
 {
-    m_writer.name("adapter_name");
-    m_writer.stringOrNull(m_report.adapterName);
+    m_writer.fieldOrNull("adapter_name", m_report.adapterName);
     count("late_grants", m_report.oracle.lateGrants);
-    m_writer.name("habits");
-    m_writer.beginArray();
+    m_writer.beginArray("habits");
     for (const LockHabit& habit : m_report.habits) {
         m_writer.beginObject();
         text("kind", QString::fromLatin1(habit.kind));
@@ -140,8 +120,7 @@ void ReportWriter::counters()
 {
     const StressCounters& counters = m_report.counters;
     count("sections", counters.sections);
-    m_writer.name("sections_per_s");
-    m_writer.number(m_report.sectionsPerSecond());
+    m_writer.field("sections_per_s", m_report.sectionsPerSecond());
     latencies("acquire_ms", m_report.acquire);
     latencies("wait_ms", m_report.wait);
     latencies("release_ms", m_report.release);
@@ -173,29 +152,20 @@ void ReportWriter::oracles()
     // The lab cannot see which key an adapter's release or renewal affected.
     for (const auto& [name, value] : { std::pair { "foreign_deletes", oracle.foreignDeletes },
              std::pair { "foreign_renewals", oracle.foreignRenewals } }) {
-        m_writer.name(name);
-        m_writer.integerOrNull(m_report.config.usesAdapter() ? std::nullopt : std::optional(qint64(value)));
+        m_writer.field(name, m_report.config.usesAdapter() ? std::nullopt : std::optional(qint64(value)));
     }
     count("fence_regressions", oracle.fenceRegressions);
     count("orphans", oracle.orphans);
     count("stuck_orphans", oracle.stuckOrphans);
     time("orphan_worst_ms", oracle.orphanWorst);
-    m_writer.name("lease_overrun");
-    m_writer.beginObject();
+    m_writer.beginObject("lease_overrun");
     count("count", m_report.counters.overruns);
-    m_writer.name("total_ms");
-    m_writer.number(double(m_report.counters.overrunTotal) / 1000.0);
-    m_writer.name("worst_ms");
-    m_writer.number(double(m_report.counters.overrunWorst) / 1000.0);
+    m_writer.field("total_ms", double(m_report.counters.overrunTotal) / 1000.0);
+    m_writer.field("worst_ms", double(m_report.counters.overrunWorst) / 1000.0);
     m_writer.endObject();
-    m_writer.name("fairness");
-    if (m_report.counters.sections > 0)
-        m_writer.number(m_report.fairness);
-    else
-        m_writer.null();
+    m_writer.field("fairness", m_report.counters.sections > 0 ? std::optional(m_report.fairness) : std::nullopt);
     count("starved_clients", m_report.starvedClients);
-    m_writer.name("longest_wait_ms");
-    m_writer.number(double(m_report.longestWait) / 1000.0);
+    m_writer.field("longest_wait_ms", double(m_report.longestWait) / 1000.0);
 }
 
 void ReportWriter::linearizability()
@@ -203,19 +173,14 @@ void ReportWriter::linearizability()
     static constexpr QLatin1StringView names[] = { QLatin1StringView("not_checked"), QLatin1StringView("linearizable"),
         QLatin1StringView("violated"), QLatin1StringView("undecided") };
     const LinearizabilityVerdict& verdict = m_report.linearizability;
-    m_writer.name("linearizability");
-    m_writer.beginObject();
-    m_writer.name("verdict");
-    m_writer.string(names[size_t(verdict.kind)]);
+    m_writer.beginObject("linearizability");
+    m_writer.field("verdict", names[size_t(verdict.kind)]);
     count("operations", verdict.operations);
-    m_writer.name("complete");
-    m_writer.boolean(verdict.complete);
-    m_writer.name("check_ms");
-    m_writer.number(double(verdict.microseconds) / 1000.0);
+    m_writer.field("complete", verdict.complete);
+    m_writer.field("check_ms", double(verdict.microseconds) / 1000.0);
     if (verdict.kind == LinearizabilityVerdict::Kind::Violated) {
         m_writer.bytes("key", verdict.key);
-        m_writer.name("counter_example");
-        m_writer.beginArray();
+        m_writer.beginArray("counter_example");
         for (const QString& line : verdict.counterExample)
             m_writer.string(line);
         m_writer.endArray();
@@ -225,19 +190,15 @@ void ReportWriter::linearizability()
 
 void ReportWriter::faults()
 {
-    m_writer.name("faults");
-    m_writer.beginArray();
+    m_writer.beginArray("faults");
     for (const FaultMark& fault : m_report.faults) {
         m_writer.beginObject();
-        m_writer.name("fault");
-        m_writer.string(QByteArrayView(fault.text));
+        m_writer.field("fault", QByteArrayView(fault.text));
         time("from_ms", fault.from);
         time("until_ms", fault.until);
         time("recovered_ms", fault.recovered);
-        m_writer.name("client");
-        m_writer.integerOrNull(fault.client < 0 ? std::nullopt : std::optional<qint64>(fault.client));
-        m_writer.name("node");
-        m_writer.integerOrNull(fault.node < 0 ? std::nullopt : std::optional<qint64>(fault.node));
+        m_writer.field("client", fault.client < 0 ? std::nullopt : std::optional<qint64>(fault.client));
+        m_writer.field("node", fault.node < 0 ? std::nullopt : std::optional<qint64>(fault.node));
         m_writer.endObject();
     }
     m_writer.endArray();
@@ -245,8 +206,7 @@ void ReportWriter::faults()
 
 void ReportWriter::servers()
 {
-    m_writer.name("servers");
-    m_writer.beginArray();
+    m_writer.beginArray("servers");
     for (const QMap<QString, QString>& server : m_report.servers) {
         m_writer.beginObject();
         for (auto it = server.begin(); it != server.end(); ++it)
@@ -254,8 +214,7 @@ void ReportWriter::servers()
         m_writer.endObject();
     }
     m_writer.endArray();
-    m_writer.name("versions");
-    m_writer.beginObject();
+    m_writer.beginObject("versions");
     text("lockscope", productVersion());
     text("qt", QString::fromLatin1(qVersion()));
     text("system", QSysInfo::prettyProductName());
@@ -266,22 +225,17 @@ void ReportWriter::servers()
 
 void ReportWriter::samples()
 {
-    m_writer.name("samples");
-    m_writer.beginArray();
+    m_writer.beginArray("samples");
     for (const StressSample& sample : m_report.samples) {
         m_writer.beginObject();
         time("at_ms", sample.at);
         count("sections", sample.sections);
         count("refused", sample.refused);
         count("planned", sample.planned);
-        m_writer.name("wait_p50_ms");
-        m_writer.number(double(sample.waitP50) / 1000.0);
-        m_writer.name("wait_p99_ms");
-        m_writer.number(double(sample.waitP99) / 1000.0);
-        m_writer.name("acquire_p50_ms");
-        m_writer.number(double(sample.acquireP50) / 1000.0);
-        m_writer.name("acquire_p99_ms");
-        m_writer.number(double(sample.acquireP99) / 1000.0);
+        m_writer.field("wait_p50_ms", double(sample.waitP50) / 1000.0);
+        m_writer.field("wait_p99_ms", double(sample.waitP99) / 1000.0);
+        m_writer.field("acquire_p50_ms", double(sample.acquireP50) / 1000.0);
+        m_writer.field("acquire_p99_ms", double(sample.acquireP99) / 1000.0);
         count("waiting", quint64(std::max(sample.waiting, 0)));
         count("violations", sample.violations);
         m_writer.endObject();
@@ -293,16 +247,12 @@ void ReportWriter::lanes()
 {
     static constexpr QLatin1StringView kinds[] = { QLatin1StringView("waiting"), QLatin1StringView("holding"),
         QLatin1StringView("paused"), QLatin1StringView("crashed") };
-    m_writer.name("lanes");
-    m_writer.beginArray();
+    m_writer.beginArray("lanes");
     for (const LaneSpan& span : m_report.lanes) {
         m_writer.beginObject();
-        m_writer.name("client");
-        m_writer.integer(span.client);
-        m_writer.name("key");
-        m_writer.integer(span.key);
-        m_writer.name("state");
-        m_writer.string(kinds[size_t(span.kind)]);
+        m_writer.field("client", span.client);
+        m_writer.field("key", span.key);
+        m_writer.field("state", kinds[size_t(span.kind)]);
         time("from_ms", span.from);
         time("until_ms", span.until);
         m_writer.endObject();
@@ -320,20 +270,15 @@ QByteArray ReportWriter::write(bool withHistory)
     if (m_report.config.usesAdapter())
         adapter();
     faults();
-    m_writer.name("faults_not_injected");
-    m_writer.beginArray();
+    m_writer.beginArray("faults_not_injected");
     for (const QString& fault : m_report.faultsNotInjected)
         m_writer.string(fault);
     m_writer.endArray();
-    m_writer.name("keys_left");
-    m_writer.integerOrNull(m_report.keysLeft < 0 ? std::nullopt : std::optional(m_report.keysLeft));
-    m_writer.name("interrupted");
-    m_writer.boolean(m_report.interrupted);
+    m_writer.field("keys_left", m_report.keysLeft < 0 ? std::nullopt : std::optional(m_report.keysLeft));
+    m_writer.field("interrupted", m_report.interrupted);
     time("elapsed_ms", m_report.elapsed);
-    m_writer.name("started_at");
-    m_writer.time(m_report.startedAt.toMSecsSinceEpoch());
-    m_writer.name("notes");
-    m_writer.beginArray();
+    m_writer.timeField("started_at", m_report.startedAt.toMSecsSinceEpoch());
+    m_writer.beginArray("notes");
     for (const QString& note : m_report.notes)
         m_writer.string(note);
     m_writer.endArray();
@@ -342,8 +287,7 @@ QByteArray ReportWriter::write(bool withHistory)
     if (withHistory) {
         samples();
         lanes();
-        m_writer.name("history");
-        m_writer.beginArray();
+        m_writer.beginArray("history");
         QByteArray json = m_writer.take();
         for (size_t i = 0; i < m_report.history.size(); ++i)
             json += (i > 0 ? "," : "") + m_report.history[i];
@@ -359,17 +303,11 @@ QByteArray ReportWriter::write(bool withHistory)
 
 void writeStressConfig(JsonWriter& writer, const StressConfig& config)
 {
-    const auto count = [&](const char* name, quint64 value) {
-        writer.name(name);
-        writer.integer(qint64(value));
-    };
-    writer.name("config");
-    writer.beginObject();
-    writer.name("strategy");
-    writer.string(QByteArrayView(config.strategy));
+    const auto count = [&](const char* name, quint64 value) { writer.field(name, qint64(value)); };
+    writer.beginObject("config");
+    writer.field("strategy", QByteArrayView(config.strategy));
     if (config.usesAdapter()) {
-        writer.name("adapter");
-        writer.beginArray();
+        writer.beginArray("adapter");
         for (const QString& word : config.adapter)
             writer.string(displayText(word.toUtf8()));
         writer.endArray();
@@ -377,40 +315,33 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
     count("clients", quint64(config.clients));
     count("keys", quint64(config.keys));
     count("ttl_ms", quint64(config.ttl.count()));
-    writer.name("hold_ms");
-    writer.beginArray();
+    writer.beginArray("hold_ms");
     writer.integer(config.hold.least.count());
     writer.integer(config.hold.most.count());
     writer.endArray();
     count("duration_ms", quint64(config.duration.count()));
     count("sections", quint64(config.sections));
-    writer.name("rate");
-    writer.number(config.rate);
+    writer.field("rate", config.rate);
     count("wait_ms", quint64(config.wait.count()));
-    writer.name("retry_ms");
-    writer.beginArray();
+    writer.beginArray("retry_ms");
     writer.integer(config.retry.least.count());
     writer.integer(config.retry.most.count());
     writer.endArray();
     count("connections", quint64(config.connections));
     count("threads", quint64(config.threads));
-    writer.name("renew");
-    writer.boolean(config.renew);
+    writer.field("renew", config.renew);
     count("readers", quint64(config.readers));
     count("permits", quint64(config.permits));
-    writer.name("faults");
-    writer.beginArray();
+    writer.beginArray("faults");
     for (const FaultSpec& fault : config.faults)
         writer.string(QByteArrayView(fault.text()));
     writer.endArray();
-    writer.name("servers");
-    writer.beginArray();
+    writer.beginArray("servers");
     for (const ConnectionSpec& server : config.servers)
         writer.string(server.redactedUri());
     writer.endArray();
     writer.endObject();
-    writer.name("seed");
-    writer.string(QString::number(config.seed)); // 64 bits: more than a JSON number keeps
+    writer.field("seed", QString::number(config.seed)); // 64 bits: more than a JSON number keeps
 }
 
 QByteArray stressReportToJson(const StressReport& report, bool withHistory)

@@ -74,12 +74,9 @@ QByteArray messageOf(const AskRequest& request)
     JsonWriter json;
     json.beginObject();
     json.bytes("key", request.key);
-    json.name("from");
-    json.string(displayText(from));
-    json.name("reason");
-    json.stringOrNull(request.reason);
-    json.name("at");
-    json.time(QDateTime::currentMSecsSinceEpoch());
+    json.field("from", displayText(from));
+    json.fieldOrNull("reason", request.reason);
+    json.timeField("at", QDateTime::currentMSecsSinceEpoch());
     json.endObject();
     return json.take();
 }

@@ -153,18 +153,13 @@ QByteArray HoldHistory::toJson() const
     guard.unlock();
     JsonWriter json;
     json.beginObject();
-    json.name("version");
-    json.integer(jsonVersion);
-    json.name("patterns");
-    json.beginArray();
+    json.field("version", jsonVersion);
+    json.beginArray("patterns");
     for (const Pattern& pattern : patterns) {
         json.beginObject();
-        json.name("pattern");
-        json.string(QString::fromLatin1(pattern.name)); // one character for each byte
-        json.name("expiries");
-        json.integer(pattern.expiries);
-        json.name("holds"); // bucket, count, bucket, count…
-        json.beginArray();
+        json.field("pattern", QString::fromLatin1(pattern.name)); // one character for each byte
+        json.field("expiries", pattern.expiries);
+        json.beginArray("holds"); // bucket, count, bucket, count…
         for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
             if (pattern.counts[bucket] == 0)
                 continue;

@@ -14,6 +14,7 @@ class JsonWriterTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void nestsWithCommasWhereTheyBelong();
+    void fieldsTakeTheTypeOfTheirValue();
     void escapesSoThatAnyTextReadsBack();
     void textOfAnyLengthReadsBack();
     void writesBytesByWhatTheyAre();
@@ -35,11 +36,35 @@ void JsonWriterTest::nestsWithCommasWhereTheyBelong()
     json.boolean(true);
     json.endArray();
     json.name("b");
-    json.integerOrNull(std::nullopt);
+    json.null();
     json.name("c");
     json.number(0.956);
     json.endObject();
     QCOMPARE(json.take(), QByteArray(R"({"a":[-1,{},true],"b":null,"c":0.96})"));
+}
+
+void JsonWriterTest::fieldsTakeTheTypeOfTheirValue()
+{
+    JsonWriter json;
+    json.beginObject();
+    json.field("flag", true);
+    json.field("count", quint16(1));
+    json.field("rate", 0.5F);
+    json.field(QByteArrayView("text"), QStringLiteral("a\"b"));
+    json.beginObject("optional");
+    json.field("set", std::optional(false));
+    json.field("unset", std::optional<qint64>());
+    json.field("null", std::nullopt);
+    json.fieldOrNull("empty", {});
+    json.timeField("epoch", 0);
+    json.timeField("never", std::nullopt);
+    json.endObject();
+    json.beginArray("list");
+    json.endArray();
+    json.endObject();
+    QCOMPARE(json.take(),
+        QByteArray(R"({"flag":true,"count":1,"rate":0.5,"text":"a\"b","optional":{"set":false,"unset":null,)"
+                   R"("null":null,"empty":null,"epoch":"1970-01-01T00:00:00.000Z","never":null},"list":[]})"));
 }
 
 void JsonWriterTest::escapesSoThatAnyTextReadsBack()
