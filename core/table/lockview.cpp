@@ -12,6 +12,8 @@ namespace {
 
 constexpr auto shortestGhostHold = std::chrono::seconds(2);
 constexpr size_t ghostLimit = 1000;
+// Placing more than these would keep the thread too long.
+constexpr size_t touchedLimit = 10'000;
 
 [[gnu::always_inline]] inline void prefetchRemoved(const LockRows& rows, std::span<const LockId> removed)
 {
@@ -76,9 +78,8 @@ void LockView::clear()
         *m_arrangementCancelled = true;
     const auto lock = m_rows->lockForWriting();
     m_rows->clear();
-    m_slots.clear();
+    m_order.clear();
     m_flags.clear();
-    m_ranks.clear();
     m_dirty.clear();
     m_shadows.clear();
     m_touched.clear();
@@ -154,7 +155,7 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
     const quint32 slot = record.id.slot;
     if (slot >= m_flags.size()) {
         growSparingly(m_flags, slot + 1);
-        growSparingly(m_ranks, slot + 1);
+        m_order.reserveSlots(slot + 1);
     }
     const LockRecord* old = m_rows->at(slot);
     if (old && old->id != record.id) {
@@ -164,7 +165,7 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
     const bool isShown = m_flags[slot] & InOrder;
     if (old && isShown) {
         values.push_back(slot);
-        if (m_isFrozen || m_order.compareColumn(*old, record) != 0)
+        if (m_isFrozen || m_order.order().compareColumn(*old, record) != 0)
             shadow(slot);
     }
     if (m_flags[slot] & Resting)
@@ -237,13 +238,13 @@ LockView::ChangedRows LockView::rowsOf(const std::vector<quint32>& slots) const
 {
     // A search costs about a microsecond at a million rows; views clip a wide range to what they show.
     constexpr size_t searchLimit = 64;
-    if (slots.empty() || m_slots.empty())
+    if (slots.empty() || rowCount() == 0)
         return {};
     if (slots.size() > searchLimit)
-        return std::pair(0, int(m_slots.size()) - 1);
-    std::pair range(int(m_slots.size()) - 1, 0);
+        return std::pair(0, int(rowCount()) - 1);
+    std::pair range(int(rowCount()) - 1, 0);
     for (const quint32 slot : slots) {
-        const int row = int(rowOfPlaced(slot));
+        const int row = int(m_order.rowOf(slot, placedRecords()));
         range = { std::min(range.first, row), std::max(range.second, row) };
     }
     return range;
@@ -254,6 +255,11 @@ const LockRecord& LockView::placed(quint32 slot) const
     if (m_flags[slot] & Shadowed)
         return m_shadows.find(slot)->second;
     return *m_rows->at(slot);
+}
+
+LockRowOrder::RecordOf LockView::placedRecords() const
+{
+    return [this](quint32 slot) -> const LockRecord& { return placed(slot); };
 }
 
 const LockRecord& LockView::placedNext(quint32 slot) const
@@ -278,6 +284,104 @@ LockArrangement LockView::beginArrangement(const LockFilter& filter, LockSort so
     return arrangement;
 }
 
+LockViewPlan LockView::plan(SteadyTime now)
+{
+    LockRowOrder::Changes changes = classifyDirty(now);
+    if (!changes.leaving.empty() || !changes.entering.empty())
+        return m_order.plan(std::move(changes), *m_rows, placedRecords());
+    carryOut({}); // clears the marks of changes that move no row
+    return {};
+}
+
+LockRowOrder::Changes LockView::classifyDirty(SteadyTime now)
+{
+    LockRowOrder::Changes changes;
+    for (size_t i = 0; i < m_dirty.size(); ++i) {
+        if (i % LockPrefetch::batchSize == 0) {
+            LockPrefetch batch;
+            for (const quint32 next : firstPrefetchBatch<quint32>(std::span(m_dirty).subspan(i))) {
+                batch.add(m_rows->at(next));
+                batch.add(m_flags[next] & Shadowed ? &placed(next) : nullptr);
+            }
+            batch.finish();
+        }
+        const quint32 slot = m_dirty[i];
+        if (m_flags[slot] & Resting)
+            continue;
+        const bool isShown = m_flags[slot] & InOrder;
+        const LockRecord* current = m_rows->at(slot);
+        const bool passes = current && m_filter.accepts(*current, now);
+        const bool isSame = isShown && current && placed(slot).id == current->id;
+        const bool stays = isSame && passes && m_order.order().compareColumn(placed(slot), *current) == 0;
+        if (isShown && !stays) {
+            m_flags[slot] |= Leaving;
+            changes.leaving.push_back(slot);
+        }
+        if (passes && !stays) {
+            changes.entering.push_back(slot);
+            changes.hasMoves |= isSame;
+        }
+    }
+    return changes;
+}
+
+LockViewPlan LockView::adopt(LockArrangement&& arrangement, SteadyTime now)
+{
+    m_filter = arrangement.filter;
+    useBriefNames(m_filter); // some may have been found meanwhile
+    m_arrangementCancelled.reset();
+    std::erase_if(arrangement.result, [this](quint32 slot) {
+        m_flags[slot] |= Arranged;
+        return m_flags[slot] & Touched;
+    });
+    // While a first pass brings hundreds of thousands, the new ones wait for the next arrangement.
+    const bool isTooMuch = m_touched.size() > touchedLimit;
+    std::vector<quint32> entering;
+    std::vector<quint32> postponed;
+    for (const quint32 slot : m_touched) {
+        const LockRecord* record = m_rows->at(slot);
+        if (!record || !m_filter.accepts(*record, now))
+            continue;
+        const bool isNew = !(m_flags[slot] & (InOrder | Arranged));
+        (isTooMuch && isNew ? postponed : entering).push_back(slot);
+    }
+    LockViewPlan plan = m_order.adopt(std::move(arrangement), std::move(entering));
+    plan.postponed = std::move(postponed);
+    return plan;
+}
+
+void LockView::carryOut(LockViewPlan plan, RowObserver* observer)
+{
+    m_order.carryOut(plan, observer);
+    if (plan.isRearrangement) {
+        std::fill(m_flags.begin(), m_flags.end(), quint8(0));
+        for (const quint32 slot : m_order.rows())
+            m_flags[slot] = InOrder;
+        clearFully(m_touched);
+        m_shadows.clear();
+        m_resting.clear();
+        m_traces.forgetEndings();
+    } else {
+        for (const quint32 slot : m_dirty) {
+            if (m_flags[slot] & Resting) {
+                m_flags[slot] &= quint8(~Dirty);
+                continue;
+            }
+            if (m_flags[slot] & Shadowed) {
+                m_shadows.erase(slot);
+                m_traces.forget(slot);
+            }
+            const quint8 inOrder = m_flags[slot] & Leaving ? 0 : m_flags[slot] & InOrder;
+            m_flags[slot] = quint8((m_flags[slot] & Touched) | inOrder);
+        }
+        for (const quint32 slot : plan.entering)
+            m_flags[slot] |= InOrder;
+    }
+    clearFully(m_dirty);
+    for (const quint32 slot : plan.postponed)
+        markDirty(slot);
+}
+
 quint32 LockView::review(quint32 fromSlot, quint32 count, SteadyTime now)
 {
     const quint32 end = std::min(m_rows->slotEnd(), fromSlot + count);
@@ -293,7 +397,7 @@ const LockRecord* LockView::recordAt(qsizetype row) const
 {
     if (row < 0 || row >= rowCount())
         return nullptr;
-    const quint32 slot = m_slots[size_t(row)];
+    const quint32 slot = m_order.rows()[size_t(row)];
     const LockRecord* current = m_rows->at(slot);
     if (!(m_flags[slot] & Shadowed))
         return current;
@@ -310,8 +414,8 @@ qsizetype LockView::rowOf(LockId id) const
     const LockRecord& record = placed(id.slot);
     if (record.id != id)
         return -1;
-    const qsizetype row = rowOfPlaced(id.slot);
-    return row < rowCount() && m_slots[size_t(row)] == id.slot ? row : -1;
+    const qsizetype row = m_order.rowOf(id.slot, placedRecords());
+    return row < rowCount() && m_order.rows()[size_t(row)] == id.slot ? row : -1;
 }
 
 qsizetype LockView::rowOf(LockId id, const LockViewPlan& plan) const
@@ -331,20 +435,20 @@ bool LockView::isGhost(qsizetype row) const
 {
     if (row < 0 || row >= rowCount())
         return false;
-    const quint32 slot = m_slots[size_t(row)];
+    const quint32 slot = m_order.rows()[size_t(row)];
     return (m_flags[slot] & Shadowed) && !m_rows->find(m_shadows.find(slot)->second->id);
 }
 
 const LockEnding* LockView::ending(qsizetype row) const
 {
-    return isGhost(row) ? m_traces.ending(m_slots[size_t(row)]) : nullptr;
+    return isGhost(row) ? m_traces.ending(m_order.rows()[size_t(row)]) : nullptr;
 }
 
 RecentChange LockView::cue(qsizetype row, SteadyTime now) const
 {
     if (m_isFrozen || row < 0 || row >= rowCount() || isGhost(row))
         return {};
-    return m_traces.cue(m_slots[size_t(row)], now);
+    return m_traces.cue(m_order.rows()[size_t(row)], now);
 }
 
 } // namespace lockscope

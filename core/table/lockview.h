@@ -3,10 +3,7 @@
 
 #include "locks/changes/lockdelta.h"
 #include "table/brieflocks.h"
-#include "table/lockarranger.h"
-#include "table/lockfilter.h"
-#include "table/lockrows.h"
-#include "table/lockviewplan.h"
+#include "table/lockroworder.h"
 #include "table/recentchanges.h"
 
 #include <optional>
@@ -53,19 +50,10 @@ public:
     /// Locks whose change is not shown, or not in its place, yet.
     [[nodiscard]] qsizetype pendingCount() const { return qsizetype(m_dirty.size()); }
     [[nodiscard]] LockViewPlan plan(SteadyTime now);
-    // Carrying out a plan. Not bulk: removeRun for each removal from the last, insertRun for each insertion from the
-    // first. Bulk: grow, permute, shrink. At last finish.
-    void removeRun(const RowRun& run);
-    void insertRun(const LockViewPlan& plan, const RowRun& run, qsizetype firstEntering);
-    void grow(const LockViewPlan& plan); ///< rows at the end, copies of others for the moment
-    void permute(LockViewPlan& plan); ///< takes `next`; where rows were more, the last ones are left over
-    void shrink(qsizetype rows);
-    void finish(LockViewPlan& plan);
-    /// All at once, for those without a model.
-    void carryOut(LockViewPlan plan);
+    /// `observer`, if any, is called for each step.
+    void carryOut(LockViewPlan plan, RowObserver* observer = nullptr);
 
     // Filter and sort.
-    [[nodiscard]] LockSort sort() const { return m_order.sort(); } ///< in force
     [[nodiscard]] const LockFilter& filter() const { return m_filter; } ///< in force
     /// A job to be given to arrange() and then to adopt(); a later one makes it void.
     [[nodiscard]] LockArrangement beginArrangement(const LockFilter& filter, LockSort sort, SteadyTime now);
@@ -78,7 +66,7 @@ public:
     // Reading.
     /// All locks, for jobs in other threads; see LockRows.
     [[nodiscard]] std::shared_ptr<const LockRows> rows() const { return m_rows; }
-    [[nodiscard]] qsizetype rowCount() const { return qsizetype(m_slots.size()); }
+    [[nodiscard]] qsizetype rowCount() const { return qsizetype(m_order.rows().size()); }
     [[nodiscard]] qsizetype totalCount() const { return m_rows->count(); }
     [[nodiscard]] qsizetype stuckCount() const { return m_rows->stuckCount(); } ///< filtered ones, too
     [[nodiscard]] const LockRecord* recordAt(qsizetype row) const; ///< as shown; null beyond the end
@@ -111,34 +99,13 @@ private:
     [[nodiscard]] const LockRecord& placed(quint32 slot) const;
     /// What it will be sorted by after a plan.
     [[nodiscard]] const LockRecord& placedNext(quint32 slot) const;
-    /// What stands somewhere in the order, or is to.
-    struct Sought {
-        const LockRecord* record = nullptr;
-        quint64 rank = 0; ///< of the record
-        quint32 slot = 0;
-    };
-    /// For each of the sought, the first of `rows` that does not stand before it. The rows must be sorted by m_ranks
-    /// and the records that `recordOf` gives. `fences` are theirs, or empty.
-    template <typename RecordOf>
-    [[nodiscard]] std::vector<qsizetype> lowerBounds(const std::vector<quint32>& rows,
-        const std::vector<quint64>& fences, const std::vector<Sought>& sought, RecordOf recordOf) const;
-    [[nodiscard]] std::vector<qsizetype> lowerBounds(
-        const std::vector<quint64>& fences, const std::vector<Sought>& sought) const;
-    /// The ranks of some rows at even distances, where so many searches make it worth it; else empty.
-    [[nodiscard]] std::vector<quint64> fencesFor(size_t searches) const;
-    [[nodiscard]] qsizetype rowOfPlaced(quint32 slot) const;
-    /// Marks what leaves, collects what enters; returns whether a lock does both.
-    bool classifyDirty(std::vector<quint32>& leaving, std::vector<quint32>& entering, SteadyTime now);
-    void sortEntering(LockViewPlan& plan) const; ///< by their present records, and ranks them
-    [[nodiscard]] std::vector<qsizetype> rowsLeaving(
-        const std::vector<quint32>& leaving, const std::vector<quint64>& fences) const;
-    [[nodiscard]] std::vector<Sought> soughtOf(const LockViewPlan& plan) const; ///< those that enter
+    [[nodiscard]] LockRowOrder::RecordOf placedRecords() const;
+    /// Also marks the slots that leave.
+    [[nodiscard]] LockRowOrder::Changes classifyDirty(SteadyTime now);
 
     std::shared_ptr<LockRows> m_rows;
-    std::vector<quint32> m_slots; // the rows: sorted by placed()
-    std::vector<quint32> m_scratch; // the memory of the former order, for the next
+    LockRowOrder m_order; // sorted by placed()
     std::vector<quint8> m_flags; // by slot
-    std::vector<quint64> m_ranks; // by slot, of placed(): nearly all comparisons need no record
     std::vector<quint32> m_dirty; // slots whose place or membership may have to change
     std::unordered_map<quint32, SharedLock> m_shadows; // what rows were sorted by, or show, where m_rows has moved on
     std::vector<quint32> m_touched; // slots changed since the last arrangement began
@@ -149,7 +116,6 @@ private:
     Milliseconds m_ghostTime { 0 };
     std::shared_ptr<std::atomic_bool> m_arrangementCancelled;
     LockFilter m_filter;
-    LockOrder m_order;
     bool m_isFrozen = false;
 };
 

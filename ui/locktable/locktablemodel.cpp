@@ -2,6 +2,7 @@
 #include "locktable/locktablemodel.h"
 
 #include "base/async/workerpool.h"
+#include "locktable/lockcells.h"
 #include "table/lockview.h"
 
 #include <QElapsedTimer>
@@ -33,16 +34,19 @@ constexpr quint32 reviewSlice = 20'000;
 
 } // namespace
 
-class LockTableModel::Private {
+class LockTableModel::Private final : public RowObserver {
 public:
     Private(LockTableModel* model, const Clock& clock);
 
     void structureSoon();
     void changeStructure(bool evenIfHeld = false);
     void announce(LockViewPlan plan);
-    void announceRuns(LockViewPlan& plan);
-    void announceBulk(LockViewPlan& plan);
-    void permute(LockViewPlan& plan);
+    void beforeRemoval(const RowRun& rows) override { q->beginRemoveRows({}, int(rows.first), int(rows.last())); }
+    void afterRemoval() override { q->endRemoveRows(); }
+    void beforeInsertion(const RowRun& rows) override { q->beginInsertRows({}, int(rows.first), int(rows.last())); }
+    void afterInsertion() override { q->endInsertRows(); }
+    void beforePermutation(const LockViewPlan& plan) override;
+    void afterPermutation() override;
     void announceValues(int first, int last);
 
     void rearrange();
@@ -51,7 +55,6 @@ public:
     void reviewNext();
     void expireGhosts();
     void reviewBrief();
-    void noteFamilies(const LockDelta& delta);
     void showBrief(std::vector<BriefLocks::Group> groups);
 
     LockTableModel* q;
@@ -67,11 +70,9 @@ public:
     QElapsedTimer sinceStructure;
     quint64 generation = 0; // of the arrangement that is awaited
     quint32 reviewSlot = 0;
-    QSet<std::pair<QByteArray, QByteArray>> ownTokens;
-    QList<NodeStatus> nodes;
-    LinkState link = LinkState::Connecting;
-    std::optional<FamilyId> firstFamily;
-    bool hasSeveralFamilies = false;
+    LockCells cells;
+    QModelIndexList movedFrom; // the persistent indexes during a permutation
+    QModelIndexList movedTo;
     bool isStill = false;
     bool isFrozen = false;
     bool isArranging = false;
@@ -123,67 +124,30 @@ void LockTableModel::Private::changeStructure(bool evenIfHeld)
 void LockTableModel::Private::announce(LockViewPlan plan)
 {
     Q_EMIT q->structureAboutToChange();
-    if (plan.isBulk)
-        announceBulk(plan);
-    else
-        announceRuns(plan);
-    view.finish(plan);
+    view.carryOut(std::move(plan), this);
     Q_EMIT q->structureChanged();
     Q_EMIT q->countsChanged();
 }
 
-void LockTableModel::Private::announceRuns(LockViewPlan& plan)
-{
-    for (size_t i = plan.removals.size(); i-- > 0;) {
-        const auto& run = plan.removals[i];
-        q->beginRemoveRows({}, int(run.first), int(run.first + run.count - 1));
-        view.removeRun(run);
-        q->endRemoveRows();
-    }
-    qsizetype entered = 0;
-    for (const RowRun& run : plan.insertions) {
-        q->beginInsertRows({}, int(run.first), int(run.first + run.count - 1));
-        view.insertRun(plan, run, entered);
-        q->endInsertRows();
-        entered += run.count;
-    }
-}
-
-// Rows are added at the end, permuted, and taken away at the end: three signals, however many places change.
-void LockTableModel::Private::announceBulk(LockViewPlan& plan)
-{
-    const auto before = int(view.rowCount());
-    const auto after = int(plan.next.size());
-    if (after > before) {
-        q->beginInsertRows({}, before, after - 1);
-        view.grow(plan);
-        q->endInsertRows();
-    }
-    permute(plan);
-    if (after < before) {
-        q->beginRemoveRows({}, after, before - 1);
-        view.shrink(after);
-        q->endRemoveRows();
-    }
-}
-
-void LockTableModel::Private::permute(LockViewPlan& plan)
+void LockTableModel::Private::beforePermutation(const LockViewPlan& plan)
 {
     Q_EMIT q->layoutAboutToBeChanged({}, QAbstractItemModel::VerticalSortHint);
-    const QModelIndexList from = q->persistentIndexList();
-    QModelIndexList to;
-    to.reserve(from.size());
-    for (const QModelIndex& index : from) {
+    movedFrom = q->persistentIndexList();
+    movedTo.reserve(movedFrom.size());
+    for (const QModelIndex& index : std::as_const(movedFrom)) {
         if (index.row() >= view.rowCount()) { // behind the locks
-            to.append(index);
+            movedTo.append(index);
             continue;
         }
         const LockRecord* record = view.recordAt(index.row());
         const qsizetype row = record ? view.rowOf(record->id, plan) : -1;
-        to.append(row < 0 ? QModelIndex() : q->createIndex(int(row), index.column()));
+        movedTo.append(row < 0 ? QModelIndex() : q->createIndex(int(row), index.column()));
     }
-    view.permute(plan);
-    q->changePersistentIndexList(from, to);
+}
+
+void LockTableModel::Private::afterPermutation()
+{
+    q->changePersistentIndexList(std::exchange(movedFrom, {}), std::exchange(movedTo, {}));
     Q_EMIT q->layoutChanged({}, QAbstractItemModel::VerticalSortHint);
 }
 
@@ -277,20 +241,6 @@ void LockTableModel::Private::showBrief(std::vector<BriefLocks::Group> groups)
     announceValues(first, first + after - 1);
 }
 
-// Once set, the flag stays, so that a short-lived lock does not make a column come and go.
-void LockTableModel::Private::noteFamilies(const LockDelta& delta)
-{
-    if (delta.reset) {
-        firstFamily.reset();
-        hasSeveralFamilies = false;
-    }
-    if (hasSeveralFamilies || delta.changed.empty())
-        return;
-    firstFamily = firstFamily.value_or(delta.changed.front()->family);
-    hasSeveralFamilies
-        = std::ranges::any_of(delta.changed, [this](const SharedLock& lock) { return lock->family != firstFamily; });
-}
-
 LockTableModel::LockTableModel(const Clock& clock, QObject* parent)
     : QAbstractTableModel(parent)
     , d(std::make_unique<Private>(this, clock))
@@ -301,9 +251,7 @@ LockTableModel::~LockTableModel() { d->view.clear(); }
 
 void LockTableModel::apply(LockDelta&& delta)
 {
-    d->link = delta.status.link;
-    d->nodes = delta.status.nodes;
-    d->noteFamilies(delta);
+    d->cells.update(delta);
     const qsizetype total = totalCount();
     const bool isReset = delta.reset;
     const bool mustArrange = isReset && d->isArranging;
@@ -446,26 +394,17 @@ LockCensus LockTableModel::census() const { return { d->view.rows(), now(), {} }
 
 void LockTableModel::setOwnTokens(const QSet<std::pair<QByteArray, QByteArray>>& tokens)
 {
-    if (d->ownTokens == tokens)
-        return;
-    d->ownTokens = tokens;
-    if (rowCount() > 0)
+    if (d->cells.setOwnTokens(tokens) && rowCount() > 0)
         Q_EMIT dataChanged(index(0, int(LockColumn::State)), index(rowCount() - 1, int(LockColumn::State)));
 }
 
-bool LockTableModel::isOwn(const LockRecord& lock) const
-{
-    return !d->ownTokens.isEmpty() && lock.hasToken && d->ownTokens.contains({ lock.key, lock.token });
-}
+bool LockTableModel::isOwn(const LockRecord& lock) const { return d->cells.isOwn(lock); }
 
-QString LockTableModel::nodeName(const LockRecord& lock) const
-{
-    return lock.node < d->nodes.size() ? d->nodes.at(lock.node).name : QString();
-}
+QString LockTableModel::nodeName(const LockRecord& lock) const { return d->cells.nodeName(lock); }
 
-bool LockTableModel::hasSeveralFamilies() const { return d->hasSeveralFamilies; }
+bool LockTableModel::hasSeveralFamilies() const { return d->cells.hasSeveralFamilies(); }
 
-LinkState LockTableModel::link() const { return d->link; }
+LinkState LockTableModel::link() const { return d->cells.link(); }
 
 SteadyTime LockTableModel::now() const { return d->clock.now(); }
 
@@ -475,5 +414,32 @@ int LockTableModel::rowCount(const QModelIndex& parent) const
 }
 
 int LockTableModel::columnCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : lockColumnCount; }
+
+QVariant LockTableModel::data(const QModelIndex& index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const auto column = LockColumn(index.column());
+    if (const BriefLocks::Group* group = briefAt(index.row()))
+        return LockCells::ofBrief(*group, column, role);
+    const LockRecord* lock = recordAt(index.row());
+    if (!lock)
+        return {};
+    const LockEnding* end = ending(index.row());
+    return end ? d->cells.ofEnded(*end, column, role, now()) : d->cells.ofLock(*lock, column, role, now());
+}
+
+Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
+{
+    const Qt::ItemFlags flags = QAbstractTableModel::flags(index);
+    const bool isLock = index.isValid() && recordAt(index.row()) && !isGhost(index.row());
+    return isLock ? flags : flags & ~Qt::ItemIsSelectable;
+}
+
+QVariant LockTableModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    const bool isColumn = orientation == Qt::Horizontal && section >= 0 && section < lockColumnCount;
+    return isColumn ? LockCells::ofHeader(LockColumn(section), role) : QVariant();
+}
 
 } // namespace lockscope

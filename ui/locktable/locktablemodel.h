@@ -23,10 +23,6 @@ namespace lockscope {
 class LockTableModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Role {
-        LockIdRole = Qt::UserRole + 1, ///< LockId
-    };
-
     explicit LockTableModel(const Clock& clock = SystemClock::instance(), QObject* parent = nullptr);
     ~LockTableModel() override;
 

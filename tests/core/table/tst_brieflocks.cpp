@@ -161,7 +161,7 @@ void BriefLocksTest::whatGrowsDuringASortIsNotLost()
 {
     churn("stock:");
     absorb({ make("stock:77") });
-    LockArrangement job = m_view->beginArrangement({}, m_view->sort(), m_now);
+    LockArrangement job = m_view->beginArrangement({}, LockSort(), m_now);
     arrange(job);
     m_now += 6s;
     m_view->reviewBrief(m_now);

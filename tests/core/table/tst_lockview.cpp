@@ -224,7 +224,7 @@ void TestLockView::ghostsAreBounded()
     QCOMPARE(view.ghostCount(), 1000);
     QCOMPARE(view.totalCount(), 0);
     // A new filter shows the present.
-    LockArrangement job = view.beginArrangement({}, view.sort(), start);
+    LockArrangement job = view.beginArrangement({}, LockSort(), start);
     arrange(job);
     view.carryOut(view.adopt(std::move(job), start));
     QCOMPARE(view.rowCount(), 0);
@@ -319,7 +319,7 @@ void TestLockView::followsRandomDeltasWithGhosts()
         }
         ghosts += seen;
         QCOMPARE(seen, view.ghostCount());
-        QCOMPARE(living, locks.sorted({}, view.sort(), now));
+        QCOMPARE(living, locks.sorted({}, LockSort(), now));
     }
     QVERIFY(ghosts > 0);
 }

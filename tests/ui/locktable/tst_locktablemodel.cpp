@@ -352,7 +352,7 @@ void TestLockTableModel::textsAndRoles()
         QStringLiteral("lock orders:1, held, holder abc, 12.3 s left, held for 1 m 05 s"));
     QCOMPARE(text(LockColumn::Held, Qt::AccessibleTextRole), QStringLiteral("Held for: 1 m 05 s"));
     QVERIFY(text(LockColumn::Key, Qt::ToolTipRole).contains(QStringLiteral("orders:1")));
-    QCOMPARE(model.data(model.index(0, 0), LockTableModel::LockIdRole).value<LockId>(), (LockId { 0, 1 }));
+    QCOMPARE(model.recordAt(0)->id, (LockId { 0, 1 }));
     QModelRoleData roles[] = { QModelRoleData(Qt::DisplayRole), QModelRoleData(Qt::DecorationRole) };
     model.multiData(model.index(0, int(LockColumn::Key)), roles);
     QCOMPARE(roles[0].data().toString(), QStringLiteral("orders:1"));

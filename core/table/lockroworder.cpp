@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/lockroworder.h"
+
+#include "base/heap.h"
+
+#include <algorithm>
+#include <bit>
+#include <tuple>
+#include <utility>
+
+namespace lockscope {
+
+namespace {
+
+// Rows from one fence to the next: a power of two. Their ranks then stay in the processor's cache.
+constexpr size_t fenceDistance = 64;
+
+// Each run costs one move of the vector's rest: fewer of them where it is long.
+size_t maximumRuns(qsizetype rows)
+{
+    return size_t(std::clamp<qsizetype>(8'000'000 / std::max<qsizetype>(1, rows), 2, 32));
+}
+
+void addToRuns(std::vector<RowRun>& runs, qsizetype row)
+{
+    if (!runs.empty() && runs.back().first + runs.back().count == row)
+        ++runs.back().count;
+    else
+        runs.push_back({ row, 1 });
+}
+
+std::vector<RowRun> runsOf(const std::vector<qsizetype>& rows)
+{
+    std::vector<RowRun> runs;
+    for (const qsizetype row : rows)
+        addToRuns(runs, row);
+    return runs;
+}
+
+// Where the entering rows stand at last, given the places of the present order that they come before.
+std::vector<RowRun> insertionRuns(const std::vector<qsizetype>& leaving, const std::vector<qsizetype>& places)
+{
+    std::vector<RowRun> runs;
+    size_t left = 0;
+    for (size_t i = 0; i < places.size(); ++i) {
+        while (left < leaving.size() && leaving[left] < places[i])
+            ++left;
+        addToRuns(runs, places[i] - qsizetype(left) + qsizetype(i));
+    }
+    return runs;
+}
+
+// The rows without the leaving ones, and with each entering one before its place.
+void mergeRows(const std::vector<quint32>& rows, const std::vector<qsizetype>& leaving,
+    const std::vector<quint32>& entering, const std::vector<qsizetype>& places, std::vector<quint32>& next)
+{
+    next.clear();
+    next.reserve(rows.size() + entering.size() - leaving.size());
+    qsizetype row = 0;
+    size_t left = 0;
+    const auto copyUntil = [&](qsizetype end) {
+        while (row < end) {
+            const qsizetype stop = left < leaving.size() ? std::min(end, leaving[left]) : end;
+            next.insert(next.end(), rows.begin() + row, rows.begin() + stop);
+            row = stop;
+            if (row < end) {
+                ++row;
+                ++left;
+            }
+        }
+    };
+    for (size_t i = 0; i < places.size(); ++i) {
+        copyUntil(places[i]);
+        next.push_back(entering[i]);
+    }
+    copyUntil(qsizetype(rows.size()));
+}
+
+class NoRowObserver final : public RowObserver {
+    void beforeRemoval(const RowRun&) override { }
+    void afterRemoval() override { }
+    void beforeInsertion(const RowRun&) override { }
+    void afterInsertion() override { }
+    void beforePermutation(const LockViewPlan&) override { }
+    void afterPermutation() override { }
+};
+
+} // namespace
+
+// A binary search in a million rows waits for memory at nearly each of its twenty steps. Several that take each step
+// together wait hardly longer than one, and the wide steps find the ranks that they need in `fences`.
+std::vector<qsizetype> LockRowOrder::lowerBounds(const std::vector<quint32>& rows, const std::vector<quint64>& fences,
+    const std::vector<Sought>& sought, const RecordOf& recordOf) const
+{
+    constexpr size_t together = 16;
+    const bool isDescending = m_order.sort().order == Qt::DescendingOrder;
+    const bool isText = m_order.isText();
+    const auto isBefore = [&](quint64 rank, size_t row, const Sought& wanted) {
+        if (rank != wanted.rank) [[likely]]
+            return (rank < wanted.rank) != isDescending;
+        return isText ? m_order.less(recordOf(rows[row]), *wanted.record) : rows[row] < wanted.slot;
+    };
+    std::vector<qsizetype> places(sought.size(), 0);
+    for (size_t first = 0; first < sought.size(); first += together) {
+        const size_t end = std::min(sought.size(), first + together);
+        for (size_t step = std::bit_floor(rows.size()); step > 0; step /= 2) {
+            const bool isFenced = step >= fenceDistance && !fences.empty();
+            for (size_t i = first; i < end; ++i) {
+                const size_t next = size_t(places[i]) + step;
+                if (next > rows.size())
+                    continue;
+                const quint64 rank = isFenced ? fences[next / fenceDistance - 1] : m_ranks[rows[next - 1]];
+                places[i] += qsizetype(step * isBefore(rank, next - 1, sought[i]));
+            }
+        }
+    }
+    return places;
+}
+
+std::vector<quint64> LockRowOrder::fencesFor(size_t searches) const
+{
+    std::vector<quint64> fences;
+    if (searches < m_slots.size() / fenceDistance / 16)
+        return fences;
+    fences.reserve(m_slots.size() / fenceDistance);
+    for (size_t end = fenceDistance; end <= m_slots.size(); end += fenceDistance)
+        fences.push_back(m_ranks[m_slots[end - 1]]);
+    return fences;
+}
+
+qsizetype LockRowOrder::rowOf(quint32 slot, const RecordOf& placed) const
+{
+    return lowerBounds(m_slots, {}, { { &placed(slot), m_ranks[slot], slot } }, placed).front();
+}
+
+void LockRowOrder::reserveSlots(size_t slotEnd) { growSparingly(m_ranks, slotEnd); }
+
+void LockRowOrder::clear()
+{
+    m_slots.clear();
+    m_ranks.clear();
+}
+
+LockViewPlan LockRowOrder::plan(Changes changes, const LockRows& present, const RecordOf& placed)
+{
+    LockViewPlan plan;
+    plan.order = m_order;
+    plan.entering = std::move(changes.entering);
+    const std::vector<Sought> entering = sortEntering(plan, present);
+    const std::vector<quint64> fences = fencesFor(changes.leaving.size() + entering.size());
+    const std::vector<qsizetype> leaving = rowsLeaving(changes.leaving, fences, placed);
+    const std::vector<qsizetype> places = lowerBounds(m_slots, fences, entering, placed);
+    plan.removals = runsOf(leaving);
+    plan.insertions = insertionRuns(leaving, places);
+    plan.isBulk
+        = changes.hasMoves || plan.removals.size() + plan.insertions.size() > maximumRuns(qsizetype(m_slots.size()));
+    if (plan.isBulk) {
+        plan.next = std::move(m_scratch);
+        mergeRows(m_slots, leaving, plan.entering, places, plan.next);
+    }
+    return plan;
+}
+
+std::vector<LockRowOrder::Sought> LockRowOrder::sortEntering(LockViewPlan& plan, const LockRows& present) const
+{
+    std::vector<std::pair<quint64, quint32>> ranked;
+    ranked.reserve(plan.entering.size());
+    for (const quint32 slot : plan.entering)
+        ranked.emplace_back(m_order.rank(*present.at(slot)), slot);
+    const bool isDescending = m_order.sort().order == Qt::DescendingOrder;
+    const bool isText = m_order.isText();
+    std::sort(ranked.begin(), ranked.end(), [&](const auto& a, const auto& b) {
+        if (a.first != b.first)
+            return (a.first < b.first) != isDescending;
+        return isText ? m_order.less(*present.at(a.second), *present.at(b.second)) : a.second < b.second;
+    });
+    plan.enteringRanks.resize(ranked.size());
+    std::vector<Sought> sought;
+    sought.reserve(ranked.size());
+    for (size_t i = 0; i < ranked.size(); ++i) {
+        std::tie(plan.enteringRanks[i], plan.entering[i]) = ranked[i];
+        sought.push_back({ present.at(plan.entering[i]), plan.enteringRanks[i], plan.entering[i] });
+    }
+    return sought;
+}
+
+std::vector<qsizetype> LockRowOrder::rowsLeaving(
+    const std::vector<quint32>& leaving, const std::vector<quint64>& fences, const RecordOf& placed) const
+{
+    std::vector<qsizetype> rows;
+    rows.reserve(leaving.size());
+    if (leaving.size() > m_slots.size() / 64) {
+        std::vector<bool> isLeaving(m_ranks.size());
+        for (const quint32 slot : leaving)
+            isLeaving[slot] = true;
+        for (size_t row = 0; row < m_slots.size(); ++row) {
+            if (isLeaving[m_slots[row]])
+                rows.push_back(qsizetype(row));
+        }
+        return rows;
+    }
+    std::vector<Sought> sought;
+    sought.reserve(leaving.size());
+    for (const quint32 slot : leaving)
+        sought.push_back({ &placed(slot), m_ranks[slot], slot });
+    rows = lowerBounds(m_slots, fences, sought, placed);
+    std::sort(rows.begin(), rows.end());
+    return rows;
+}
+
+LockViewPlan LockRowOrder::adopt(LockArrangement&& arrangement, std::vector<quint32> entering)
+{
+    m_order = arrangement.order;
+    arrangement.ranks.resize(m_ranks.size());
+    m_ranks = std::move(arrangement.ranks);
+    LockViewPlan plan;
+    plan.order = m_order;
+    plan.isBulk = true;
+    plan.isRearrangement = true;
+    plan.entering = std::move(entering);
+    const LockRows& present = *arrangement.rows;
+    const std::vector<qsizetype> places = lowerBounds(arrangement.result, {}, sortEntering(plan, present),
+        [&present](quint32 slot) -> const LockRecord& { return *present.at(slot); });
+    plan.next = std::move(m_scratch);
+    mergeRows(arrangement.result, {}, plan.entering, places, plan.next);
+    return plan;
+}
+
+void LockRowOrder::carryOut(LockViewPlan& plan, RowObserver* observer)
+{
+    NoRowObserver nobody;
+    if (plan.isBulk)
+        carryOutBulk(plan, observer ? *observer : nobody);
+    else
+        carryOutRuns(plan, observer ? *observer : nobody);
+    for (size_t i = 0; i < plan.entering.size(); ++i)
+        m_ranks[plan.entering[i]] = plan.enteringRanks[i];
+}
+
+void LockRowOrder::carryOutRuns(const LockViewPlan& plan, RowObserver& observer)
+{
+    // From the end, so that the earlier runs keep their planned rows.
+    for (auto run = plan.removals.crbegin(); run != plan.removals.crend(); ++run) {
+        observer.beforeRemoval(*run);
+        m_slots.erase(m_slots.begin() + run->first, m_slots.begin() + run->first + run->count);
+        observer.afterRemoval();
+    }
+    auto entering = plan.entering.begin();
+    for (const RowRun& run : plan.insertions) {
+        observer.beforeInsertion(run);
+        m_slots.insert(m_slots.begin() + run.first, entering, entering + run.count);
+        observer.afterInsertion();
+        entering += run.count;
+    }
+}
+
+// Rows are added at the end, permuted, and removed at the end: three steps, however many places change. Between the
+// steps, the extra rows are copies of another row.
+void LockRowOrder::carryOutBulk(LockViewPlan& plan, RowObserver& observer)
+{
+    const auto before = qsizetype(m_slots.size());
+    const auto after = qsizetype(plan.next.size());
+    if (after > before) {
+        observer.beforeInsertion({ before, after - before });
+        m_slots.resize(size_t(after), plan.next.front());
+        observer.afterInsertion();
+    }
+    observer.beforePermutation(plan);
+    if (after < before)
+        plan.next.resize(size_t(before), m_slots.front());
+    m_scratch = std::exchange(m_slots, std::move(plan.next));
+    observer.afterPermutation();
+    if (after < before) {
+        observer.beforeRemoval({ after, before - after });
+        m_slots.resize(size_t(after));
+        observer.afterRemoval();
+    }
+}
+
+} // namespace lockscope

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locktable/lockcells.h"
+
+#include "common/widgets/plaintip.h"
+#include "locktable/lockcolumns.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+void LockCells::update(const LockDelta& delta)
+{
+    m_link = delta.status.link;
+    m_nodes = delta.status.nodes;
+    if (delta.reset) {
+        m_firstFamily.reset();
+        m_hasSeveralFamilies = false;
+    }
+    // Once set, the flag stays, so that a short-lived lock does not make a column come and go.
+    if (m_hasSeveralFamilies || delta.changed.empty())
+        return;
+    m_firstFamily = m_firstFamily.value_or(delta.changed.front()->family);
+    m_hasSeveralFamilies
+        = std::ranges::any_of(delta.changed, [this](const SharedLock& lock) { return lock->family != m_firstFamily; });
+}
+
+bool LockCells::setOwnTokens(const OwnTokens& tokens) { return std::exchange(m_ownTokens, tokens) != tokens; }
+
+bool LockCells::isOwn(const LockRecord& lock) const
+{
+    return !m_ownTokens.isEmpty() && lock.hasToken && m_ownTokens.contains({ lock.key, lock.token });
+}
+
+QString LockCells::nodeName(const LockRecord& lock) const
+{
+    return lock.node < m_nodes.size() ? m_nodes.at(lock.node).name : QString();
+}
+
+QVariant LockCells::ofLock(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const
+{
+    if (role == Qt::DisplayRole && column == LockColumn::Owner && isOwn(lock))
+        return ownHolderText();
+    return ofRecord(lock, column, role, now);
+}
+
+QVariant LockCells::ofRecord(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const
+{
+    switch (role) {
+    case Qt::DisplayRole:
+        return lockCellText(lock, column, now, nodeName(lock));
+    case Qt::ToolTipRole:
+        return lockCellTip(lock, column, m_link, now);
+    case Qt::AccessibleTextRole:
+        if (column == LockColumn::State) // the first cell stands for its row
+            return lockSentence(lock, now);
+        return QCoreApplication::translate("lockscope::LockTableModel", "%1: %2", "column title and value")
+            .arg(lockColumnTitle(column), lockCellText(lock, column, now, nodeName(lock)));
+    case Qt::TextAlignmentRole:
+        return QVariant::fromValue(lockColumnAlignment(column));
+    default:
+        return {};
+    }
+}
+
+QVariant LockCells::ofEnded(const LockEnding& ending, LockColumn column, int role, SteadyTime now) const
+{
+    switch (role) {
+    case Qt::DisplayRole:
+        if (column == LockColumn::State)
+            return lockEndText(ending);
+        if (column == LockColumn::Remaining)
+            return QStringLiteral("–");
+        break;
+    case Qt::ToolTipRole:
+        return plainTip(lockEndSentence(ending, now));
+    case Qt::AccessibleTextRole:
+        return lockEndSentence(ending, now);
+    default:
+        break;
+    }
+    return ofRecord(ending.last, column, role, ending.at);
+}
+
+QVariant LockCells::ofBrief(const BriefLocks::Group& group, LockColumn column, int role)
+{
+    switch (role) {
+    case Qt::DisplayRole:
+        return briefCellText(group, column);
+    case Qt::ToolTipRole:
+        return plainTip(briefSentence(group));
+    case Qt::AccessibleTextRole:
+        return briefSentence(group);
+    case Qt::TextAlignmentRole:
+        return QVariant::fromValue(lockColumnAlignment(column));
+    default:
+        return {};
+    }
+}
+
+QVariant LockCells::ofHeader(LockColumn column, int role)
+{
+    switch (role) {
+    case Qt::DisplayRole:
+    case Qt::AccessibleTextRole:
+        return lockColumnTitle(column);
+    case Qt::ToolTipRole:
+        return lockColumnTip(column);
+    case Qt::TextAlignmentRole:
+        return QVariant::fromValue(lockColumnAlignment(column));
+    default:
+        return {};
+    }
+}
+
+} // namespace lockscope
