@@ -7,36 +7,23 @@
 #include "families/model/lockholders.h"
 #include "locks/lockage.h"
 #include "locks/suspicion.h"
+#include "table/lockorder.h"
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <array>
 
 namespace lockscope {
 
 namespace {
 
-constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
-    { LockColumn::State, "state", nullptr, false },
-    { LockColumn::Key, "key", nullptr, false },
-    { LockColumn::Family, "family", nullptr, false },
-    { LockColumn::Token, "token", nullptr, false },
-    { LockColumn::Owner, "owner", nullptr, false },
-    { LockColumn::Remaining, "remaining", "ttl", true },
-    { LockColumn::Held, "held", nullptr, true },
-    { LockColumn::Renewals, "renewals", nullptr, true },
-    { LockColumn::Database, "database", "db", true },
-    { LockColumn::Node, "node", nullptr, false },
-    { LockColumn::Rhythm, "rhythm", nullptr, false },
-    { LockColumn::Waiters, "waiters", nullptr, true },
-    { LockColumn::Suspicion, "suspicion", nullptr, true },
-});
-static_assert(coversLockColumns(lockColumnSpecs));
+using ColumnCell = LockColumnSpec::Cell;
 
-QString stateCellValue(const LockRecord& lock)
+QString stateCellValue(const ColumnCell& cell)
 {
-    QString text = lockStateName(lock.state);
-    if (const LockVotes* votes = lock.extras->votes.get()) {
+    QString text = lockStateName(cell.lock.state);
+    if (const LockVotes* votes = cell.lock.extras->votes.get()) {
         text += QStringLiteral(" %1/%2").arg(votes->winning).arg(votes->byNode.size());
         if (votes->isSplit)
             text += u' ' + QCoreApplication::translate("lockscope::LockColumns", "split");
@@ -51,29 +38,220 @@ QString otherHoldersSuffix(const LockRecord& lock)
 }
 
 /// The first holder's token, its number of re-entries, and the number of other holders.
-QString tokenCellValue(const LockRecord& lock, const LockCellStyle& style)
+QString tokenCellValue(const ColumnCell& cell)
 {
-    QString text = lock.hasToken ? displayText(lock.token, style.longestHolder) : style.unknown;
+    const LockRecord& lock = cell.lock;
+    QString text = lock.hasToken ? displayText(lock.token, cell.style.longestHolder) : cell.style.unknown;
     if (const auto& holders = lock.extras->holders; holders && !holders->empty() && holders->front().count != 1)
         text += QStringLiteral(" \u00d7%1").arg(holders->front().count);
     return text + otherHoldersSuffix(lock);
 }
 
-QString ownerCellValue(const LockRecord& lock, const LockCellStyle& style)
+QString ownerCellValue(const ColumnCell& cell)
 {
-    const QString owner = displayText(lock.extras->owner.toUtf8(), style.longestHolder);
-    if (!style.showsTokenAsOwner)
+    const QString owner = displayText(cell.lock.extras->owner.toUtf8(), cell.style.longestHolder);
+    if (!cell.style.showsTokenAsOwner)
         return owner;
-    return owner.isEmpty() ? tokenCellValue(lock, style) : QString(owner + otherHoldersSuffix(lock));
+    return owner.isEmpty() ? tokenCellValue(cell) : QString(owner + otherHoldersSuffix(cell.lock));
 }
 
-QString heldCellValue(const LockRecord& lock, const LockCellStyle& style, SteadyTime now)
+QString remainingCellValue(const ColumnCell& cell)
 {
-    const HeldBound bound = lock.heldBound(now);
-    const QString age = style.duration(lock.heldFor(now)) + heldMark(lock);
-    return bound == HeldBound::Exact ? age
-                                     : QString((bound == HeldBound::AtLeast ? style.atLeast : style.atMost) + age);
+    if (!cell.lock.hasDeadline())
+        return cell.style.noTtl;
+    return cell.lock.hasUnknownEnd(cell.now) ? cell.style.unknown : cell.style.duration(cell.lock.remaining(cell.now));
 }
+
+QString heldCellValue(const ColumnCell& cell)
+{
+    const HeldBound bound = cell.lock.heldBound(cell.now);
+    const QString age = cell.style.duration(cell.lock.heldFor(cell.now)) + heldMark(cell.lock);
+    return bound == HeldBound::Exact
+        ? age
+        : QString((bound == HeldBound::AtLeast ? cell.style.atLeast : cell.style.atMost) + age);
+}
+
+QString waitersCellValue(const ColumnCell& cell)
+{
+    return cell.lock.extras->waiters < 0 ? cell.style.unknown : QString::number(cell.lock.extras->waiters);
+}
+
+QByteArray tokenSortText(const LockRecord& lock) { return lock.hasToken ? lock.token : QByteArray(); }
+
+QByteArray ownerSortText(const LockRecord& lock)
+{
+    return lock.extras->owner.isEmpty() ? tokenSortText(lock) : lock.extras->owner.toUtf8();
+}
+
+// Maps signed to unsigned without changing the order.
+quint64 ordered(qint64 value) { return quint64(value) ^ (quint64(1) << 63); }
+
+// The longer it is held, the more.
+quint64 heldRank(const LockRecord& record) { return ~ordered(record.heldSince().time_since_epoch().count()); }
+
+// First those that never renewed, then by period; whoever is late comes last.
+quint64 rhythmRank(const LockRecord& record)
+{
+    return record.extras->rhythm ? (quint64(record.extras->rhythm->overdue) << 33) + record.extras->rhythm->periodMs + 1
+                                 : 0;
+}
+
+/// Locks that block clients are ordered by their score, and the others by severity alone, so that age decides among
+/// them.
+int urgencyRank(const LockRecord& record)
+{
+    const int severity = lockSeverity(record);
+    return severity < 4 || !mayHaveProblem(record) ? severity : std::max(stuckScore(record), lowestBlockingScore - 1);
+}
+
+constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
+    { .column = LockColumn::State,
+        .id = "state",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "STATE"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. Sorts by severity, then by age."),
+        .window = { 24, 21 },
+        .terminal = { 11, 0 },
+        .value = stateCellValue,
+        .rank = [](const LockRecord& lock) { return (quint64(urgencyRank(lock)) << 56) | (heldRank(lock) >> 8); } },
+    { .column = LockColumn::Key,
+        .id = "key",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "KEY"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."),
+        .window = { 34, 24 },
+        .terminal = { 0, 3 },
+        .value = [](const ColumnCell& cell) { return displayText(cell.lock.key, cell.style.longestKey); },
+        .sortText = [](const LockRecord& lock) { return lock.key; } },
+    { .column = LockColumn::Family,
+        .id = "family",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "FAMILY"),
+        .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "LIBRARY"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The recognized lock library."),
+        .window = { 14, 10 },
+        .terminal = { 14, 0 },
+        .value = [](const ColumnCell& cell) -> QString { return FamilyRegistry::instance().name(cell.lock.family); },
+        .rank = [](const LockRecord& lock) { return quint64(lock.family); } },
+    { .column = LockColumn::Token,
+        .id = "token",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "TOKEN"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder token"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."),
+        .window = { 22, 12 },
+        .terminal = { 0, 2 },
+        .value = tokenCellValue,
+        .sortText = tokenSortText },
+    { .column = LockColumn::Owner,
+        .id = "owner",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "OWNER"),
+        .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HOLDER"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The host, process or name found in the token. If none is found, the token itself is shown."),
+        .window = { 32, 16 },
+        .terminal = { 0, 2 },
+        .value = ownerCellValue,
+        .sortText = ownerSortText },
+    { .column = LockColumn::Remaining,
+        .id = "remaining",
+        .alias = "ttl",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "REMAINING"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
+        .tip = QT_TRANSLATE_NOOP(
+            "lockscope::LockColumns", "The remaining TTL. Sorts by expiry time; locks without a TTL come last."),
+        .isNumber = true,
+        .window = { 20, 13 },
+        .terminal = { 9, 0 },
+        .value = remainingCellValue,
+        .rank = [](const LockRecord& lock) { return ordered(lock.deadline.time_since_epoch().count()); } },
+    { .column = LockColumn::Held,
+        .id = "held",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "HELD"),
+        .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HELD FOR"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "Time since the lock was acquired. ≥ means that the lock was already held when watching started."),
+        .isNumber = true,
+        .window = { 15, 14 },
+        .terminal = { 10, 0 },
+        .value = heldCellValue,
+        .rank = heldRank },
+    { .column = LockColumn::Renewals,
+        .id = "renewals",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "RENEWALS"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."),
+        .isNumber = true,
+        .window = { 10, 9 },
+        .terminal = { 8, 0 },
+        .value = [](const ColumnCell& cell) { return QString::number(cell.lock.renewals); },
+        .rank = [](const LockRecord& lock) { return quint64(lock.renewals); } },
+    { .column = LockColumn::Database,
+        .id = "database",
+        .alias = "db",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "DB"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "DB"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The Redis database number."),
+        .isNumber = true,
+        .window = { 5, 5 },
+        .terminal = { 3, 0 },
+        .value = [](const ColumnCell& cell) { return QString::number(cell.lock.database); },
+        .rank = [](const LockRecord& lock) { return ordered(lock.database); } },
+    { .column = LockColumn::Node,
+        .id = "node",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "NODE"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Node"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server that stores the lock."),
+        .window = { 22, 12 },
+        .terminal = { 21, 0 },
+        .value = [](const ColumnCell& cell) { return cell.node; },
+        .rank = [](const LockRecord& lock) { return quint64(lock.node); } },
+    { .column = LockColumn::Rhythm,
+        .id = "rhythm",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "RHYTHM"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The renewal interval and the number of missed renewals. Sorts overdue locks first."),
+        .window = { 20, 14 },
+        .terminal = { 22, 0 },
+        .value = [](const ColumnCell& cell) { return rhythmText(cell.lock, cell.now); },
+        .rank = rhythmRank },
+    { .column = LockColumn::Waiters,
+        .id = "waiters",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "WAITERS"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
+        .tip = QT_TRANSLATE_NOOP(
+            "lockscope::LockColumns", "The number of waiters, if the library makes this information available."),
+        .isNumber = true,
+        .window = { 8, 8 },
+        .terminal = { 7, 0 },
+        .value = waitersCellValue,
+        .rank = [](const LockRecord& lock) { return ordered(lock.extras->waiters); } },
+    { .column = LockColumn::Suspicion,
+        .id = "suspicion",
+        .header = QT_TRANSLATE_NOOP("lockscope::Cli", "SCORE"),
+        .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "SUSPICION"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
+        .isNumber = true,
+        .window = { 24, 16 },
+        .terminal = { 9, 0 },
+        .value = [](const ColumnCell& cell) { return QString::number(stuckScore(cell.lock)); },
+        .rank = [](const LockRecord& lock) { return quint64(stuckScore(lock)); } },
+});
+
+constexpr bool hasOneRowPerColumn()
+{
+    int index = 0;
+    for (const LockColumnSpec& spec : lockColumnSpecs) {
+        if (spec.column != LockColumn(index++))
+            return false;
+    }
+    return index == lockColumnCount;
+}
+static_assert(hasOneRowPerColumn(), "Each LockColumn needs one row, in the order of the enumeration");
 
 } // namespace
 
@@ -105,37 +283,7 @@ QStringList lockColumnNames()
 QString lockCell(
     const LockRecord& lock, LockColumn column, const LockCellStyle& style, SteadyTime now, const QString& node)
 {
-    switch (column) {
-    case LockColumn::State:
-        return stateCellValue(lock);
-    case LockColumn::Key:
-        return displayText(lock.key, style.longestKey);
-    case LockColumn::Family:
-        return FamilyRegistry::instance().name(lock.family);
-    case LockColumn::Token:
-        return tokenCellValue(lock, style);
-    case LockColumn::Owner:
-        return ownerCellValue(lock, style);
-    case LockColumn::Remaining:
-        if (!lock.hasDeadline())
-            return style.noTtl;
-        return lock.hasUnknownEnd(now) ? style.unknown : style.duration(lock.remaining(now));
-    case LockColumn::Held:
-        return heldCellValue(lock, style, now);
-    case LockColumn::Renewals:
-        return QString::number(lock.renewals);
-    case LockColumn::Database:
-        return QString::number(lock.database);
-    case LockColumn::Rhythm:
-        return rhythmText(lock, now);
-    case LockColumn::Waiters:
-        return lock.extras->waiters < 0 ? style.unknown : QString::number(lock.extras->waiters);
-    case LockColumn::Suspicion:
-        return QString::number(stuckScore(lock));
-    case LockColumn::Node:
-        break;
-    }
-    return node;
+    return lockColumnSpec(column).value({ lock, style, now, node });
 }
 
 } // namespace lockscope

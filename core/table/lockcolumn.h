@@ -11,7 +11,7 @@ namespace lockscope {
 
 struct LockRecord;
 
-/// The columns of the window, `list` and the terminal UI. Each front end has its own titles and widths.
+/// The columns of the window, `list` and the terminal UI. Each has one row in lockcolumn.cpp.
 enum class LockColumn : quint8 {
     State,
     Key,
@@ -25,29 +25,10 @@ enum class LockColumn : quint8 {
     Node,
     Rhythm,
     Waiters,
-    Suspicion
+    Suspicion,
+    Count ///< not a column
 };
-inline constexpr int lockColumnCount = int(LockColumn::Suspicion) + 1;
-
-/// For a static_assert on a front end's table: it has exactly one row for each column.
-template <typename Rows> constexpr bool coversLockColumns(const Rows& rows)
-{
-    unsigned seen = 0;
-    for (const auto& row : rows)
-        seen |= 1U << unsigned(row.column);
-    return rows.size() == size_t(lockColumnCount) && seen == (1U << unsigned(lockColumnCount)) - 1;
-}
-
-struct LockColumnSpec {
-    LockColumn column;
-    const char* id; ///< stable: `--columns`, `--sort` and saved layouts
-    const char* alias; ///< another name that the user can type; may be null
-    bool isNumber; ///< aligned to the right
-};
-[[nodiscard]] const LockColumnSpec& lockColumnSpec(LockColumn column);
-/// Accepts an id or an alias, in any case.
-[[nodiscard]] std::optional<LockColumn> lockColumnByName(QStringView name);
-[[nodiscard]] QStringList lockColumnNames(); ///< the ids, and then the aliases
+inline constexpr int lockColumnCount = int(LockColumn::Count);
 
 /// How a front end writes cell values.
 struct LockCellStyle {
@@ -60,6 +41,45 @@ struct LockCellStyle {
     QString atMost {}; ///< prefix of an age that is an upper bound
     bool showsTokenAsOwner = false; ///< if the holder has no name
 };
+
+/// Everything that defines a column. A front end only chooses its default columns and decorates cells.
+struct LockColumnSpec {
+    struct Cell {
+        const LockRecord& lock;
+        const LockCellStyle& style;
+        SteadyTime now;
+        const QString& node;
+    };
+    /// In average characters.
+    struct WindowWidth {
+        int usual = 0;
+        int least = 0; ///< in a narrow window
+    };
+    struct TerminalWidth {
+        int cells = 0;
+        int share = 0; ///< parts of the width that the other columns leave
+    };
+
+    LockColumn column {};
+    const char* id = nullptr; ///< stable: `--columns`, `--sort` and saved layouts
+    const char* alias = nullptr; ///< another name that the user can type; may be null
+    const char* header = nullptr; ///< stable: text output. Untranslated, context lockscope::Cli
+    const char* terminalHeader = nullptr; ///< replaces `header` in the terminal UI; may be null
+    const char* title = nullptr; ///< in the window. Untranslated, context lockscope::LockColumns
+    const char* tip = nullptr; ///< what the column shows and how it sorts; same context as `title`
+    bool isNumber = false; ///< aligned to the right
+    WindowWidth window {};
+    TerminalWidth terminal {};
+    QString (*value)(const Cell&) = nullptr;
+    // The ascending sort order. A column has exactly one of the two, and neither depends on the time.
+    quint64 (*rank)(const LockRecord&) = nullptr;
+    QByteArray (*sortText)(const LockRecord&) = nullptr;
+};
+[[nodiscard]] const LockColumnSpec& lockColumnSpec(LockColumn column);
+/// Accepts an id or an alias, in any case.
+[[nodiscard]] std::optional<LockColumn> lockColumnByName(QStringView name);
+[[nodiscard]] QStringList lockColumnNames(); ///< the ids in the order of the columns, and then the aliases
+
 /// The value of one cell as escaped plain text. `node` is the name of the server that stores the lock.
 [[nodiscard]] QString lockCell(
     const LockRecord& lock, LockColumn column, const LockCellStyle& style, SteadyTime now, const QString& node);

@@ -24,11 +24,11 @@ public:
     [[nodiscard]] LockSort sort() const { return m_sort; }
 
     /// Whether the column is text: its rank is only the beginning of it.
-    [[nodiscard]] bool isText() const;
+    [[nodiscard]] bool isText() const { return m_spec->sortText != nullptr; }
     /// Orders locks by the column as far as 64 bits can, in ascending order.
     [[nodiscard]] quint64 rank(const LockRecord& record) const;
     /// The whole text of a text column, as bytes whose order is the column's.
-    [[nodiscard]] QByteArray text(const LockRecord& record) const;
+    [[nodiscard]] QByteArray text(const LockRecord& record) const { return m_spec->sortText(record); }
 
     /// By the column alone; `equal` means that swapping the values moves no row.
     [[nodiscard]] std::strong_ordering compareColumn(const LockRecord& a, const LockRecord& b) const;
@@ -40,6 +40,7 @@ public:
 
 private:
     LockSort m_sort;
+    const LockColumnSpec* m_spec = &lockColumnSpec(m_sort.column);
 };
 
 /// 0 where nothing is wrong, up to 4; by the record alone, and in steps so wide that it seldom changes.

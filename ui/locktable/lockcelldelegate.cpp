@@ -145,7 +145,7 @@ void LockCellDelegate::drawCellText(
 
 QSize LockCellDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
-    const int width = option.fontMetrics.averageCharWidth() * lockColumnInfo(LockColumn(index.column())).width;
+    const int width = option.fontMetrics.averageCharWidth() * lockColumnSpec(LockColumn(index.column())).window.usual;
     return { width + 2 * margin, option.fontMetrics.height() + margin };
 }
 

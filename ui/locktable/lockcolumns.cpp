@@ -14,55 +14,9 @@
 
 #include <QCoreApplication>
 
-#include <array>
-
 namespace lockscope {
 
 namespace {
-
-constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
-    { LockColumn::State, QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. Sorts by severity, then by age."), 24, 21, 0,
-        false },
-    { LockColumn::Key, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."), 34, 24, 1,
-        false },
-    { LockColumn::Family, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The recognized lock library."), 14, 10, 5, false },
-    { LockColumn::Token, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder token"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."), 22, 12, 6, true },
-    { LockColumn::Owner, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "The host, process or name found in the token. If none is found, the token itself is shown."),
-        32, 16, 2, false },
-    { LockColumn::Remaining, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "The remaining TTL. Sorts by expiry time; locks without a TTL come last."),
-        20, 13, 4, false },
-    { LockColumn::Held, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Time since the lock was acquired. ≥ means that the lock was already held when watching started."),
-        15, 14, 3, false },
-    { LockColumn::Renewals, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."), 10, 9, 7, true },
-    { LockColumn::Database, QT_TRANSLATE_NOOP("lockscope::LockColumns", "DB"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The Redis database number."), 5, 5, 8, true },
-    { LockColumn::Node, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Node"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server that stores the lock."), 22, 12, 9, true },
-    { LockColumn::Rhythm, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "The renewal interval and the number of missed renewals. Sorts overdue locks first."),
-        20, 14, 10, true },
-    { LockColumn::Waiters, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "The number of waiters, if the library makes this information available."),
-        8, 8, 11, true },
-    { LockColumn::Suspicion, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
-        24, 16, 12, true },
-} };
-static_assert(coversLockColumns(columns));
 
 QString rhythmCell(const LockRecord& lock)
 {
@@ -130,8 +84,6 @@ QString timeSentence(const LockRecord& lock, SteadyTime now)
 
 } // namespace
 
-const LockColumnInfo& lockColumnInfo(LockColumn column) { return columns[size_t(column)]; }
-
 Qt::Alignment lockColumnAlignment(LockColumn column)
 {
     // These two cells have a bar or words after their number.
@@ -140,9 +92,9 @@ Qt::Alignment lockColumnAlignment(LockColumn column)
     return (isNumber ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter;
 }
 
-QString lockColumnTitle(LockColumn column) { return translated(lockColumnInfo(column).title); }
+QString lockColumnTitle(LockColumn column) { return translated(lockColumnSpec(column).title); }
 
-QString lockColumnTip(LockColumn column) { return translated(lockColumnInfo(column).tip); }
+QString lockColumnTip(LockColumn column) { return translated(lockColumnSpec(column).tip); }
 
 QString ownHolderText() { return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "you, in this window")); }
 

@@ -11,23 +11,12 @@
 
 namespace lockscope {
 
-/// What the table needs to know of a column; model, header, chooser and menus read it here.
-struct LockColumnInfo {
-    LockColumn column;
-    const char* title; ///< untranslated, context lockscope::LockColumns
-    const char* tip; ///< what it shows and how it sorts
-    int width; ///< default, in average characters
-    int least; ///< how far it gives way, by itself, where the window is narrow
-    int place; ///< by default, from the left
-    bool isHidden; ///< by default
-};
 /// What is wrong first, then what is held longest: a row moves only when a lock begins, ends or goes wrong.
 inline constexpr LockSort usualLockSort { LockColumn::State, Qt::DescendingOrder };
 
 /// Longest text handed to painting, in characters.
 inline constexpr int paintedTextLimit = 512;
 
-[[nodiscard]] const LockColumnInfo& lockColumnInfo(LockColumn column);
 [[nodiscard]] Qt::Alignment lockColumnAlignment(LockColumn column);
 [[nodiscard]] QString lockColumnTitle(LockColumn column);
 [[nodiscard]] QString lockColumnTip(LockColumn column);

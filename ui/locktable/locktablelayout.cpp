@@ -25,6 +25,8 @@ namespace {
 constexpr quint8 layoutVersion = 2;
 constexpr int narrowestSection = 32;
 constexpr int widestSection = 4000;
+constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, LockColumn::Owner, LockColumn::Held,
+    LockColumn::Remaining, LockColumn::Family };
 /// In a narrow table these are left out, in this order.
 constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held };
 constexpr int squeezedCharacters = 8; // of key and holder
@@ -52,12 +54,17 @@ int columnById(const QByteArray& id)
     return -1;
 }
 
-int sectionAt(int place)
+bool isDefaultColumn(LockColumn column) { return std::ranges::count(defaultTableColumns, column) > 0; }
+
+/// The default columns, and then the hidden ones.
+QList<LockColumn> defaultColumnOrder()
 {
-    int section = 0;
-    while (lockColumnInfo(LockColumn(section)).place != place)
-        ++section;
-    return section;
+    QList<LockColumn> order(defaultTableColumns.begin(), defaultTableColumns.end());
+    for (int i = 0; i < lockColumnCount; ++i) {
+        if (!isDefaultColumn(LockColumn(i)))
+            order.append(LockColumn(i));
+    }
+    return order;
 }
 
 bool isSane(const SavedLayout& layout)
@@ -138,13 +145,13 @@ void LockTableLayout::reset()
 {
     {
         const QScopedValueRollback changing(m_isChanging, true);
-        for (int i = 0; i < lockColumnCount; ++i) {
-            const LockColumnInfo& info = lockColumnInfo(LockColumn(i));
-            m_header->setSectionHidden(i, info.isHidden);
-            m_header->resizeSection(i, charactersWide(info.width));
+        const QList<LockColumn> order = defaultColumnOrder();
+        for (int place = 0; place < lockColumnCount; ++place) {
+            const LockColumn column = order.at(place);
+            m_header->setSectionHidden(int(column), !isDefaultColumn(column));
+            m_header->resizeSection(int(column), charactersWide(lockColumnSpec(column).window.usual));
+            m_header->moveSection(m_header->visualIndex(int(column)), place);
         }
-        for (int place = 0; place < lockColumnCount; ++place)
-            m_header->moveSection(m_header->visualIndex(sectionAt(place)), place);
         m_shownByItself.clear();
         m_sizedByHand.clear();
         m_dropped.clear();
@@ -168,7 +175,7 @@ void LockTableLayout::setWanted(LockColumn column, bool wanted)
     } else {
         m_wanted.remove(section);
         if (m_shownByItself.remove(section)) {
-            m_header->moveSection(m_header->visualIndex(section), lockColumnInfo(column).place);
+            m_header->moveSection(m_header->visualIndex(section), int(defaultColumnOrder().indexOf(column)));
             m_header->setSectionHidden(section, true);
         }
     }
@@ -205,7 +212,7 @@ QByteArray LockTableLayout::save() const
         const int width = isHidden ? std::max(narrowestSection, m_header->defaultSectionSize())
             : i == int(LockColumn::Key) || m_sizedByHand.contains(i)
             ? m_header->sectionSize(i)
-            : charactersWide(lockColumnInfo(LockColumn(i)).width);
+            : charactersWide(lockColumnSpec(LockColumn(i)).window.usual);
         stream << QByteArray(lockColumnSpec(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
                << isHidden;
     }
@@ -265,8 +272,8 @@ void LockTableLayout::fit()
     int others = 0;
     for (int i = 0; i < lockColumnCount; ++i)
         others += i != key && isShown(i) ? wantedWidth(i) : 0;
-    const LockColumnInfo& info = lockColumnInfo(LockColumn::Key);
-    giveWay(std::max(0, others + charactersWide(info.width) - m_view->viewport()->width()));
+    const int keyWidth = charactersWide(lockColumnSpec(LockColumn::Key).window.usual);
+    giveWay(std::max(0, others + keyWidth - m_view->viewport()->width()));
     others = m_header->length() - m_header->sectionSize(key);
     if (m_view->viewport()->width() - others < leastWidth(key))
         return squeeze();
@@ -283,7 +290,7 @@ int LockTableLayout::shortage() const
             continue;
         needed += m_sizedByHand.contains(i) && i != int(LockColumn::Key)
             ? m_header->sectionSize(i)
-            : character * lockColumnInfo(LockColumn(i)).least + 2 * LockCellDelegate::margin;
+            : character * lockColumnSpec(LockColumn(i)).window.least + 2 * LockCellDelegate::margin;
     }
     return int(needed) - m_view->viewport()->width();
 }
@@ -360,13 +367,13 @@ int LockTableLayout::leastWidth(int section) const
     const int needed = column == LockColumn::Remaining ? duration
         : column == LockColumn::Held                   ? duration + metrics.horizontalAdvance(QStringLiteral("≥ "))
                                                        : 0;
-    return std::max(needed, charactersWide(lockColumnInfo(column).least));
+    return std::max(needed, charactersWide(lockColumnSpec(column).window.least));
 }
 
 /// Layouts store default widths in pixels. Earlier versions derived them from the font's average character.
 bool LockTableLayout::isDefaultWidth(int section, int width) const
 {
-    const int characters = lockColumnInfo(LockColumn(section)).width;
+    const int characters = lockColumnSpec(LockColumn(section)).window.usual;
     return width == charactersWide(characters)
         || width == m_view->fontMetrics().averageCharWidth() * characters + 2 * LockCellDelegate::margin;
 }
@@ -375,7 +382,7 @@ int LockTableLayout::wantedWidth(int section) const
 {
     return m_sizedByHand.contains(section)
         ? m_header->sectionSize(section)
-        : std::max(leastWidth(section), charactersWide(lockColumnInfo(LockColumn(section)).width));
+        : std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));
 }
 
 void LockTableLayout::buildMenu()

@@ -32,46 +32,13 @@ int cellsOf(char32_t c)
 
 } // namespace
 
-QString columnTitle(LockColumn column)
-{
-    switch (column) {
-    case LockColumn::State:
-        return Cli::tr("STATE");
-    case LockColumn::Key:
-        return Cli::tr("KEY");
-    case LockColumn::Family:
-        return Cli::tr("FAMILY");
-    case LockColumn::Token:
-        return Cli::tr("TOKEN");
-    case LockColumn::Owner:
-        return Cli::tr("OWNER");
-    case LockColumn::Remaining:
-        return Cli::tr("REMAINING");
-    case LockColumn::Held:
-        return Cli::tr("HELD");
-    case LockColumn::Renewals:
-        return Cli::tr("RENEWALS");
-    case LockColumn::Database:
-        return Cli::tr("DB");
-    case LockColumn::Rhythm:
-        return Cli::tr("RHYTHM");
-    case LockColumn::Waiters:
-        return Cli::tr("WAITERS");
-    case LockColumn::Suspicion:
-        return Cli::tr("SCORE");
-    case LockColumn::Node:
-        break;
-    }
-    return Cli::tr("NODE");
-}
+QString columnTitle(LockColumn column) { return Cli::tr(lockColumnSpec(column).header); }
 
 LockCellStyle textCellStyle()
 {
     return { longestKeyText, longestTokenText, [](Milliseconds time) { return durationText(time); },
         QStringLiteral("-"), Cli::tr("no TTL"), heldSign(HeldBound::AtLeast), heldSign(HeldBound::AtMost) };
 }
-
-QString stateText(const LockRecord& record) { return lockCell(record, LockColumn::State, {}, {}, {}); }
 
 QString columnText(const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now)
 {

@@ -8,7 +8,6 @@
 #include "table/lockorder.h"
 
 #include <algorithm>
-#include <array>
 
 using namespace std::chrono_literals;
 
@@ -16,39 +15,22 @@ namespace lockscope::cli {
 
 namespace {
 
-struct ColumnRule {
-    LockColumn column;
-    int width; ///< cells; of what is left it gets `share` parts more
-    int share;
-    int fromWidth; ///< shown on terminals of at least so many columns, if nobody chose it; 0: always, -1: never
-};
-
-constexpr std::array rules { ColumnRule { LockColumn::State, 11, 0, 0 }, ColumnRule { LockColumn::Remaining, 9, 0, 0 },
-    ColumnRule { LockColumn::Held, 10, 0, 60 }, ColumnRule { LockColumn::Renewals, 8, 0, 130 },
-    ColumnRule { LockColumn::Waiters, 7, 0, 110 }, ColumnRule { LockColumn::Key, 0, 3, 0 },
-    ColumnRule { LockColumn::Owner, 0, 2, 0 }, ColumnRule { LockColumn::Token, 0, 2, -1 },
-    ColumnRule { LockColumn::Family, 14, 0, 120 }, ColumnRule { LockColumn::Database, 3, 0, -1 },
-    ColumnRule { LockColumn::Node, 21, 0, -1 }, ColumnRule { LockColumn::Rhythm, 22, 0, -1 },
-    ColumnRule { LockColumn::Suspicion, 9, 0, -1 } };
-static_assert(coversLockColumns(rules));
+/// The default columns from left to right, each with the narrowest terminal that shows it.
+constexpr std::pair<LockColumn, int> defaultBoardColumns[]
+    = { { LockColumn::State, 0 }, { LockColumn::Remaining, 0 }, { LockColumn::Held, 60 }, { LockColumn::Renewals, 130 },
+          { LockColumn::Waiters, 110 }, { LockColumn::Key, 0 }, { LockColumn::Owner, 0 }, { LockColumn::Family, 120 } };
 constexpr int shortestShare = 8;
+constexpr int votesCells = 15; // unconfirmed 1/3
 
-std::vector<ColumnRule> rulesFor(int cells, const std::vector<LockColumn>& chosen, const WatchStatus& status)
+std::vector<LockColumn> columnsThatFit(int cells, const WatchStatus& status)
 {
-    const auto ruleOf = [](LockColumn column) { return *std::ranges::find(rules, column, &ColumnRule::column); };
-    std::vector<ColumnRule> columns;
-    for (const LockColumn wanted : chosen)
-        columns.push_back(ruleOf(wanted));
-    if (chosen.empty())
-        std::ranges::copy_if(rules, std::back_inserter(columns),
-            [cells](const ColumnRule& rule) { return rule.fromWidth >= 0 && cells >= rule.fromWidth; });
-    if (chosen.empty() && status.databases.size() > 1)
-        columns.push_back(ruleOf(LockColumn::Database));
-    constexpr int votesCells = 15; // unconfirmed 1/3
-    for (ColumnRule& rule : columns) {
-        if (rule.column == LockColumn::State && status.quorum > 0)
-            rule.width = votesCells;
+    std::vector<LockColumn> columns;
+    for (const auto& [column, narrowest] : defaultBoardColumns) {
+        if (cells >= narrowest)
+            columns.push_back(column);
     }
+    if (status.databases.size() > 1)
+        columns.push_back(LockColumn::Database);
     return columns;
 }
 
@@ -94,23 +76,23 @@ QString holdEndWord(LockEnd how)
 
 std::vector<BoardColumn> boardColumns(int cells, const std::vector<LockColumn>& chosen, const WatchStatus& status)
 {
-    const std::vector<ColumnRule> wanted = rulesFor(cells, chosen, status);
+    std::vector<BoardColumn> columns;
     int left = cells + boardColumnGap;
     int shares = 0;
-    for (const ColumnRule& rule : wanted) {
-        left -= rule.width + boardColumnGap;
-        shares += rule.share;
+    for (const LockColumn column : chosen.empty() ? columnsThatFit(cells, status) : chosen) {
+        const LockColumnSpec& spec = lockColumnSpec(column);
+        const int width = column == LockColumn::State && status.quorum > 0 ? votesCells : spec.terminal.cells;
+        columns.push_back({ column, width, spec.isNumber });
+        left -= width + boardColumnGap;
+        shares += spec.terminal.share;
     }
-    std::vector<BoardColumn> columns;
-    for (const ColumnRule& rule : wanted) {
-        BoardColumn column { rule.column, rule.width, lockColumnSpec(rule.column).isNumber };
-        if (rule.share > 0) {
-            const int width = left * rule.share / shares;
+    for (BoardColumn& column : columns) {
+        if (const int share = lockColumnSpec(column.column).terminal.share; share > 0) {
+            const int width = left * share / shares;
             left -= width;
-            shares -= rule.share;
+            shares -= share;
             column.width = std::max(shortestShare, width);
         }
-        columns.push_back(column);
     }
     return columns;
 }
@@ -142,18 +124,8 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
 
 QString boardColumnTitle(LockColumn column)
 {
-    switch (column) {
-    case LockColumn::Owner:
-        return Cli::tr("HOLDER");
-    case LockColumn::Family:
-        return Cli::tr("LIBRARY");
-    case LockColumn::Held:
-        return Cli::tr("HELD FOR");
-    case LockColumn::Suspicion:
-        return Cli::tr("SUSPICION");
-    default:
-        return columnTitle(column);
-    }
+    const char* header = lockColumnSpec(column).terminalHeader;
+    return header ? Cli::tr(header) : columnTitle(column);
 }
 
 QString endingText(const LockEnding* ending)
