@@ -31,6 +31,14 @@ LockPage::LockPage(Deployment& deployment, const LockRecord& lock, const WatchSt
     startRelease(ReleaseSelection::ofRows({ lock }, status, filter, SystemClock::instance().now()).nextBatch());
 }
 
+LockPage::LockPage(
+    Deployment& deployment, const QList<LockRecord>& locks, const WatchStatus& status, const LockFilter& filter)
+    : m_deployment(&deployment)
+    , m_batches(ReleaseBatches(ReleaseSelection::ofRows(locks, status, filter, SystemClock::instance().now())))
+{
+    startRelease(m_batches->next());
+}
+
 LockPage::LockPage(Deployment& deployment, const QByteArray& key)
     : m_deployment(&deployment)
     , m_key(key)
@@ -58,12 +66,8 @@ void LockPage::startRelease(ReleaseReview review)
     m_release
         = std::make_unique<LockRelease>(*m_deployment, std::move(review), LockRelease::Options { .isWatched = true });
     connect(m_release.get(), &LockRelease::changed, this, &LockPage::onChanged);
-    connect(m_release.get(), &LockRelease::acted, this, [this](const QList<ForceReleaseResult>& results) {
-        for (const ForceReleaseResult& result : results) {
-            if (result.canRestore && result.auditId > 0)
-                m_restorable.append(result.auditId);
-        }
-    });
+    connect(m_release.get(), &LockRelease::acted, this,
+        [this](const QList<ForceReleaseResult>& results) { m_restores.offer(results); });
     m_release->lookAtAll();
 }
 
@@ -76,28 +80,19 @@ void LockPage::follow(const LockRecord* lock)
         m_lock = *lock;
 }
 
+bool LockPage::isDone() const { return m_release && m_release->step() == LockRelease::Step::Done; }
+
 bool LockPage::isSending() const
 {
-    return !m_restoring.isEmpty() || (m_release && m_release->step() == LockRelease::Step::Sending);
-}
-
-QByteArray LockPage::outcomesText(QList<ForceReleaseResult> outcomes) const
-{
-    for (ForceReleaseResult& outcome : outcomes)
-        outcome.canRestore = outcome.canRestore && !m_settled.contains(outcome.auditId);
-    return outcomes.isEmpty() ? QByteArray() : resultsText(outcomes, m_commandTarget);
+    return m_restores.current() || (m_release && m_release->step() == LockRelease::Step::Sending);
 }
 
 QByteArray LockPage::results() const
 {
-    QByteArray text;
-    if (m_batches) {
-        for (const EarlierBatch& batch : m_batches->earlier)
-            text += outcomesText(batch.outcomes) + batch.undone;
-    }
-    if (m_release && m_release->step() == LockRelease::Step::Done)
-        text += outcomesText(m_release->review().outcomes());
-    return text + m_undone;
+    QByteArray text = m_batches ? m_batches->closedText(m_restores, m_commandTarget) : QByteArray();
+    if (isDone())
+        text += m_restores.outcomesText(m_release->review().outcomes(), m_commandTarget);
+    return text + m_restores.text();
 }
 
 void LockPage::onChanged()
@@ -208,20 +203,14 @@ void LockPage::askToRestore()
 
 void LockPage::restoreNext()
 {
-    if (m_restoring.isEmpty())
+    const std::optional<qint64> entry = m_restores.current();
+    if (!entry)
         return;
-    onFinished(
-        m_deployment->restore({ m_restoring.constFirst(), {} }), this, [this](const Result<RestoreResult>& result) {
-            const qint64 entry = m_restoring.takeFirst();
-            m_undone += result ? restoreText(*result) : QByteArray(errorNote(result.error()).toUtf8() + '\n');
-            if (result && (result->outcome == RestoreOutcome::Restored || result->outcome == RestoreOutcome::Expired))
-                m_settled.append(entry);
-            // It can be tried again only if it is certain that nothing was written.
-            if (result ? result->outcome == RestoreOutcome::Refused : result.error().kind != ErrorKind::OutcomeUnknown)
-                m_restorable.append(entry);
-            restoreNext();
-            Q_EMIT changed();
-        });
+    onFinished(m_deployment->restore({ *entry, {} }), this, [this](const Result<RestoreResult>& result) {
+        m_restores.finishCurrent(result);
+        restoreNext();
+        Q_EMIT changed();
+    });
 }
 
 /// The next question after an answer.
@@ -257,7 +246,7 @@ QString LockPage::questionText() const
     case Question::Restore:
         return m_batches
             ? Cli::tr("Restore %n locks with their previous values and remaining TTLs? Type yes: ", nullptr,
-                int(m_restorable.size()))
+                int(m_restores.restorableCount()))
             : Cli::tr("Restore the lock with its previous value and remaining TTL? Type yes: ");
     }
     return {};
@@ -297,7 +286,7 @@ void LockPage::answer(const QString& text)
         return arm();
     if (m_question == Question::Restore) {
         m_question = Question::None;
-        m_restoring = std::exchange(m_restorable, {});
+        m_restores.start();
         return restoreNext();
     }
     if (m_question == Question::Caution) {
@@ -341,6 +330,28 @@ bool LockPage::take(const TerminalInput& input)
     return scroll(input.withViKeys().kind);
 }
 
+bool LockPage::offersNextBatch() const
+{
+    if (!m_batches || !m_batches->hasNext() || isSending())
+        return false;
+    return isDone() || (m_release->review().allLooked() && m_release->review().targetCount() == 0);
+}
+
+bool LockPage::takeForBatch(const TerminalInput& input)
+{
+    if (input.kind == TerminalInput::Kind::Escape && m_release->step() == LockRelease::Step::Sending) {
+        m_release->stop();
+        return true;
+    }
+    if (!input.is(U'n') || !offersNextBatch())
+        return false;
+    m_batches->close(isDone() ? m_release->review().outcomes() : QList<ForceReleaseResult>(), m_restores.takeText());
+    m_top = 0;
+    startRelease(m_batches->next());
+    begin();
+    return true;
+}
+
 bool LockPage::scroll(TerminalInput::Kind kind)
 {
     using Kind = TerminalInput::Kind;
@@ -356,7 +367,7 @@ bool LockPage::scroll(TerminalInput::Kind kind)
 QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
 {
     if (m_batches)
-        return batchAnswers();
+        return m_batches->answers(m_release->review(), isDone(), m_restores.text());
     if (!m_release) {
         QList<LockAnswer> answers = lockAnswers(&*m_lock, nullptr, now, nowMs);
         if (m_isGone)
@@ -387,8 +398,8 @@ int LockPage::drawBottom(Terminal& terminal)
     const bool isAsked = m_question != Question::None;
     if (isAsked)
         lines = wrapped(questionText(), width);
-    else if (m_batches && m_release->step() == LockRelease::Step::Done)
-        lines = wrapped(batchSummary() + QLatin1Char(' ') + m_message, width);
+    else if (m_batches && isDone())
+        lines = wrapped(ReleaseBatches::summary(m_release->review()) + QLatin1Char(' ') + m_message, width);
     else if (const QByteArray done = results(); !done.isEmpty() && !m_batches)
         lines = wrapped(QString::fromUtf8(done.trimmed()).replace(QLatin1Char('\n'), QLatin1Char(' ')), width);
     else if (m_release && m_release->step() == LockRelease::Step::Checking)

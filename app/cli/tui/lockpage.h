@@ -3,10 +3,8 @@
 
 #include "cli/tui/holderlist.h"
 #include "cli/tui/lineeditor.h"
-#include "cli/tui/lockanswers.h"
-#include "connections/suggestedcommand.h"
+#include "cli/tui/releasebatches.h"
 #include "deployment/lockrelease.h"
-#include "operations/release/releaseselection.h"
 
 namespace lockscope::cli {
 
@@ -33,7 +31,7 @@ public:
     bool take(const TerminalInput& input);
     [[nodiscard]] bool isSending() const;
     [[nodiscard]] bool isBatch() const { return m_batches.has_value(); }
-    [[nodiscard]] bool canRestore() const { return !m_restorable.isEmpty(); }
+    [[nodiscard]] bool canRestore() const { return m_restores.restorableCount() > 0; }
     /// What came of each act, as the command line tells it; empty: nothing was done.
     [[nodiscard]] QByteArray results() const;
     void setCommandTarget(const CommandTarget& target) { m_commandTarget = target; }
@@ -43,25 +41,13 @@ Q_SIGNALS:
 
 private:
     enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, ArmForRestore, Restore };
-    struct EarlierBatch {
-        QList<ForceReleaseResult> outcomes;
-        QByteArray undone;
-    };
-    struct Batches {
-        ReleaseSelection selection;
-        QList<EarlierBatch> earlier {};
-    };
 
     void startRelease(ReleaseReview review);
-    void startBatch();
+    [[nodiscard]] bool isDone() const;
     [[nodiscard]] bool offersNextBatch() const;
-    [[nodiscard]] QList<LockAnswer> batchAnswers() const;
-    [[nodiscard]] QString batchSummary() const;
     [[nodiscard]] bool takeForBatch(const TerminalInput& input);
     bool scroll(TerminalInput::Kind kind); ///< whether the key is one that scrolls
     void askToRestore();
-    /// Offers the undo command only for the locks that can still be restored.
-    [[nodiscard]] QByteArray outcomesText(QList<ForceReleaseResult> outcomes) const;
 
     void begin();
     void ask();
@@ -90,11 +76,8 @@ private:
     QString m_reason;
     QString m_message;
     QString m_lastReason; ///< of the last release that was sent
-    std::optional<Batches> m_batches;
-    QList<qint64> m_restorable; ///< audit entries, of all batches
-    QList<qint64> m_restoring; ///< those that are being restored; the first has been sent
-    QList<qint64> m_settled; ///< those that were restored, or have expired
-    QByteArray m_undone; ///< what came of putting it back
+    std::optional<ReleaseBatches> m_batches;
+    RestoreQueue m_restores;
     int m_top = 0; // first line on screen
 };
 
