@@ -19,7 +19,7 @@ file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS "*.h" "*.cpp"
 set(plot_sources ${ui_sources})
 list(FILTER plot_sources INCLUDE REGEX "plot\\.(h|cpp)$")
 # A million holds in a picture are the one hot path here.
-set(lane_sources "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinelanes.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinepaint.cpp")
+set(lane_sources "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinelanes.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinepicture.cpp")
 list(REMOVE_ITEM ui_sources ${plot_sources} ${lane_sources})
 add_library(lockscope_plots OBJECT ${plot_sources})
 target_include_directories(lockscope_plots PUBLIC "${PROJECT_SOURCE_DIR}/ui")

@@ -66,9 +66,9 @@ int main(int argc, char** argv)
     timeline.showAll();
     for (int i = 0; i < 200; ++i) {
         if (i % 2 == 0)
-            timeline.zoom(i < 100 ? 0.75 : 1 / 0.75, 0.4);
+            timeline.axis().zoom(i < 100 ? 0.75 : 1 / 0.75, 0.4);
         else
-            timeline.pan(i % 4 == 1 ? 0.01 : -0.01);
+            timeline.axis().pan(i % 4 == 1 ? 0.01 : -0.01);
         QElapsedTimer frame;
         frame.start();
         timeline.viewport()->repaint();
@@ -77,7 +77,7 @@ int main(int argc, char** argv)
     std::vector<double> wholeDay;
     timeline.showAll();
     for (int i = 0; i < 50; ++i) {
-        timeline.pan(i % 2 == 0 ? -0.01 : 0.01);
+        timeline.axis().pan(i % 2 == 0 ? -0.01 : 0.01);
         QElapsedTimer frame;
         frame.start();
         timeline.viewport()->repaint();

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/timeaxis.h"
 
+#include "common/widgets/plaintip.h"
+
 #include <QAbstractScrollArea>
 #include <QApplication>
 #include <QKeyEvent>
+#include <QScrollBar>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -32,19 +36,26 @@ void TimeAxis::setRange(qint64 from, qint64 until)
     m_length = std::clamp(until - from, m_options.shortest, m_options.longest);
 }
 
-int TimeAxis::width() const
+void TimeAxis::setLaneCount(size_t count)
 {
-    return std::max(1, m_view.viewport()->width() - m_options.gutter - m_options.rightMargin);
+    m_laneCount = count;
+    const int room = std::max(1, m_view.viewport()->height() - m_options.margins.ruler - m_options.margins.legend);
+    QScrollBar* bar = m_view.verticalScrollBar();
+    bar->setRange(0, std::max(0, int(count) * LaneFrame::laneHeight - room));
+    bar->setPageStep(room);
+    bar->setSingleStep(LaneFrame::laneHeight);
 }
 
-double TimeAxis::xOf(qint64 time) const
+LaneFrame TimeAxis::frame() const
 {
-    return m_options.gutter + double(time - m_from) / double(m_length) * width();
+    return { m_options.margins, m_view.viewport()->size(), m_from, m_length, m_laneCount,
+        m_view.verticalScrollBar()->value() };
 }
 
-qint64 TimeAxis::timeAt(double x) const { return m_from + qint64((x - m_options.gutter) / width() * double(m_length)); }
-
-double TimeAxis::fractionAt(double x) const { return std::clamp((x - m_options.gutter) / width(), 0.0, 1.0); }
+double TimeAxis::fractionAt(double x) const
+{
+    return std::clamp((x - m_options.margins.gutter) / frame().plotWidth(), 0.0, 1.0);
+}
 
 void TimeAxis::zoom(double factor, double at)
 {
@@ -65,6 +76,14 @@ bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
     if (watched == &m_view)
         return event->type() == QEvent::KeyPress && handleKey(*static_cast<QKeyEvent*>(event));
     switch (event->type()) {
+    case QEvent::Resize:
+        setLaneCount(m_laneCount);
+        return false;
+    case QEvent::ToolTip: {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        QToolTip::showText(help->globalPos(), plainTip(m_options.textAt(help->pos())), m_view.viewport());
+        return true;
+    }
     case QEvent::Wheel:
         event->setAccepted(handleWheel(*static_cast<QWheelEvent*>(event)));
         return event->isAccepted();
@@ -85,7 +104,7 @@ bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
 
 bool TimeAxis::handleKey(const QKeyEvent& event)
 {
-    const double anchor = m_cursor ? fractionAt(xOf(*m_cursor)) : m_options.hasCursor ? 1 : 0.5;
+    const double anchor = m_cursor ? fractionAt(frame().xOf(*m_cursor)) : m_options.hasCursor ? 1 : 0.5;
     const int direction = event.key() == Qt::Key_Left || event.key() == Qt::Key_PageUp ? -1 : 1;
     switch (event.key()) {
     case Qt::Key_Left:
@@ -120,7 +139,8 @@ bool TimeAxis::handleKey(const QKeyEvent& event)
 
 bool TimeAxis::handleWheel(const QWheelEvent& event)
 {
-    const bool isOverNames = event.position().x() < m_options.gutter && event.position().y() >= m_options.ruler;
+    const bool isOverNames
+        = event.position().x() < m_options.margins.gutter && event.position().y() >= m_options.margins.ruler;
     if (isOverNames && !event.modifiers().testFlag(Qt::ControlModifier))
         return false;
     const QPoint turned = event.angleDelta();
@@ -139,9 +159,9 @@ void TimeAxis::handlePress(const QMouseEvent& event)
         return;
     if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier)) {
         m_drag = Drag::Pan;
-    } else if (m_pointer.y() >= m_options.ruler) {
+    } else if (m_pointer.y() >= m_options.margins.ruler) {
         m_drag = Drag::Click;
-    } else if (m_pointer.x() >= m_options.gutter) {
+    } else if (m_pointer.x() >= m_options.margins.gutter) {
         m_drag = m_options.hasCursor ? Drag::Cursor : Drag::Pan;
         handleMove(event);
     }
@@ -156,7 +176,7 @@ void TimeAxis::handleMove(const QMouseEvent& event)
         Q_EMIT cursorDragged(event.pos().x());
     } else if (m_drag == Drag::Pan && moved != 0) {
         m_pointer = event.pos();
-        pan(double(moved) / width());
+        pan(double(moved) / frame().plotWidth());
     }
 }
 

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/laneframe.h"
+
 #include <QObject>
 #include <QPoint>
 
+#include <functional>
 #include <optional>
 
 class QAbstractScrollArea;
@@ -13,7 +16,8 @@ class QWheelEvent;
 
 namespace lockscope {
 
-/// The visible time range of a view with lanes, its mapping to pixels, and the gestures that all such views share:
+/// The visible time range of a view with lanes, its scroll bar and tooltips, and the gestures that all such views
+/// share:
 ///
 /// - The wheel, `+` and `-` zoom. Over the lane names, the wheel scrolls the lanes unless Ctrl is held.
 /// - Dragging the lanes, Shift+wheel, Page Up and Page Down pan.
@@ -26,12 +30,11 @@ class TimeAxis final : public QObject {
     Q_OBJECT
 public:
     struct Options {
-        int gutter = 0; ///< pixels left of the plot
-        int rightMargin = 0; ///< pixels
-        int ruler = 0; ///< pixels above the lanes
+        LaneFrame::Margins margins {};
         qint64 shortest = 1; ///< of the visible range
         qint64 longest = 1;
         bool hasCursor = false;
+        std::function<QString(const QPoint&)> textAt {}; ///< the tooltip for a point of the viewport, as plain text
     };
     static constexpr double zoomStep = 1.5;
 
@@ -46,9 +49,10 @@ public:
     /// The time that stays in place when the keyboard zooms; nothing: the present.
     void setCursor(std::optional<qint64> time) { m_cursor = time; }
 
-    [[nodiscard]] int width() const; ///< of the plot, in pixels; at least 1
-    [[nodiscard]] double xOf(qint64 time) const; ///< in the viewport
-    [[nodiscard]] qint64 timeAt(double x) const;
+    /// Sets the range of the view's vertical scroll bar.
+    void setLaneCount(size_t count);
+
+    [[nodiscard]] LaneFrame frame() const;
     [[nodiscard]] bool isPressed() const { return m_drag != Drag::None; }
 
     void zoom(double factor, double at); ///< `at`: the fraction of the width that stays in place
@@ -81,6 +85,7 @@ private:
     qint64 m_from = 0;
     qint64 m_length;
     std::optional<qint64> m_cursor;
+    size_t m_laneCount = 0;
     Drag m_drag = Drag::None;
     QPoint m_pointer; ///< where the press or the last pan was
 };

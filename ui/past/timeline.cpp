@@ -1,23 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/timeline.h"
 
-#include "base/text/bytetext.h"
 #include "common/locktext.h"
-#include "common/presentation.h"
 #include "common/style/icons.h"
-#include "common/widgets/plaintip.h"
+#include "common/style/theme.h"
 #include "past/holdfilter.h"
 #include "past/pasttext.h"
-#include "past/timelinemeasures.h"
 
-#include <QHelpEvent>
 #include <QKeyEvent>
+#include <QLocale>
+#include <QPainter>
 #include <QScrollBar>
 #include <QTimer>
 #include <QToolButton>
-#include <QToolTip>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace lockscope {
@@ -29,8 +27,32 @@ constexpr qint64 firstView = 15 * 60 * 1000; // ms
 constexpr qint64 shortestFirstView = 60 * 1000;
 constexpr qint64 shortestPause = 500; // ms
 constexpr qint64 longestPause = 60'000;
-constexpr int reach = 4; // pixels between the pointer and what it means
-constexpr int longestLaneName = 120;
+constexpr LaneFrame::Margins timelineMargins { .gutter = 210, .right = 10, .ruler = 28 };
+constexpr int labelDistance = 110; // pixels between two times, at least
+constexpr int markHeight = 8; // of the handle on the ruler
+constexpr qint64 secondMs = 1000;
+constexpr qint64 minuteMs = 60 * secondMs;
+constexpr qint64 dayMs = 24 * 60 * minuteMs;
+
+qint64 rulerStep(double leastMs)
+{
+    static constexpr std::array<qint64, 30> steps { 1, 2, 5, 10, 20, 50, 100, 200, 500, secondMs, 2 * secondMs,
+        5 * secondMs, 10 * secondMs, 15 * secondMs, 30 * secondMs, minuteMs, 2 * minuteMs, 5 * minuteMs, 10 * minuteMs,
+        15 * minuteMs, 30 * minuteMs, 60 * minuteMs, 120 * minuteMs, 180 * minuteMs, 360 * minuteMs, 720 * minuteMs,
+        dayMs, 2 * dayMs, 7 * dayMs, 28 * dayMs };
+    const auto found
+        = std::find_if(steps.begin(), steps.end(), [leastMs](qint64 step) { return double(step) >= leastMs; });
+    return found == steps.end() ? steps.back() : *found;
+}
+
+QString rulerText(const QDateTime& time, qint64 step)
+{
+    if (time.time().msecsSinceStartOfDay() == 0)
+        return QLocale().toString(time.date(), QStringLiteral("ddd d MMM"));
+    if (step >= minuteMs)
+        return time.toString(QStringLiteral("HH:mm"));
+    return time.toString(step >= secondMs ? QStringLiteral("HH:mm:ss") : QStringLiteral("HH:mm:ss.zzz"));
+}
 
 qint64 wallMs() { return SystemClock::instance().wallNow().toMSecsSinceEpoch(); }
 
@@ -44,7 +66,8 @@ Timeline::Timeline(QWidget* parent)
               job.lanes = TimelineLanes(job.history, job.grouping, matchingHolds(*job.history, job.filter));
           },
           [this](const LaneJob& job) { takeLanes(job.lanes); })
-    , m_axis(*this, { timeline::gutter, timeline::rightMargin, timeline::ruler, shortestView, longestView, true })
+    , m_axis(
+          *this, { timelineMargins, shortestView, longestView, true, [this](const QPoint& at) { return textAt(at); } })
     , m_clock(new QTimer(this))
     , m_fold(new QToolButton(viewport()))
     , m_group(new QToolButton(viewport()))
@@ -109,24 +132,23 @@ void Timeline::setFilter(const QString& text)
 
 void Timeline::setHistory(const SharedHistory& history)
 {
-    m_history = history;
+    m_picture.setHistory(history);
     arrange();
 }
 
 void Timeline::arrange()
 {
-    if (m_history)
-        return m_arranging.start({ m_history, m_grouping, m_filter, {} });
+    if (history())
+        return m_arranging.start({ history(), m_grouping, m_filter, {} });
     m_arranging.forget();
     takeLanes({});
 }
 
 void Timeline::takeLanes(const TimelineLanes& lanes)
 {
-    m_lanes = lanes;
-    findSelected();
+    m_picture.setLanes(lanes);
+    m_axis.setLaneCount(lanes.count());
     followPresent();
-    updateScrollBar();
     redraw();
 }
 
@@ -157,14 +179,13 @@ void Timeline::setMoment(std::optional<qint64> ms)
 
 void Timeline::setSelected(const std::optional<LockName>& lock)
 {
-    if (lock == m_selected)
+    if (lock == m_picture.selected())
         return;
-    m_selected = lock;
-    findSelected();
-    if (m_selectedLane && !m_axis.isPressed()) {
-        const int top = int(*m_selectedLane) * timeline::laneHeight;
+    m_picture.select(lock);
+    if (const std::optional<size_t> lane = m_picture.selectedLane(); lane && !m_axis.isPressed()) {
+        const int top = int(*lane) * LaneFrame::laneHeight;
         QScrollBar* bar = verticalScrollBar();
-        if (top < bar->value() || top + timeline::laneHeight > bar->value() + bar->pageStep())
+        if (top < bar->value() || top + LaneFrame::laneHeight > bar->value() + bar->pageStep())
             bar->setValue(top - bar->pageStep() / 2);
     }
     viewport()->update();
@@ -180,7 +201,7 @@ qint64 Timeline::endMs() const
 {
     if (m_isLive)
         return wallMs();
-    return m_history && m_history->lastMs > 0 ? m_history->lastMs : wallMs();
+    return history() && history()->lastMs > 0 ? history()->lastMs : wallMs();
 }
 
 // While somebody looks at the past the picture stands still.
@@ -192,7 +213,7 @@ void Timeline::followPresent()
     const qint64 length = m_axis.length();
     const qint64 end = endMs();
     if (m_isLive)
-        m_clock->start(Milliseconds(std::clamp(length / m_axis.width(), shortestPause, longestPause)));
+        m_clock->start(Milliseconds(std::clamp(length / m_axis.frame().plotWidth(), shortestPause, longestPause)));
     if (end == m_axis.until())
         return;
     m_axis.setRange(end - length, end);
@@ -215,7 +236,7 @@ void Timeline::showTime(const TimelineLanes::Stretch& time)
 
 void Timeline::showAll()
 {
-    const qint64 first = m_history && m_history->firstMs > 0 ? m_history->firstMs : endMs() - firstView;
+    const qint64 first = history() && history()->firstMs > 0 ? history()->firstMs : endMs() - firstView;
     const qint64 length = std::max(endMs() - first, shortestView);
     showTime({ first - length / 50, endMs() });
 }
@@ -223,76 +244,8 @@ void Timeline::showAll()
 void Timeline::showLatest()
 {
     const qint64 end = endMs();
-    const qint64 first = m_history && m_history->firstMs > 0 ? m_history->firstMs : end;
+    const qint64 first = history() && history()->firstMs > 0 ? history()->firstMs : end;
     showTime({ end - std::clamp((end - first) * 2, shortestFirstView, firstView), end });
-}
-
-int Timeline::laneTop(size_t lane) const
-{
-    return timeline::ruler + int(lane) * timeline::laneHeight - verticalScrollBar()->value();
-}
-
-QRect Timeline::laneRect(size_t lane) const
-{
-    return { timeline::gutter, laneTop(lane), m_axis.width(), timeline::laneHeight };
-}
-
-std::optional<size_t> Timeline::laneAt(int y) const
-{
-    if (m_isFolded || y < timeline::ruler)
-        return std::nullopt;
-    const auto lane = size_t((y - timeline::ruler + verticalScrollBar()->value()) / timeline::laneHeight);
-    return lane < m_lanes.count() ? std::optional(lane) : std::nullopt;
-}
-
-void Timeline::findSelected()
-{
-    m_selectedLane.reset();
-    if (!m_selected || m_lanes.grouping() != LaneGrouping::Lock)
-        return;
-    const std::vector<RecordedName>& locks = m_lanes.history().locks;
-    const auto same = std::find_if(locks.begin(), locks.end(), [this](const RecordedName& lock) {
-        return lock.key == m_selected->key && lock.database == m_selected->database;
-    });
-    if (same != locks.end())
-        m_selectedLane = m_lanes.laneOfLock(quint32(same - locks.begin()));
-}
-
-QString Timeline::nameOf(size_t lane) const
-{
-    const quint32 subject = m_lanes.subject(lane);
-    if (m_lanes.grouping() == LaneGrouping::Lock)
-        return displayText(m_lanes.history().locks[subject].key, longestLaneName);
-    const QString holder = presentable(holderText(m_lanes.history().holderOf(subject)));
-    return holder.isEmpty() ? tr("unknown holder") : holder;
-}
-
-const RecordedGap* Timeline::gapAt(qint64 ms) const
-{
-    if (!m_history)
-        return nullptr;
-    const auto found = std::find_if(m_history->gaps.begin(), m_history->gaps.end(),
-        [ms](const RecordedGap& gap) { return gap.sinceMs <= ms && (gap.untilMs == 0 || gap.untilMs > ms); });
-    return found == m_history->gaps.end() ? nullptr : &*found;
-}
-
-std::optional<quint32> Timeline::lockAt(const QPoint& at) const
-{
-    const std::optional<size_t> lane = laneAt(at.y());
-    if (!lane || m_lanes.grouping() == LaneGrouping::Lock)
-        return lane ? std::optional(m_lanes.subject(*lane)) : std::nullopt;
-    const std::optional<size_t> held = m_lanes.holdAt(*lane, timeAt(at.x()), reachMs());
-    return held ? std::optional(m_lanes.history().intervals[*held].lock) : std::nullopt;
-}
-
-qint64 Timeline::reachMs() const { return qint64(reach * double(m_axis.length()) / m_axis.width()); }
-
-void Timeline::updateScrollBar()
-{
-    const int room = std::max(1, viewport()->height() - timeline::ruler);
-    verticalScrollBar()->setRange(0, std::max(0, int(m_lanes.count()) * timeline::laneHeight - room));
-    verticalScrollBar()->setPageStep(room);
-    verticalScrollBar()->setSingleStep(timeline::laneHeight);
 }
 
 // What a screen reader says of the picture.
@@ -306,45 +259,43 @@ void Timeline::updateDescription()
 
 void Timeline::redraw()
 {
-    m_image = {};
+    m_picture.invalidate();
     viewport()->update();
 }
 
 QSize Timeline::minimumSizeHint() const
 {
-    return { timeline::gutter * 2, m_isFolded ? timeline::ruler : timeline::ruler + 3 * timeline::laneHeight };
+    return { timelineMargins.gutter * 2,
+        m_isFolded ? timelineMargins.ruler : timelineMargins.ruler + 3 * LaneFrame::laneHeight };
 }
 
 QSize Timeline::sizeHint() const
 {
-    return { 800, m_isFolded ? timeline::ruler : timeline::ruler + 8 * timeline::laneHeight };
+    return { 800, m_isFolded ? timelineMargins.ruler : timelineMargins.ruler + 8 * LaneFrame::laneHeight };
 }
 
 // Beyond the right end is the present.
 void Timeline::seek(double x)
 {
-    const qint64 ms = timeAt(x);
+    const qint64 ms = m_axis.frame().timeAt(x);
     if (m_isLive && ms >= endMs() - m_axis.length() / 500)
         return Q_EMIT presentWanted();
-    const qint64 first = m_history ? m_history->firstMs : 0;
+    const qint64 first = history() ? history()->firstMs : 0;
     Q_EMIT momentWanted(std::clamp(ms, std::min(first, endMs()), endMs()));
 }
 
 void Timeline::step(int direction)
 {
     const qint64 moved = std::max<qint64>(1, qint64(double(m_axis.length()) * seekStep));
-    seek(xOf(m_moment.value_or(endMs()) + direction * moved));
+    seek(m_axis.frame().xOf(m_moment.value_or(endMs()) + direction * moved));
 }
 
 void Timeline::stepLane(int by)
 {
-    if (m_lanes.isEmpty() || m_lanes.grouping() != LaneGrouping::Lock)
-        return;
-    const qint64 wanted = m_selectedLane ? qint64(*m_selectedLane) + by : 0;
-    const RecordedName& lock
-        = m_lanes.history().locks[m_lanes.subject(size_t(std::clamp<qint64>(wanted, 0, qint64(m_lanes.count()) - 1)))];
-    setSelected(LockName { lock.key, lock.database });
-    Q_EMIT lockWanted(*m_selected);
+    if (const std::optional<LockName> lock = m_picture.neighbor(by)) {
+        setSelected(lock);
+        Q_EMIT lockWanted(*lock);
+    }
 }
 
 void Timeline::showEvent(QShowEvent* event)
@@ -361,9 +312,9 @@ void Timeline::hideEvent(QHideEvent* event)
 
 void Timeline::placeButtons()
 {
-    const int height = timeline::ruler - 4;
-    m_goTo->setGeometry(timeline::gutter - height - 4, 2, height, height);
-    m_fold->setGeometry(2, 2, std::min(m_fold->sizeHint().width(), timeline::gutter / 2), height);
+    const int height = timelineMargins.ruler - 4;
+    m_goTo->setGeometry(timelineMargins.gutter - height - 4, 2, height, height);
+    m_fold->setGeometry(2, 2, std::min(m_fold->sizeHint().width(), timelineMargins.gutter / 2), height);
     const int left = m_fold->geometry().right() + 1;
     m_group->setGeometry(left, 2, m_goTo->x() - left, height);
 }
@@ -372,7 +323,6 @@ void Timeline::resizeEvent(QResizeEvent* event)
 {
     QAbstractScrollArea::resizeEvent(event);
     placeButtons();
-    updateScrollBar();
     redraw();
 }
 
@@ -400,69 +350,13 @@ void Timeline::wireAxis()
 
 void Timeline::click(const QPoint& at)
 {
-    if (const std::optional<quint32> index = lockAt(at)) {
-        const RecordedName& lock = m_lanes.history().locks[*index];
-        m_selected = LockName { lock.key, lock.database };
-        findSelected();
-        Q_EMIT lockWanted(*m_selected);
+    if (const std::optional<LockName> lock = m_picture.lockAt(m_axis.frame(), at)) {
+        m_picture.select(lock);
+        Q_EMIT lockWanted(*lock);
         viewport()->update();
     }
-    if (at.x() >= timeline::gutter)
+    if (at.x() >= timelineMargins.gutter)
         seek(at.x());
-}
-
-bool Timeline::viewportEvent(QEvent* event)
-{
-    if (event->type() == QEvent::ToolTip) {
-        const auto* help = static_cast<QHelpEvent*>(event);
-        QToolTip::showText(help->globalPos(), plainTip(textAt(help->pos())), viewport());
-        return true;
-    }
-    return QAbstractScrollArea::viewportEvent(event);
-}
-
-QString Timeline::textAt(const QPoint& at) const
-{
-    const std::optional<size_t> lane = laneAt(at.y());
-    if (at.x() < timeline::gutter)
-        return lane ? nameOf(*lane) : QString();
-    const qint64 ms = timeAt(at.x());
-    QStringList lines { wallTimeText(ms) };
-    for (const RecordedTakeover& takeover : m_history ? m_history->takeovers : std::vector<RecordedTakeover>()) {
-        if (std::abs(takeover.atMs - ms) <= reachMs() && !Presentation::isOn())
-            lines += takeoverText(takeover);
-    }
-    if (const RecordedGap* gap = gapAt(ms))
-        lines += gapSentence(*gap);
-    else if (m_history && m_history->firstMs > 0 && ms < m_history->firstMs)
-        lines += gapSentence({ 0, m_history->firstMs, GapReason::NotRecorded });
-    if (!lane)
-        return lines.join(QLatin1Char('\n'));
-    lines += nameOf(*lane);
-    const std::optional<size_t> found = m_lanes.holdAt(*lane, ms, reachMs());
-    if (!found)
-        return lines.join(QLatin1Char('\n'));
-    const LockHistory& history = m_lanes.history();
-    const HeldInterval& held = history.intervals[*found];
-    const qint64 near = reachMs();
-    for (const HoldOverlap& overlap : history.overlaps) {
-        if (overlap.lock == held.lock && overlap.fromMs - near <= ms && ms <= overlap.untilMs + near) {
-            lines += overlapSentence(history, overlap);
-            break;
-        }
-    }
-    const QString who = m_lanes.grouping() == LaneGrouping::Lock
-        ? presentable(holderText(history.holderOf(held)))
-        : displayText(history.locks[held.lock].key, longestLaneName);
-    const QString sign = held.isFromKnown ? QString() : QStringLiteral("\u2265 ");
-    lines += tr("%1, held for %2 starting at %3: %4")
-                 .arg(who.isEmpty() ? tr("unknown holder") : who, sign + heldForText(held.untilMs - held.fromMs),
-                     wallTimeText(held.fromMs), shownEndText(history, held));
-    if (held.isPartlyUnobserved())
-        lines += tr("Possibly held: part of this period was not recorded.");
-    if (held.waitersMax > 0)
-        lines += tr("up to %Ln waiting", nullptr, held.waitersMax);
-    return lines.join(QLatin1Char('\n'));
 }
 
 void Timeline::changeEvent(QEvent* event)
@@ -470,6 +364,83 @@ void Timeline::changeEvent(QEvent* event)
     QAbstractScrollArea::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
         redraw();
+}
+
+void Timeline::paintEvent(QPaintEvent*)
+{
+    QPainter painter(viewport());
+    const ThemeColors& colors = currentColors();
+    painter.fillRect(viewport()->rect(), colors.base);
+    if (!m_isFolded) {
+        painter.save();
+        painter.setClipRect(viewport()->rect().adjusted(0, timelineMargins.ruler, 0, 0));
+        m_picture.paint(painter, m_axis.frame(), endMs());
+        painter.restore();
+    }
+    paintRuler(painter);
+    paintMoment(painter);
+    if (!m_isFolded && lanes().isEmpty()) {
+        painter.setPen(colors.muted);
+        painter.drawText(viewport()->rect().adjusted(timelineMargins.gutter, timelineMargins.ruler, -24, 0),
+            Qt::AlignCenter | Qt::TextWordWrap,
+            m_filter.isEmpty() || !history() || history()->intervals.empty()
+                ? m_emptyText
+                : tr("No recorded hold matches the filter."));
+    }
+}
+
+void Timeline::paintRuler(QPainter& painter) const
+{
+    const ThemeColors& colors = currentColors();
+    const QRect strip(0, 0, viewport()->width(), timelineMargins.ruler);
+    painter.fillRect(strip, colors.window);
+    if (m_isFolded) {
+        painter.save();
+        painter.setClipRect(
+            strip.adjusted(timelineMargins.gutter, timelineMargins.ruler - 6, -timelineMargins.right, 0));
+        m_picture.paintGaps(painter, m_axis.frame(), endMs());
+        painter.restore();
+    }
+    painter.setPen(colors.border);
+    painter.drawLine(strip.topLeft(), strip.topRight());
+    painter.drawLine(strip.bottomLeft(), strip.bottomRight());
+    QFont small = font();
+    small.setPointSizeF(small.pointSizeF() * 0.85);
+    painter.setFont(small);
+    const double length = double(m_axis.length());
+    const qint64 step = rulerStep(length * labelDistance / m_axis.frame().plotWidth());
+    // Round times of the clock on the wall, not of UTC.
+    const qint64 offset = QDateTime::fromMSecsSinceEpoch(m_axis.from()).offsetFromUtc() * secondMs;
+    for (qint64 ms = (m_axis.from() + offset + step - 1) / step * step - offset; ms <= m_axis.until(); ms += step) {
+        const double x = m_axis.frame().xOf(ms);
+        painter.setPen(colors.border);
+        painter.drawLine(QPointF(x, timelineMargins.ruler - 7), QPointF(x, timelineMargins.ruler - 1));
+        const QString text = rulerText(QDateTime::fromMSecsSinceEpoch(ms), step);
+        const double width = painter.fontMetrics().horizontalAdvance(text) + 2;
+        if (x - width / 2 < timelineMargins.gutter || x + width / 2 > viewport()->width())
+            continue;
+        painter.setPen(colors.muted);
+        painter.drawText(QRectF(x - width / 2, 2, width, timelineMargins.ruler - 9), Qt::AlignCenter, text);
+    }
+    painter.setFont(font());
+}
+
+// A handle on the ruler and a line through the lanes.
+void Timeline::paintMoment(QPainter& painter) const
+{
+    const ThemeColors& colors = currentColors();
+    const double x = m_axis.frame().xOf(m_moment.value_or(endMs()));
+    if (x < timelineMargins.gutter - 1 || x > viewport()->width())
+        return;
+    const QColor color = m_moment ? colors.warning : colors.positive;
+    painter.setPen(QPen(color, m_moment ? 2 : 1));
+    painter.drawLine(QPointF(x, 2), QPointF(x, viewport()->height()));
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(color);
+    painter.setPen(Qt::NoPen);
+    const std::array<QPointF, 3> handle { QPointF(x - 6, 1), QPointF(x + 6, 1), QPointF(x, 1 + markHeight) };
+    painter.drawPolygon(handle.data(), int(handle.size()));
+    painter.setRenderHint(QPainter::Antialiasing, false);
 }
 
 } // namespace lockscope

@@ -3,10 +3,9 @@
 
 #include "common/timeaxis.h"
 #include "past/historyreader.h"
-#include "past/timelinelanes.h"
+#include "past/timelinepicture.h"
 
 #include <QAbstractScrollArea>
-#include <QImage>
 
 #include <optional>
 
@@ -14,14 +13,6 @@ class QTimer;
 class QToolButton;
 
 namespace lockscope {
-
-/// Names a lock wherever it is shown, whatever slot it has.
-struct LockName {
-    QByteArray key;
-    qint32 database = 0;
-
-    friend bool operator==(const LockName&, const LockName&) = default;
-};
 
 /// The recorded past: a ruler that is dragged along, and, unfolded, a lane for each lock or holder. Says what it is
 /// asked to show, and shows nothing by itself.
@@ -48,21 +39,13 @@ public:
     /// Why there is nothing to see, and what to do.
     void setEmptyText(const QString& text);
 
-    [[nodiscard]] const TimelineLanes& lanes() const { return m_lanes; }
-    [[nodiscard]] TimelineLanes::Stretch shown() const
-    {
-        return { m_axis.from(), m_axis.until() };
-    } ///< the visible time
+    [[nodiscard]] const TimelineLanes& lanes() const { return m_picture.lanes(); }
+    /// What is at a point, in words; empty: nothing.
+    [[nodiscard]] QString textAt(const QPoint& at) const { return m_picture.textAt(m_axis.frame(), at); }
+    [[nodiscard]] TimeAxis& axis() { return m_axis; }
     void showTime(const TimelineLanes::Stretch& time);
     void showAll();
     void showLatest(); ///< the last quarter of an hour, or as much of it as is known
-    void zoom(double factor, double at = 0.5) { m_axis.zoom(factor, at); }
-    void pan(double fraction) { m_axis.pan(fraction); }
-    [[nodiscard]] double xOf(qint64 ms) const { return m_axis.xOf(ms); }
-    [[nodiscard]] qint64 timeAt(double x) const { return m_axis.timeAt(x); }
-    [[nodiscard]] QRect laneRect(size_t lane) const;
-    /// What is at a point, in words; empty: nothing.
-    [[nodiscard]] QString textAt(const QPoint& at) const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -81,7 +64,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
     void scrollContentsBy(int dx, int dy) override;
     void keyPressEvent(QKeyEvent* event) override;
-    bool viewportEvent(QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
@@ -94,7 +76,6 @@ private:
     void arrange();
     void takeLanes(const TimelineLanes& lanes);
     void followPresent(); ///< as long as it is seen, a pixel at a time
-    void updateScrollBar();
     void updateDescription();
     void seek(double x);
     void step(int direction);
@@ -104,35 +85,17 @@ private:
     void stepLane(int by);
     void redraw(); ///< the lanes have changed, too
     [[nodiscard]] qint64 endMs() const;
-    [[nodiscard]] int laneTop(size_t lane) const;
-    [[nodiscard]] std::optional<size_t> laneAt(int y) const;
-    void findSelected();
-    /// Index of the lock whose lane, or whose hold, is at a point.
-    [[nodiscard]] std::optional<quint32> lockAt(const QPoint& at) const;
-    [[nodiscard]] qint64 reachMs() const; ///< between the pointer and what it means
-    [[nodiscard]] QString nameOf(size_t lane) const;
-    [[nodiscard]] const RecordedGap* gapAt(qint64 ms) const;
-
-    void paintLanes(QPainter& painter);
-    void paintHoldLabels(QPainter& painter) const;
-    void paintGaps(QPainter& painter) const;
-    void paintTakeovers(QPainter& painter) const;
+    [[nodiscard]] const SharedHistory& history() const { return m_picture.history(); }
     void paintRuler(QPainter& painter) const;
     void paintMoment(QPainter& painter) const;
-    void paintNames(QPainter& painter) const;
-    [[nodiscard]] QImage laneImage(size_t firstLane, size_t lanes) const;
 
-    SharedHistory m_history;
-    TimelineLanes m_lanes;
+    TimelinePicture m_picture;
     NewestJob<LaneJob> m_arranging;
     LaneGrouping m_grouping = LaneGrouping::Lock;
     QString m_filter;
     TimeAxis m_axis;
     std::optional<qint64> m_moment;
-    std::optional<LockName> m_selected;
-    std::optional<size_t> m_selectedLane;
     QString m_emptyText;
-    QImage m_image; // of the visible lanes; null: to be made anew
     QTimer* m_clock; // until the picture has to move
     QToolButton* m_fold;
     QToolButton* m_group;

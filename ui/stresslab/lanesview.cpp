@@ -2,29 +2,54 @@
 #include "stresslab/lanesview.h"
 
 #include "base/text/bytetext.h"
-#include "common/widgets/plaintip.h"
+#include "base/text/plural.h"
+#include "common/style/theme.h"
 #include "stresslab/labtext.h"
-#include "stresslab/lanesmeasures.h"
 
-#include <QHelpEvent>
+#include <QCoreApplication>
+#include <QLocale>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace lockscope {
 
 namespace {
 
 constexpr qint64 longestLanesView = 600'000'000'000; // ns
+constexpr LaneFrame::Margins clientMargins { .gutter = 92, .right = 12, .ruler = 26, .legend = 26 };
+constexpr int tickDistance = 110; // pixels, about
+constexpr int tokenEnd = 8; // last characters of a token
+constexpr int kinds = 4;
+
+/// A round time, about as long as `ns`: 1, 2 or 5 times a power of ten.
+qint64 roundStep(double ns)
+{
+    const double decade = std::pow(10, std::floor(std::log10(std::max(1.0, ns))));
+    for (const double step : { 1.0, 2.0, 5.0 }) {
+        if (ns <= step * decade)
+            return qint64(step * decade);
+    }
+    return qint64(10 * decade);
+}
+
+QString tickText(qint64 time, qint64 step)
+{
+    const QLocale locale;
+    const int decimals = std::clamp(int(std::ceil(9 - std::log10(double(step)))), 0, 6);
+    return QCoreApplication::translate("lockscope::LanesView", "%1 s")
+        .arg(locale.toString(double(time) / 1e9, 'f', decimals));
+}
 
 } // namespace
 
 LanesView::LanesView(QWidget* parent)
     : QAbstractScrollArea(parent)
-    , m_axis(*this, { lanes::gutter, lanes::rightMargin, lanes::ruler, shortestView, longestLanesView, false })
+    , m_axis(*this,
+          { clientMargins, shortestView, longestLanesView, false, [this](const QPoint& at) { return textAt(at); } })
 {
     setAccessibleName(tr("Client lanes"));
     setFocusPolicy(Qt::StrongFocus);
@@ -36,55 +61,25 @@ LanesView::LanesView(QWidget* parent)
 
 void LanesView::clear()
 {
-    m_spans.clear();
-    m_seen = 0;
-    m_goingOn.clear();
-    m_scene.clear();
-    m_faults.clear();
-    m_marked.reset();
-    m_clients.clear();
-    m_end = 0;
+    m_lanes = {};
+    m_axis.setLaneCount(0);
     setFollowing(true);
     setStretch(0, m_followed);
 }
 
 void LanesView::addProgress(const StressProgress& progress)
 {
-    const size_t fresh
-        = size_t(std::min<quint64>(progress.lanesSeen - std::min(m_seen, progress.lanesSeen), progress.lanes.size()));
-    m_seen = progress.lanesSeen;
-    m_spans.insert(m_spans.end(), progress.lanes.end() - ptrdiff_t(fresh), progress.lanes.end());
-    if (m_spans.size() > mostSpans)
-        m_spans.erase(m_spans.begin(), m_spans.end() - ptrdiff_t(mostSpans));
-    m_goingOn = progress.goingOn;
-    m_faults = progress.faults;
-    m_end = std::max(m_end, progress.elapsed);
-    m_totalClients = progress.clients;
-    learnClients();
+    m_lanes.addProgress(progress);
+    m_axis.setLaneCount(m_lanes.clients().size());
     if (m_isFollowing)
         fitToEnd();
     viewport()->update();
 }
 
-// Both sections come from the violation itself: they are there even where the recent stretches have gone.
 void LanesView::showViolation(const Violation& violation, const LaneScene& scene)
 {
-    m_marked = violation;
-    m_scene.clear();
-    if (scene)
-        m_scene = *scene;
-    for (const ViolationParty* party : { &violation.first, &violation.second }) {
-        if (party->client < 0 || party->entered <= 0)
-            continue;
-        const auto isOfParty = [party](const LaneSpan& span) {
-            return span.client == party->client && span.kind == LaneSpan::Kind::Holding && span.from == party->entered;
-        };
-        std::erase_if(m_scene, isOfParty);
-        const qint64 end = party->left >= 0 ? party->left : std::max(violation.until, violation.from);
-        m_scene.push_back({ party->client, 0, LaneSpan::Kind::Waiting, party->invoked, party->entered });
-        m_scene.push_back({ party->client, 0, LaneSpan::Kind::Holding, party->entered, end });
-    }
-    learnClients();
+    m_lanes.mark(violation, scene);
+    m_axis.setLaneCount(m_lanes.clients().size());
     setFollowing(false);
     const LaneStretch stretch = violationStretch(violation);
     setStretch(stretch.from, stretch.until);
@@ -93,62 +88,13 @@ void LanesView::showViolation(const Violation& violation, const LaneScene& scene
 
 void LanesView::follow()
 {
-    m_marked.reset();
-    m_scene.clear();
-    learnClients();
+    m_lanes.unmark();
+    m_axis.setLaneCount(m_lanes.clients().size());
     setFollowing(true);
     fitToEnd();
 }
 
 LaneStretch LanesView::shown() const { return { m_axis.from(), m_axis.until() }; }
-
-bool LanesView::isParty(qint32 client) const
-{
-    return m_marked && client >= 0
-        && (client == m_marked->first.client || client == m_marked->second.client || client == m_marked->culprit);
-}
-
-void LanesView::eachSpan(const std::function<void(const LaneSpan&)>& visit) const
-{
-    const auto visitAll = [&](const auto& spans) {
-        for (const LaneSpan& span : spans) {
-            if (span.until >= m_axis.from() && span.from <= m_axis.until())
-                visit(span);
-        }
-    };
-    if (m_marked)
-        visitAll(m_scene);
-    visitAll(m_spans);
-    visitAll(m_goingOn);
-}
-
-// Those of the violation on top, the others in their order.
-void LanesView::learnClients()
-{
-    std::vector<qint32> others;
-    const auto note = [&](qint32 client) {
-        const auto at = std::lower_bound(others.begin(), others.end(), client);
-        if (client >= 0 && !isParty(client) && (at == others.end() || *at != client))
-            others.insert(at, client);
-    };
-    for (const qint32 client : m_clients)
-        note(client);
-    for (const auto* spans : { &m_scene, &m_goingOn }) {
-        for (const LaneSpan& span : *spans)
-            note(span.client);
-    }
-    for (const LaneSpan& span : m_spans)
-        note(span.client);
-    m_clients.clear();
-    if (m_marked) {
-        for (const qint32 client : { m_marked->first.client, m_marked->second.client, m_marked->culprit }) {
-            if (client >= 0 && std::find(m_clients.begin(), m_clients.end(), client) == m_clients.end())
-                m_clients.push_back(client);
-        }
-    }
-    m_clients.insert(m_clients.end(), others.begin(), others.end());
-    updateScrollBar();
-}
 
 void LanesView::setFollowing(bool following)
 {
@@ -168,13 +114,9 @@ void LanesView::setStretch(qint64 from, qint64 until)
 // Where the clients are fast, what is kept is shorter than the time that was asked for.
 void LanesView::fitToEnd()
 {
-    qint64 first = m_end;
-    for (const auto& span : m_spans)
-        first = std::min(first, span.from);
-    for (const LaneSpan& span : m_goingOn)
-        first = std::min(first, span.from);
-    const qint64 length = std::clamp(m_end - first, shortestView, m_followed);
-    setStretch(std::max<qint64>(0, m_end - length), std::max(m_end, length));
+    const qint64 end = m_lanes.end();
+    const qint64 length = std::clamp(end - m_lanes.start(), shortestView, m_followed);
+    setStretch(std::max<qint64>(0, end - length), std::max(end, length));
 }
 
 void LanesView::wireAxis()
@@ -189,7 +131,7 @@ void LanesView::wireAxis()
     });
     connect(&m_axis, &TimeAxis::panned, this, [this](qint64 from, qint64 until) {
         setFollowing(false);
-        const qint64 start = std::clamp<qint64>(from, 0, std::max(m_end, m_axis.from()));
+        const qint64 start = std::clamp<qint64>(from, 0, std::max(m_lanes.end(), m_axis.from()));
         setStretch(start, start + until - from);
     });
     connect(&m_axis, &TimeAxis::allWanted, this, [this] {
@@ -199,98 +141,253 @@ void LanesView::wireAxis()
     connect(&m_axis, &TimeAxis::presentWanted, this, &LanesView::follow);
 }
 
-int LanesView::laneTop(size_t lane) const
-{
-    return lanes::ruler + int(lane) * lanes::laneHeight - verticalScrollBar()->value();
-}
-
-std::optional<size_t> LanesView::laneOf(qint32 client) const
-{
-    const auto found = std::find(m_clients.begin(), m_clients.end(), client);
-    if (found == m_clients.end())
-        return std::nullopt;
-    return size_t(found - m_clients.begin());
-}
-
-QRect LanesView::laneRect(qint32 client) const
-{
-    const std::optional<size_t> lane = laneOf(client);
-    return lane ? QRect(lanes::gutter, laneTop(*lane), viewport()->width() - lanes::gutter, lanes::laneHeight)
-                : QRect();
-}
-
-std::vector<LaneSpan> LanesView::visibleSpans(qint32 client) const
-{
-    std::vector<LaneSpan> found;
-    eachSpan([&](const LaneSpan& span) {
-        if (span.client == client)
-            found.push_back(span);
-    });
-    return found;
-}
-
-void LanesView::updateScrollBar()
-{
-    const int room = std::max(1, viewport()->height() - lanes::ruler - lanes::legend);
-    const int needed = int(m_clients.size()) * lanes::laneHeight;
-    verticalScrollBar()->setRange(0, std::max(0, needed - room));
-    verticalScrollBar()->setPageStep(room);
-    verticalScrollBar()->setSingleStep(lanes::laneHeight);
-}
-
 // What a screen reader says of the picture.
 void LanesView::updateDescription()
 {
-    QString text = tr("%Ln clients, %1 to %2", nullptr, int(m_clients.size()))
+    QString text = tr("%Ln clients, %1 to %2", nullptr, int(m_lanes.clients().size()))
                        .arg(runTimeText(m_axis.from()), runTimeText(m_axis.until()));
-    if (m_marked)
+    if (m_lanes.marked())
         text += QStringLiteral("; ")
             + tr("%1 at %2, clients %3 and %4")
-                  .arg(violationTitle(m_marked->kind), runTimeText(m_marked->from))
-                  .arg(m_marked->first.client)
-                  .arg(m_marked->second.client);
+                  .arg(violationTitle(m_lanes.marked()->kind), runTimeText(m_lanes.marked()->from))
+                  .arg(m_lanes.marked()->first.client)
+                  .arg(m_lanes.marked()->second.client);
     setAccessibleDescription(text);
 }
 
-void LanesView::resizeEvent(QResizeEvent* event)
+QString LanesView::textAt(const QPoint& at) const
 {
-    QAbstractScrollArea::resizeEvent(event);
-    updateScrollBar();
-}
-
-bool LanesView::viewportEvent(QEvent* event)
-{
-    if (event->type() == QEvent::ToolTip) {
-        const auto* help = static_cast<QHelpEvent*>(event);
-        showTip(help->pos(), help->globalPos());
-        return true;
-    }
-    return QAbstractScrollArea::viewportEvent(event);
-}
-
-void LanesView::showTip(const QPoint& at, const QPoint& global)
-{
-    static constexpr std::array kinds { QT_TR_NOOP("waited"), QT_TR_NOOP("held the lock"), QT_TR_NOOP("was paused"),
-        QT_TR_NOOP("was dead") };
-    const int lane = (at.y() - lanes::ruler + verticalScrollBar()->value()) / lanes::laneHeight;
-    if (at.y() < lanes::ruler || lane < 0 || lane >= int(m_clients.size()))
-        return QToolTip::hideText();
-    const qint64 time = m_axis.timeAt(at.x());
-    QString text = tr("Client %1 at %2").arg(m_clients[size_t(lane)]).arg(runTimeText(time));
-    for (const LaneSpan& span : visibleSpans(m_clients[size_t(lane)])) {
-        if (span.from <= time && span.until >= time)
+    static constexpr std::array activities { QT_TR_NOOP("waited"), QT_TR_NOOP("held the lock"),
+        QT_TR_NOOP("was paused"), QT_TR_NOOP("was dead") };
+    const std::optional<size_t> lane = m_axis.frame().laneAt(at.y());
+    if (!lane)
+        return {};
+    const qint32 client = m_lanes.clients()[*lane];
+    const qint64 time = m_axis.frame().timeAt(at.x());
+    QString text = tr("Client %1 at %2").arg(client).arg(runTimeText(time));
+    m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
+        if (span.client == client && span.from <= time && span.until >= time)
             text += QLatin1Char('\n')
                 + tr("%1 for %2, starting at %3")
-                      .arg(tr(kinds[size_t(span.kind)]), lengthText(span.until - span.from), runTimeText(span.from));
-    }
-    QToolTip::showText(global, plainTip(text), viewport());
+                      .arg(tr(activities[size_t(span.kind)]), lengthText(span.until - span.from),
+                          runTimeText(span.from));
+    });
+    return text;
 }
 
-void LanesView::changeEvent(QEvent* event)
+struct LanesView::Palette {
+    const ThemeColors& theme = currentColors();
+    QColor waiting, holding, paused, crashed;
+    QFont small;
+
+    explicit Palette(const QFont& font)
+        : waiting(theme.muted)
+        , holding(theme.info)
+        , paused(theme.warning)
+        , crashed(theme.danger)
+        , small(font)
+    {
+        small.setPointSizeF(small.pointSizeF() * 0.85);
+        waiting.setAlphaF(0.45F);
+    }
+    [[nodiscard]] QColor of(LaneSpan::Kind kind) const
+    {
+        return std::array { waiting, holding, paused, crashed }[size_t(kind)];
+    }
+};
+
+void LanesView::paintEvent(QPaintEvent*)
 {
-    QAbstractScrollArea::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-        viewport()->update();
+    QPainter painter(viewport());
+    const Palette colors(font());
+    painter.fillRect(viewport()->rect(), colors.theme.base);
+    if (m_lanes.clients().empty()) {
+        painter.setPen(colors.theme.muted);
+        painter.drawText(viewport()->rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
+            tr("During a run, each client has a lane that shows when the client is waiting for a lock or holding "
+               "one."));
+        return;
+    }
+    const QRect body(
+        0, clientMargins.ruler, viewport()->width(), viewport()->height() - clientMargins.ruler - clientMargins.legend);
+    painter.save();
+    painter.setClipRect(body);
+    const LaneFrame frame = m_axis.frame();
+    for (size_t lane = frame.firstLane(); lane < frame.firstLane() + frame.visibleLanes(); ++lane) {
+        const qint32 client = m_lanes.clients()[lane];
+        paintLaneName(painter, frame, lane,
+            { tr("Client %1").arg(client), 10, Qt::ElideNone,
+                m_lanes.isParty(client) ? colors.theme.dangerGround : QColor() });
+    }
+    painter.setClipRect(body.adjusted(clientMargins.gutter, 0, -clientMargins.right + 1, 0));
+    paintFaults(painter, frame, colors);
+    paintLanes(painter, frame, colors);
+    if (m_lanes.marked())
+        paintMark(painter, frame, colors);
+    painter.restore();
+    paintRuler(painter, frame, colors);
+    paintLegend(painter, colors);
+}
+
+void LanesView::paintFaults(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+{
+    QColor ground = colors.theme.warning;
+    ground.setAlphaF(0.16F);
+    for (const FaultMark& fault : m_lanes.faults()) {
+        const qint64 until = fault.until < 0 ? std::max(m_lanes.end(), m_axis.until()) : fault.until;
+        if (until < m_axis.from() || fault.from > m_axis.until())
+            continue;
+        const double x = frame.xOf(fault.from);
+        painter.fillRect(QRectF(x, 0, std::max(2.0, frame.xOf(until) - x), viewport()->height()), ground);
+    }
+}
+
+void LanesView::paintLanes(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+{
+    // A pixel that is painted is not painted again: a busy run has thousands of stretches on one.
+    std::vector<std::array<double, kinds>> painted(m_lanes.clients().size(), { -1, -1, -1, -1 });
+    std::vector<int> laneByClient;
+    for (size_t lane = 0; lane < m_lanes.clients().size(); ++lane) {
+        const auto client = size_t(m_lanes.clients()[lane]);
+        if (laneByClient.size() <= client)
+            laneByClient.resize(client + 1, -1);
+        laneByClient[client] = int(lane);
+    }
+    const auto paint = [&](const LaneSpan& span) {
+        const int lane
+            = span.client >= 0 && size_t(span.client) < laneByClient.size() ? laneByClient[size_t(span.client)] : -1;
+        if (lane < 0)
+            return;
+        double& right = painted[size_t(lane)][size_t(span.kind)];
+        const double end = frame.xOf(span.until);
+        if (end <= right && end >= right - 1)
+            return;
+        right = std::ceil(end);
+        paintSpan(painter, frame, colors, span, size_t(lane));
+    };
+    // Who stands still holds its lock all the same: that lies on top.
+    for (const bool onTop : { false, true }) {
+        m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
+            if ((span.kind == LaneSpan::Kind::Paused || span.kind == LaneSpan::Kind::Crashed) == onTop)
+                paint(span);
+        });
+    }
+}
+
+// Told apart by height and pattern as well as by colour.
+void LanesView::paintSpan(
+    QPainter& painter, const LaneFrame& frame, const Palette& colors, const LaneSpan& span, size_t lane) const
+{
+    const int top = frame.laneTop(lane);
+    if (top + LaneFrame::laneHeight < 0 || top > viewport()->height())
+        return;
+    const double x = std::max(frame.xOf(span.from), double(clientMargins.gutter) - 2);
+    const double width = std::max(1.0, std::min(frame.xOf(span.until), viewport()->width() + 2.0) - x);
+    const bool isThin = span.kind == LaneSpan::Kind::Waiting;
+    const QRectF rect(x, top + (isThin ? 8 : 4), width, isThin ? 4 : LaneFrame::laneHeight - 8);
+    const QColor color = colors.of(span.kind);
+    if (span.kind == LaneSpan::Kind::Waiting || span.kind == LaneSpan::Kind::Holding)
+        return painter.fillRect(rect, color);
+    painter.fillRect(rect, colors.theme.base);
+    painter.fillRect(
+        rect, QBrush(color, span.kind == LaneSpan::Kind::Paused ? Qt::BDiagPattern : Qt::DiagCrossPattern));
+    painter.setPen(color);
+    painter.drawRect(rect.adjusted(0, 0, -1, -1));
+}
+
+void LanesView::paintMark(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+{
+    const Violation& violation = *m_lanes.marked();
+    const double from = frame.xOf(violation.from);
+    const double until = std::max(frame.xOf(std::max(violation.until, violation.from)), from + 2);
+    painter.setPen(QPen(colors.theme.danger, 1, Qt::DashLine));
+    painter.drawLine(QPointF(from, 0), QPointF(from, viewport()->height()));
+    for (const ViolationParty* party : { &violation.first, &violation.second }) {
+        const std::optional<size_t> lane = m_lanes.laneOf(party->client);
+        if (!lane)
+            continue;
+        const int top = frame.laneTop(*lane);
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(QPen(colors.theme.danger, 2));
+        painter.drawRect(QRectF(from, top + 2, until - from, LaneFrame::laneHeight - 4));
+        if (party->leaseEnd > m_axis.from() && party->leaseEnd < m_axis.until()) {
+            painter.setPen(QPen(colors.theme.warning, 2));
+            const double lease = frame.xOf(party->leaseEnd);
+            painter.drawLine(QPointF(lease, top + 1), QPointF(lease, top + LaneFrame::laneHeight - 1));
+        }
+        // The end of the token on its section, where there is room.
+        const double begin = std::max(frame.xOf(party->entered), double(clientMargins.gutter));
+        const QString token = QStringLiteral("…") + displayText(party->token).right(tokenEnd);
+        const double end = frame.xOf(party->left >= 0 ? party->left : violation.until);
+        painter.setFont(colors.small);
+        if (end - begin > painter.fontMetrics().horizontalAdvance(token) + 8) {
+            const int width = painter.fontMetrics().horizontalAdvance(token) + 8;
+            painter.fillRect(QRectF(begin, top + 4, width, LaneFrame::laneHeight - 8), colors.holding);
+            painter.setPen(colors.theme.base);
+            painter.drawText(QRectF(begin + 4, top, end - begin - 4, LaneFrame::laneHeight),
+                Qt::AlignVCenter | Qt::AlignLeft, token);
+        }
+    }
+}
+
+void LanesView::paintRuler(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+{
+    const QRect strip(0, 0, viewport()->width(), clientMargins.ruler);
+    painter.fillRect(strip, colors.theme.base);
+    painter.setPen(colors.theme.border);
+    painter.drawLine(strip.bottomLeft(), strip.bottomRight());
+    painter.setFont(colors.small);
+    const qint64 step = roundStep(double(m_axis.length()) * tickDistance / frame.plotWidth());
+    for (qint64 time = (m_axis.from() + step - 1) / step * step; time <= m_axis.until(); time += step) {
+        const double x = frame.xOf(time);
+        painter.setPen(colors.theme.border);
+        painter.drawLine(QPointF(x, clientMargins.ruler - 6), QPointF(x, clientMargins.ruler - 1));
+        const QString text = tickText(time, step);
+        const double half = painter.fontMetrics().horizontalAdvance(text) / 2.0;
+        const double left = std::min(x - half, viewport()->width() - 2 * half - 2);
+        painter.setPen(colors.theme.muted);
+        painter.drawText(
+            QRectF(left, 2, 2 * half + 2, clientMargins.ruler - 8), Qt::AlignVCenter | Qt::AlignLeft, text);
+    }
+}
+
+void LanesView::paintLegend(QPainter& painter, const Palette& colors) const
+{
+    const QRect strip(0, viewport()->height() - clientMargins.legend, viewport()->width(), clientMargins.legend);
+    painter.fillRect(strip, colors.theme.base);
+    painter.setPen(colors.theme.border);
+    painter.drawLine(strip.topLeft(), strip.topRight());
+    painter.setFont(colors.small);
+    int x = 10;
+    const auto entry = [&](const QString& text, const auto& paintSample) {
+        paintSample(QRectF(x, strip.top() + 7, 18, 12));
+        x += 24;
+        painter.setPen(colors.theme.muted);
+        const int width = painter.fontMetrics().horizontalAdvance(text);
+        painter.drawText(QRect(x, strip.top(), width + 2, strip.height()), Qt::AlignVCenter, text);
+        x += width + 16;
+    };
+    entry(tr("waiting"), [&](const QRectF& box) { painter.fillRect(box.adjusted(0, 4, 0, -4), colors.waiting); });
+    entry(tr("holding"), [&](const QRectF& box) { painter.fillRect(box, colors.holding); });
+    entry(tr("paused"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.paused, Qt::BDiagPattern)); });
+    entry(tr("dead"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.crashed, Qt::DiagCrossPattern)); });
+    if (m_lanes.marked()) {
+        entry(tr("violation"), [&](const QRectF& box) {
+            painter.setPen(QPen(colors.theme.danger, 2));
+            painter.setBrush(Qt::NoBrush);
+            painter.drawRect(box.adjusted(1, 0, -1, 0));
+        });
+        entry(tr("lease expiry"), [&](const QRectF& box) {
+            painter.fillRect(QRectF(box.center().x() - 1, box.top() - 2, 2, box.height() + 4), colors.theme.warning);
+        });
+    }
+    if (m_lanes.totalClients() > int(m_lanes.clients().size())) {
+        painter.setPen(colors.theme.muted);
+        painter.drawText(strip.adjusted(x, 0, -clientMargins.right, 0), Qt::AlignVCenter | Qt::AlignRight,
+            tr("%1 of %2 clients", nullptr, pluralCount(m_lanes.totalClients()))
+                .arg(m_lanes.clients().size())
+                .arg(m_lanes.totalClients()));
+    }
 }
 
 } // namespace lockscope

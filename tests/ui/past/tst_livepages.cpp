@@ -108,7 +108,7 @@ void LivePagesTest::lanesFollowTheFilter()
 {
     m_live->window->filterBar()->setText(u"order"_s);
     QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(1), patienceMs);
-    QCOMPARE(timeline().textAt({ 10, timeline().laneRect(0).center().y() }), u"lock:order:7"_s);
+    QCOMPARE(timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }), u"lock:order:7"_s);
     m_live->action(ActionId::AlertOnFilter)->trigger();
     QVERIFY(m_live->part<AlertRulesDialog>());
     m_live->window->filterBar()->setText({});
@@ -141,7 +141,7 @@ void LivePagesTest::holdersOnOneHostDiffer()
     m_live->window->filterBar()->setText(u"lock:py:6"_s);
     const QString print = QString::fromLatin1(shownPrint(tokenPrintOf(tokens.first())));
     QTRY_VERIFY_WITH_TIMEOUT(
-        timeline().textAt({ 10, timeline().laneRect(0).center().y() }).startsWith(print), patienceMs);
+        timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }).startsWith(print), patienceMs);
 
     m_live->action(ActionId::ShowHistory)->trigger();
     const HistoryModel* model = m_live->part<HistoryPage>()->model();
@@ -229,7 +229,7 @@ void LivePagesTest::presentationModeHidesRecordedHolders()
     for (const bool isOn : { false, true }) {
         Presentation::instance().setOn(isOn);
         QCOMPARE(page.model()->index(0, HistoryModel::Holder).data().toString().contains(u"web-"), !isOn);
-        QCOMPARE(timeline().textAt({ 10, timeline().laneRect(0).center().y() }).contains(u"web-"), !isOn);
+        QCOMPARE(timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }).contains(u"web-"), !isOn);
     }
 }
 

@@ -5,6 +5,7 @@
 #include "stresslab/lanesview.h"
 
 #include <QApplication>
+#include <QScrollBar>
 #include <QTest>
 #include <QWheelEvent>
 
@@ -16,6 +17,7 @@ class TimeAxisTest final : public QObject {
 private Q_SLOTS:
     void theHistoryHasTheSharedGestures();
     void theLabHasTheSharedGestures();
+    void theScrollBarFollowsTheLanesAndTheSize();
     void lanesMatchTheFilter_data();
     void lanesMatchTheFilter();
     void onlyLongHoldsAreLabeled();
@@ -84,12 +86,12 @@ void TimeAxisTest::theHistoryHasTheSharedGestures()
     QTRY_COMPARE_WITH_TIMEOUT(view.lanes().count(), size_t(2), 30'000);
     QList<qint64> moments;
     connect(&view, &Timeline::momentWanted, &view, [&moments](qint64 ms) { moments += ms; });
-    checkGestures(view, [&view] { return Range(view.shown().fromMs, view.shown().untilMs); });
+    checkGestures(view, [&view] { return Range(view.axis().from(), view.axis().until()); });
     QVERIFY(moments.isEmpty());
     QTest::mousePress(view.viewport(), Qt::LeftButton, {}, { 500, 10 }); // the ruler
     QTest::mouseMove(view.viewport(), { 600, 10 });
     QTest::mouseRelease(view.viewport(), Qt::LeftButton, {}, { 600, 10 });
-    QCOMPARE(moments, QList<qint64>({ view.timeAt(500), view.timeAt(600) }));
+    QCOMPARE(moments, QList<qint64>({ view.axis().frame().timeAt(500), view.axis().frame().timeAt(600) }));
 }
 
 void TimeAxisTest::theLabHasTheSharedGestures()
@@ -106,6 +108,28 @@ void TimeAxisTest::theLabHasTheSharedGestures()
     QVERIFY(!view.isFollowing());
     QTest::keyClick(&view, Qt::Key_End);
     QVERIFY(view.isFollowing());
+}
+
+void TimeAxisTest::theScrollBarFollowsTheLanesAndTheSize()
+{
+    QAbstractScrollArea view;
+    view.setFrameShape(QFrame::NoFrame);
+    TimeAxis axis(view, { { .gutter = 100, .ruler = 30, .legend = 10 } });
+    view.resize(400, 140);
+    view.show();
+    axis.setLaneCount(20);
+    QCOMPARE(view.verticalScrollBar()->maximum(), 300);
+    view.verticalScrollBar()->setValue(50);
+    const LaneFrame frame = axis.frame();
+    QCOMPARE(frame.firstLane(), size_t(2));
+    QCOMPARE(frame.visibleLanes(), size_t(6));
+    QVERIFY(!frame.laneAt(29));
+    QCOMPARE(frame.laneAt(frame.laneTop(3) - 1).value_or(0), size_t(2));
+    QCOMPARE(frame.laneAt(frame.laneTop(3)).value_or(0), size_t(3));
+    QVERIFY(!frame.laneAt(frame.laneTop(20)));
+    view.resize(400, 440);
+    QTRY_COMPARE(view.verticalScrollBar()->maximum(), 0);
+    QCOMPARE(axis.frame().visibleLanes(), size_t(20));
 }
 
 void TimeAxisTest::lanesMatchTheFilter_data()

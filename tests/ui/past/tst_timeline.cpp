@@ -158,15 +158,15 @@ void TimelineTest::zoomsFromAWeekToMilliseconds()
 {
     Timeline timeline;
     prepare(timeline);
-    const qint64 fixed = timeline.timeAt(timeline.xOf(start + 12 * hour));
-    const auto length = [&] { return timeline.shown().untilMs - timeline.shown().fromMs; };
+    const qint64 fixed = timeline.axis().frame().timeAt(timeline.axis().frame().xOf(start + 12 * hour));
+    const auto length = [&] { return timeline.axis().length(); };
     while (length() < 7 * 24 * hour)
-        timeline.zoom(1.5);
+        timeline.axis().zoom(1.5, 0.5);
     timeline.showTime({ start, start + 24 * hour });
     for (int i = 0; i < 200 && length() > Timeline::shortestView; ++i)
-        timeline.zoom(0.5);
+        timeline.axis().zoom(0.5, 0.5);
     QCOMPARE(length(), Timeline::shortestView);
-    QVERIFY(std::abs(timeline.shown().fromMs - fixed) <= 60);
+    QVERIFY(std::abs(timeline.axis().from() - fixed) <= 60);
 }
 
 void TimelineTest::aClickMeansAnInstantAndALock()
@@ -176,12 +176,12 @@ void TimelineTest::aClickMeansAnInstantAndALock()
     QSignalSpy moments(&timeline, &Timeline::momentWanted);
     QList<LockName> locks;
     connect(&timeline, &Timeline::lockWanted, this, [&](const LockName& lock) { locks += lock; });
-    const QPoint at(int(timeline.xOf(start + 12 * hour)), timeline.laneRect(1).center().y());
+    const QPoint at(int(timeline.axis().frame().xOf(start + 12 * hour)), timeline.axis().frame().laneTop(1) + 9);
     QTest::mouseClick(timeline.viewport(), Qt::LeftButton, {}, at);
     QCOMPARE(
         locks, QList<LockName>({ LockName { timeline.lanes().history().locks[timeline.lanes().subject(1)].key, 0 } }));
     QVERIFY(!moments.isEmpty());
-    QCOMPARE(moments.first().first().toLongLong(), timeline.timeAt(at.x()));
+    QCOMPARE(moments.first().first().toLongLong(), timeline.axis().frame().timeAt(at.x()));
     QTest::keyClick(&timeline, Qt::Key_Up);
     QCOMPARE(locks.last().key, timeline.lanes().history().locks[timeline.lanes().subject(0)].key);
 }
@@ -191,8 +191,8 @@ void TimelineTest::gapsAreSaidInWords()
     Timeline timeline;
     prepare(timeline);
     const size_t lane = *timeline.lanes().laneOfLock(1);
-    const QString text
-        = timeline.textAt({ int(timeline.xOf(start + 19 * hour)), timeline.laneRect(lane).center().y() });
+    const QString text = timeline.textAt(
+        { int(timeline.axis().frame().xOf(start + 19 * hour)), timeline.axis().frame().laneTop(lane) + 9 });
     QVERIFY2(text.contains(QStringLiteral("could not be received")), qPrintable(text));
     QVERIFY2(text.contains(QStringLiteral("Possibly held")), qPrintable(text));
 }

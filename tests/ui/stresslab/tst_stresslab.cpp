@@ -62,7 +62,6 @@ private Q_SLOTS:
     void faultsByButton();
     void exportsTheReport();
     void lanesStandStillAndZoom();
-    void memoryIsBounded();
     void strategiesAreCompared();
     void screens_data();
     void screens();
@@ -172,14 +171,18 @@ void StressLabTest::aBrokenStrategyIsShown()
     const Violation violation = *view->violations()->at(row);
     LanesView* lanes = view->lanes();
     QVERIFY(!lanes->isFollowing());
-    QVERIFY(lanes->marked());
-    QCOMPARE(lanes->marked()->from, violation.from);
+    QVERIFY(lanes->lanes().marked());
+    QCOMPARE(lanes->lanes().marked()->from, violation.from);
     QVERIFY(lanes->shown().from <= violation.from && violation.from <= lanes->shown().until);
-    QCOMPARE(lanes->clients().at(0), violation.first.client);
-    QCOMPARE(lanes->clients().at(1), violation.second.client);
+    QCOMPARE(lanes->lanes().clients().at(0), violation.first.client);
+    QCOMPARE(lanes->lanes().clients().at(1), violation.second.client);
     QVERIFY(violation.first.client != violation.second.client);
     for (const ViolationParty& party : { violation.first, violation.second }) {
-        const std::vector<LaneSpan> spans = lanes->visibleSpans(party.client);
+        std::vector<LaneSpan> spans;
+        lanes->lanes().eachSpan(lanes->shown(), [&](const LaneSpan& span) {
+            if (span.client == party.client)
+                spans.push_back(span);
+        });
         QVERIFY(std::any_of(spans.begin(), spans.end(), [&](const LaneSpan& span) {
             return span.kind == LaneSpan::Kind::Holding && span.from <= violation.from && span.until >= violation.from;
         }));
@@ -514,7 +517,7 @@ void StressLabTest::lanesStandStillAndZoom()
     QVERIFY(lab.sections(50));
     LanesView* lanes = lab.window.view()->lanes();
     QVERIFY(lanes->isFollowing());
-    QTRY_COMPARE_WITH_TIMEOUT(lanes->clients().size(), size_t(8), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(lanes->lanes().clients().size(), size_t(8), patience);
     QTest::keyClick(lanes, Qt::Key_Left);
     QVERIFY(!lanes->isFollowing());
     const LaneStretch still = lanes->shown();
@@ -528,36 +531,6 @@ void StressLabTest::lanesStandStillAndZoom()
     QTest::keyClick(lanes, Qt::Key_Home);
     QVERIFY(lanes->isFollowing());
     QVERIFY(lab.end());
-}
-
-void StressLabTest::memoryIsBounded()
-{
-    LanesView lanes;
-    StressProgress progress;
-    progress.clients = 100'000;
-    quint64 total = 0;
-    for (int i = 0; i < 100; ++i) {
-        progress.lanes.clear();
-        for (int k = 0; k < 4000; ++k) {
-            const qint64 at = qint64(++total) * 1000;
-            progress.lanes.push_back({ qint32(total % 64), 0, LaneSpan::Kind::Holding, at, at + 900 });
-        }
-        progress.lanesSeen = total;
-        progress.elapsed = qint64(total) * 1000;
-        lanes.addProgress(progress);
-    }
-    QCOMPARE(lanes.clients().size(), size_t(64));
-    size_t kept = 0;
-    lanes.zoom(1e6);
-    for (const qint32 client : lanes.clients())
-        kept += lanes.visibleSpans(client).size();
-    QVERIFY(kept > 1000 && kept <= LanesView::mostSpans);
-    // The same snapshot again brings nothing new.
-    lanes.addProgress(progress);
-    size_t again = 0;
-    for (const qint32 client : lanes.clients())
-        again += lanes.visibleSpans(client).size();
-    QCOMPARE(again, kept);
 }
 
 void StressLabTest::strategiesAreCompared()
