@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# package.sh [--install | --portable | --portable-window]: makes the packages lockscope and lockscope-cli for the Debian that it runs on, in
+# package.sh [--install | --portable | --portable-window | --all]: makes the packages lockscope and lockscope-cli for the Debian that it runs on, in
 # build/packages. It builds in build/debian with the flags of dpkg-buildflags. DEB_BUILD_PROFILES=pkg.lockscope.nogui omits the window.
 # --install installs them, too. The others make an archive as well that runs on any Linux of this kind of processor: it carries its libraries, that
-# of C included, and only takes redis-server (for sandbox:) and ssh from the machine. --portable: lockscope-cli; --portable-window: both programs.
+# of C included, and only takes redis-server (for sandbox:) and ssh from the machine. --portable: lockscope-cli; --portable-window: both programs;
+# --all: both archives.
 set -euo pipefail
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 source "$root/scripts/packages.sh"
@@ -14,8 +15,8 @@ needed=("${packages_build[@]}" "${packages_package[@]}")
 case $wanted in
 packages | --install) ;;
 --portable) needed+=("${packages_portable[@]}") ;;
---portable-window) needed+=("${packages_portable_window[@]}") ;;
-*) complain "usage: package.sh [--install | --portable | --portable-window]" && exit 2 ;;
+--portable-window | --all) needed+=("${packages_portable_window[@]}") ;;
+*) complain "usage: package.sh [--install | --portable | --portable-window | --all]" && exit 2 ;;
 esac
 
 ensure_packages yes "${needed[@]}"
@@ -47,10 +48,8 @@ build_packages() {
 }
 
 build_packages
-case $wanted in
---portable) pack_portable "$made" "$version" lockscope-cli ;;
---portable-window) pack_portable "$made" "$version" lockscope lockscope-cli ;;
-esac
+[[ $wanted != --portable && $wanted != --all ]] || pack_portable "$made" "$version" lockscope-cli
+[[ $wanted != --portable-window && $wanted != --all ]] || pack_portable "$made" "$version" lockscope lockscope-cli
 if [[ $wanted == --install ]]; then
     as_root=()
     ((EUID == 0)) || as_root=(sudo)

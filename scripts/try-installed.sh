@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# try-installed.sh: checks the installed programs against a private server: list, trace, force-release, and a stress run
+# try-installed.sh: checks the installed programs against a private server: list, trace, diagnose, force-release, and a stress run
 # through the redis-py adapter. Needs redis-server, python3-redis and jq, and no checkout. try-fresh.sh --packages runs it.
 set -euo pipefail
 
@@ -62,6 +62,19 @@ expect list.json 'any(.locks[]; .key == "lock:orders:42")'
 echo "== trace"
 cli --json trace --duration 3s --yes >trace.json
 expect trace.json 'any(.locks[]; .key == "lock:orders:42")'
+
+echo "== diagnose"
+# A lock that is never released, and a client that waits for it.
+/usr/bin/python3 - "$work/redis.sock" >waiter.log 2>&1 <<'END' &
+import sys, redis
+for _ in range(2):
+    redis.Redis(unix_socket_path=sys.argv[1]).lock("lock:invoices:7").acquire()
+END
+children+=($!)
+has_second_lock() { [[ $(redis EXISTS lock:invoices:7) == 1 ]]; }
+await has_second_lock
+cli --json diagnose --yes >diagnose.json
+expect diagnose.json '[.problems[].keys[]] == ["lock:invoices:7"]'
 
 echo "== force-release"
 cli force-release lock:orders:42 --expect-token "$token" --reason "package check" --yes

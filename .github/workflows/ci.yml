@@ -48,3 +48,30 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Build and test
         run: ${{ matrix.command }}
+
+  elsewhere:
+    name: ${{ matrix.name }}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 120
+    # Lockscope has never run on macOS, so that job informs and does not block.
+    continue-on-error: ${{ startsWith(matrix.runner, 'macos') }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Ubuntu 24.04
+            runner: ubuntu-24.04
+          - name: macOS
+            runner: macos-15
+    env:
+      LOCKSCOPE_SEED: "20261225"
+      QT_QPA_PLATFORM: offscreen
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: ./run.sh --screenshot "$RUNNER_TEMP/lockscope.png"
+      - run: ./test.sh
