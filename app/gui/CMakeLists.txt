@@ -8,4 +8,12 @@ target_compile_definitions(lockscope PRIVATE QT_DBUS_LIB QT_PRINTSUPPORT_LIB) # 
 target_precompile_headers(lockscope REUSE_FROM lockscope_ui)
 lockscope_compile_in_batches(lockscope)
 lockscope_link_program(lockscope)
-install(TARGETS lockscope RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
+if(APPLE)
+    # The icon is icons/lockscope.svg at 128, 256 and 512 pixels, packed by png2icns.
+    set(icon "${PROJECT_SOURCE_DIR}/resources/macos/lockscope.icns")
+    target_sources(lockscope PRIVATE "${icon}")
+    set_source_files_properties("${icon}" PROPERTIES MACOSX_PACKAGE_LOCATION Resources)
+    set_target_properties(lockscope PROPERTIES MACOSX_BUNDLE ON MACOSX_BUNDLE_BUNDLE_VERSION "${PROJECT_VERSION}"
+        MACOSX_BUNDLE_INFO_PLIST "${PROJECT_SOURCE_DIR}/resources/macos/Info.plist.in")
+endif()
+install(TARGETS lockscope BUNDLE DESTINATION Applications RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")

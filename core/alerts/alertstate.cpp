@@ -5,12 +5,12 @@
 #include "alerts/noticejson.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
+#include "base/platform/hostsystem.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -312,8 +312,7 @@ QString standardAlertFile()
 {
     if (const QString named = qEnvironmentVariable("LOCKSCOPE_ALERTS_FILE"); !named.isEmpty())
         return named;
-    const QString folder = QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation);
-    return folder + QStringLiteral("/lockscope/alerts.conf");
+    return configFolder() + QStringLiteral("/alerts.conf");
 }
 
 Result<std::optional<QByteArray>> readAlertFile(const QString& path)

@@ -6,10 +6,10 @@
 #include "audit/auditappender.h"
 #include "audit/auditdatabase.h"
 #include "audit/auditreader.h"
+#include "base/platform/hostsystem.h"
 
 #include <QCoreApplication>
 #include <QFile>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -23,8 +23,7 @@ AuditLog::AuditLog(QString file)
 QString AuditLog::standardFile()
 {
     // One log for both programs, whatever they call themselves.
-    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
-        + QStringLiteral("/lockscope/audit.sqlite");
+    return dataFolder() + QStringLiteral("/audit.sqlite");
 }
 
 Result<QList<AuditEntry>> AuditLog::entries(const AuditQuery& query) const

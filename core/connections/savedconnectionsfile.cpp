@@ -3,10 +3,10 @@
 
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
+#include "base/platform/hostsystem.h"
 
 #include <QDateTime>
 #include <QFileInfo>
-#include <QStandardPaths>
 
 namespace lockscope {
 
@@ -22,9 +22,7 @@ tl::unexpected<Error> storage(const QString& path, const QString& why)
 } // namespace
 
 SavedConnectionsFile::SavedConnectionsFile(const QString& path)
-    : m_path(path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)
-                + QStringLiteral("/lockscope/connections.json")
-                            : path)
+    : m_path(path.isEmpty() ? configFolder() + QStringLiteral("/connections.json") : path)
 {
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
+#include "base/platform/hostsystem.h"
 #include "base/text/bytetext.h"
 
 #include <QCoreApplication>
@@ -10,7 +11,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -78,9 +78,7 @@ void dropOldTaken(QList<MarkedKey>& keys)
 } // namespace
 
 MarkFile::MarkFile(const QString& path)
-    : m_path(path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)
-                + QStringLiteral("/lockscope/marks.json")
-                            : path)
+    : m_path(path.isEmpty() ? configFolder() + QStringLiteral("/marks.json") : path)
 {
 }
 

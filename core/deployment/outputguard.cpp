@@ -3,6 +3,7 @@
 
 #include "alerts/alertstate.h"
 #include "audit/auditlog.h"
+#include "base/platform/hostsystem.h"
 #include "families/familyfilewatcher.h"
 #include "recording/segmentfile.h"
 
@@ -10,7 +11,6 @@
 #include <QDir>
 #include <QFile>
 #include <QRegularExpression>
-#include <QStandardPaths>
 
 #include <algorithm>
 #include <cerrno>
@@ -65,17 +65,17 @@ bool isConfigurationFile(const QString& resolved)
 {
     static const QRegularExpression section(QStringLiteral("^[ \\t]*\\[(rule|hook|family) [^\\]\\n]+\\]"),
         QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
-    const QDir folder(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation));
+    const QDir folder(configFolder());
     QStringList files { standardAlertFile(), standardFamilyFile() };
     for (const char* name : { "connections.json", "marks.json", "lockscope.ini", "alerts.conf", "families.conf" })
-        files += folder.filePath(QStringLiteral("lockscope/") + QLatin1StringView(name));
+        files += folder.filePath(QLatin1StringView(name));
     return isOneOfFiles(resolved, files) || QString::fromUtf8(startOfFile(resolved)).contains(section);
 }
 
 bool isInRecordingsFolder(const QString& resolved)
 {
-    const QDir data(QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation));
-    return isOneOfFiles(QFileInfo(resolved).path(), { data.filePath(QStringLiteral("lockscope/recordings")) });
+    const QDir data(dataFolder());
+    return isOneOfFiles(QFileInfo(resolved).path(), { data.filePath(QStringLiteral("recordings")) });
 }
 
 /// The writer of a recording holds an exclusive flock(), which is also visible from its own process.

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/recordingplace.h"
 
+#include "base/platform/hostsystem.h"
 #include "deployment/markfile.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QStandardPaths>
 
 namespace lockscope {
 
@@ -23,8 +23,7 @@ QString standardRecording(const QList<ConnectionSpec>& specs)
     if (file.size() > longestName || QString(name).replace(QLatin1Char(':'), QLatin1Char('_')) != file)
         file = file.left(longestName) + QLatin1Char('-')
             + QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).toHex().left(8));
-    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
-        + QStringLiteral("/lockscope/recordings/%1.lockrec").arg(file);
+    return dataFolder() + QStringLiteral("/recordings/%1.lockrec").arg(file);
 }
 
 } // namespace lockscope

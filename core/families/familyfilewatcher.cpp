@@ -3,10 +3,10 @@
 
 #include "base/errortext.h"
 #include "base/files/textfile.h"
+#include "base/platform/hostsystem.h"
 #include "families/familyregistry.h"
 
 #include <QFileInfo>
-#include <QStandardPaths>
 
 namespace lockscope {
 
@@ -14,8 +14,7 @@ QString standardFamilyFile()
 {
     if (const QString named = qEnvironmentVariable("LOCKSCOPE_FAMILIES_FILE"); !named.isEmpty())
         return named;
-    const QString folder = QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation);
-    return folder + QStringLiteral("/lockscope/families.conf");
+    return configFolder() + QStringLiteral("/families.conf");
 }
 
 Result<std::optional<QByteArray>> readFamilyFile(const QString& path)

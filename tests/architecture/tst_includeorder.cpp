@@ -111,6 +111,7 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
         "common/style/icons.h");
     row("Linux header", "core/lab/bad.cpp", "#include <sys/epoll.h>", "core/base/platform: sys/epoll.h");
     row("Linux call", "app/cli/bad.cpp", "void f() { ::pipe2(ends, 0); }", "core/base/platform: pipe2");
+    row("Linux write", "app/cli/bad.cpp", "void f() { ::pwritev2(1, &v, 1, -1, 0); }", "core/base/platform: pwritev2");
     row("Linux path", "core/base/bad.cpp", "QFile f(QStringLiteral(\"/proc/self/stat\"));", "core/base/platform");
     row("system switch", "ui/tab/bad.cpp", "#ifdef Q_OS_LINUX", "core/base/platform: Q_OS_LINUX");
     row("D-Bus", "ui/tab/bad.cpp", "#include <QDBusConnection>", "core/base/platform: QDBusConnection");

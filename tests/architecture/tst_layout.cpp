@@ -2,6 +2,7 @@
 #include <QDirIterator>
 #include <QMap>
 #include <QRegularExpression>
+#include <QSet>
 #include <QTest>
 
 #include <algorithm>
@@ -100,6 +101,7 @@ private Q_SLOTS:
     void initTestCase();
     void noFolderIsCrowded();
     void partsIncludeOnlyEarlierParts();
+    void fileNamesAreValidOnWindows();
 
 private:
     Sources m_sources;
@@ -134,6 +136,24 @@ void LayoutTest::partsIncludeOnlyEarlierParts()
     const QStringList expected { u"app/cli/misc/c.cpp is in an unknown part"_s,
         u"app/cli/output/b.h includes app/cli/run.h"_s };
     QCOMPARE(includesAgainstTheOrder(sample), expected);
+}
+
+void LayoutTest::fileNamesAreValidOnWindows()
+{
+    static const QRegularExpression invalid(
+        uR"(^(con|prn|aux|nul|com\d|lpt\d)(\.|$)|[<>:"|?*\\]|[ .]$)"_s, QRegularExpression::CaseInsensitiveOption);
+    const QDir root(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    QSet<QString> seen; // macOS and Windows ignore case
+    for (const char* top : { "app", "cmake", "core", "docs", "resources", "scripts", "tests", "ui" }) {
+        QDirIterator entries(root.filePath(QLatin1StringView(top)), QDir::AllEntries | QDir::NoDotAndDotDot,
+            QDirIterator::Subdirectories);
+        while (entries.hasNext()) {
+            const QString path = entries.next();
+            QVERIFY2(!entries.fileName().contains(invalid) && !seen.contains(path.toLower()), qPrintable(path));
+            seen.insert(path.toLower());
+        }
+    }
+    QVERIFY(seen.size() > m_sources.size());
 }
 
 QTEST_GUILESS_MAIN(LayoutTest)

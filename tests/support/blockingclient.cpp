@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/blockingclient.h"
 
+#include "base/platform/descriptors.h"
+
 #include <QFile>
 
 #include <sys/socket.h>
@@ -32,7 +34,7 @@ void BlockingClient::disconnect()
 void BlockingClient::reconnect()
 {
     disconnect();
-    m_descriptor = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    m_descriptor = openStreamSocket(AF_UNIX);
     sockaddr_un address {};
     address.sun_family = AF_UNIX;
     const QByteArray path = QFile::encodeName(m_path);

@@ -51,8 +51,10 @@ bool isKilledWhileSaving(const QString& path, const Saving& save)
 
 SmallDisk::SmallDisk()
 {
+#ifdef __linux__
     m_isMounted
         = ::mount("tmpfs", QFile::encodeName(m_folder.path()).constData(), "tmpfs", 0, "size=64k,mode=0700") == 0;
+#endif
 }
 
 SmallDisk::~SmallDisk() { release(); }
@@ -62,9 +64,11 @@ void SmallDisk::release()
     const QByteArray folder = QFile::encodeName(m_folder.path());
     if (m_isLimited)
         limitFiles(RLIM_INFINITY);
+#ifdef __linux__
     if (m_isMounted)
         ::umount2(folder.constData(), MNT_DETACH);
-    else
+#endif
+    if (!m_isMounted)
         ::chmod(folder.constData(), 0700);
 }
 
@@ -85,8 +89,10 @@ void SmallDisk::fill()
 bool SmallDisk::makeReadOnly()
 {
     const QByteArray folder = QFile::encodeName(m_folder.path());
+#ifdef __linux__
     if (m_isMounted)
         return ::mount("tmpfs", folder.constData(), "tmpfs", MS_REMOUNT | MS_RDONLY, "size=64k") == 0;
+#endif
     return ::geteuid() != 0 && ::chmod(folder.constData(), 0500) == 0;
 }
 

@@ -7,7 +7,9 @@
 
 #include <csignal>
 
+#ifdef __linux__
 #include <sys/prctl.h>
+#endif
 
 namespace lockscope {
 
@@ -62,8 +64,10 @@ SentinelFixture::SentinelFixture(const TestAuthority* tls)
         file.close();
         auto process = std::make_unique<QProcess>();
         process->setStandardOutputFile(QProcess::nullDevice());
+#ifdef __linux__
         // A test that is killed by its time limit takes them along.
         process->setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
+#endif
         process->start(QStringLiteral("redis-server"), { name, QStringLiteral("--sentinel") });
         if (!process->waitForStarted())
             qFatal("not a Sentinel");

@@ -77,11 +77,13 @@ bool isExcepted(const QString& path, const QString& word)
         { QStringLiteral("core/lab/"), QStringLiteral("moveToThread") },
         // Waits for exec, and for a killed child: a few milliseconds as a rule.
         { QStringLiteral("core/base/platform/childprocess"), QStringLiteral("waitFor") },
+        // Runs ps where there is no /proc.
+        { QStringLiteral("core/base/platform/processtree"), QStringLiteral("waitFor") },
         // Blocks by contract; the window calls it in a worker thread.
         { QStringLiteral("core/connections/passwordcommand"), QStringLiteral("waitFor") },
         { QStringLiteral("core/redis/kube/kubectl"), QStringLiteral("waitFor") },
         // Runs once the event loop has ended: background work may still read the application's translations.
-        { QStringLiteral("core/base/workerpool"), QStringLiteral("waitForDone") },
+        { QStringLiteral("core/base/async/workerpool"), QStringLiteral("waitForDone") },
     };
     return std::any_of(exceptions.begin(), exceptions.end(),
         [&](const Exception& exception) { return path.startsWith(exception.path) && word.startsWith(exception.word); });
@@ -301,12 +303,12 @@ void SourceRules::checkPlatform(const File& file)
         }
     };
     static const QRegularExpression headers(
-        QStringLiteral(R"((?<=include <)(?:sys/(?!(?:file|ioctl|socket|stat|types|uio|un)\.)\w+|(?:linux|asm|mach)/\w+)"
+        QStringLiteral(R"((?<=include <)(?:sys/(?!(?:file|ioctl|socket|stat|types|un)\.)\w+|(?:linux|asm|mach)/\w+)"
                        R"(|malloc|sched|endian|byteswap|spawn|windows)\.h(?=>))"));
     static const QRegularExpression paths(QStringLiteral(R"RX("/(?:proc|sys)\b)RX"));
     static const QRegularExpression calls(QStringLiteral(
         R"(\b(?:Q_OS_\w+|__linux__|__APPLE__|__GLIBC__|LOCKSCOPE_LINUX_CALLS|Qt?DBus\w*|CLOCK_[A-Z_]+|SOCK_(?:CLOEXEC|NONBLOCK))"
-        R"(|O_(?:TMPFILE|PATH|DIRECT)|F_OFD_\w+|POLLRDHUP|TCP_[A-Z_]+|pipe2|dup3|accept4|ppoll|prctl|gettid|syscall)"
+        R"(|O_(?:TMPFILE|PATH|DIRECT)|F_OFD_\w+|POLLRDHUP|TCP_[A-Z_]+|RWF_\w+|p(?:read|write)v2|pipe2|dup3|accept4|ppoll|prctl|gettid|syscall)"
         R"(|(?:posix_)?f(?:allocate|advise)|fdatasync|renameat2|memrchr|st_[acm]tim|si_code|environ|\w+_np)\b)"));
     static const QRegularExpression children(QStringLiteral(
         R"((?<!include <)\bQProcess\b(?!::)|\bstartDetached\b|(?<![\w.>:])(?:::kill|(?:::)?(?:v?fork|exec[lv][pe]?|posix_spawnp?)"

@@ -30,6 +30,7 @@
 #include <QApplication>
 #include <QCloseEvent>
 #include <QFileDialog>
+#include <QFileOpenEvent>
 #include <QMenuBar>
 #include <QStackedWidget>
 #include <QTcpSocket>
@@ -69,6 +70,7 @@ ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     build();
     wireActions();
     wireOverview();
+    qApp->installEventFilter(this);
     connect(m_bar, &QTabBar::currentChanged, this, &ShellWindow::showCurrent);
     connect(m_bar, &QTabBar::tabCloseRequested, this, [this](int index) {
         DeploymentTab* tab = m_tabs.at(index - 1);
@@ -123,12 +125,31 @@ void ShellWindow::wireOverview()
     connect(m_overview, &OverviewPage::savedChosen, this, &ShellWindow::openSaved);
     connect(
         m_overview, &OverviewPage::deploymentChosen, this, [this](int index) { setCurrentTab(m_tabs.value(index)); });
-    connect(m_overview, &OverviewPage::linkChosen, this, [this](const QString& text) {
-        if (const Result<LockLink> link = parseLockLink(text))
-            openLink(*link);
-        else
-            m_overview->notice().showError(link.error());
-    });
+    connect(m_overview, &OverviewPage::linkChosen, this, &ShellWindow::openLinkText);
+}
+
+void ShellWindow::openLinkText(const QString& text)
+{
+    const Result<LockLink> link = parseLockLink(text);
+    if (link) {
+        openLink(*link);
+        return;
+    }
+    setCurrentTab(nullptr);
+    m_overview->notice().showError(link.error());
+}
+
+/// macOS passes files and links to the running application as events, not as arguments.
+bool ShellWindow::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() != QEvent::FileOpen || watched != qApp)
+        return QMainWindow::eventFilter(watched, event);
+    const QUrl url = static_cast<QFileOpenEvent*>(event)->url();
+    if (url.isLocalFile())
+        openRecording(url.toLocalFile());
+    else
+        openLinkText(url.toString(QUrl::FullyEncoded));
+    return true;
 }
 
 void ShellWindow::wireActions()

@@ -54,6 +54,7 @@ Q_SIGNALS:
     void startFinished();
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
 
@@ -69,6 +70,7 @@ private:
     void showSummary(DeploymentTab* tab);
     void swapDialogs(QWidget* before, const QWidget* after);
     void stepTab(int step);
+    void openLinkText(const QString& text);
     void askForRecording();
     void showPreferences();
     void showManual();

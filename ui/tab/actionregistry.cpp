@@ -250,7 +250,50 @@ QString withShortcut(const QString& tip, const QAction* action)
     return tip + QStringLiteral(" (") + action->shortcut().toString(QKeySequence::NativeText) + QLatin1Char(')');
 }
 
+/// Where macOS reserves the usual shortcut, or has a standard one. Null: the usual shortcut applies.
+const char* macShortcuts(ActionId id)
+{
+    switch (id) {
+    case ActionId::ShowHolder:
+        return "Ctrl+Alt+I";
+    case ActionId::ReduceMotion:
+        return "Meta+Ctrl+M";
+    case ActionId::FullScreen:
+        return "Meta+Ctrl+F";
+    case ActionId::NextTab:
+        return "Meta+Tab, Ctrl+}";
+    case ActionId::PreviousTab:
+        return "Meta+Shift+Tab, Ctrl+{";
+    case ActionId::Manual:
+        return "Ctrl+?, F1";
+    default:
+        return nullptr;
+    }
+}
+
+/// macOS moves these actions to the application menu. By default, Qt would guess the role from the translated text.
+QAction::MenuRole menuRoleOf(ActionId id)
+{
+    switch (id) {
+    case ActionId::Preferences:
+        return QAction::PreferencesRole;
+    case ActionId::About:
+        return QAction::AboutRole;
+    case ActionId::Quit:
+        return QAction::QuitRole;
+    default:
+        return QAction::NoRole;
+    }
+}
+
 } // namespace
+
+QList<QKeySequence> shortcutsOf(ActionId id, HostSystem conventions)
+{
+    const char* replacement = conventions == HostSystem::MacOs ? macShortcuts(id) : nullptr;
+    QString list = QString::fromLatin1(replacement ? replacement : actionTable[int(id)].shortcuts);
+    return QKeySequence::listFromString(list.replace(QStringLiteral(", "), QStringLiteral("; ")));
+}
 
 bool isApplicationAction(ActionId id)
 {
@@ -290,8 +333,8 @@ QAction* ActionRegistry::create(ActionId id)
     const ActionEntry& entry = actionTable[int(id)];
     auto* action = new QAction(tr(entry.text), this);
     action->setObjectName(QString::fromLatin1(entry.name));
-    action->setShortcuts(QKeySequence::listFromString(
-        QString::fromLatin1(entry.shortcuts).replace(QStringLiteral(", "), QStringLiteral("; "))));
+    action->setShortcuts(shortcutsOf(id));
+    action->setMenuRole(menuRoleOf(id));
     action->setCheckable(entry.checkable);
     action->setIconText(actionTitle(action)); // buttons have no use for the keys of menus
     if (*entry.icon)

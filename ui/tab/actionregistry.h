@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/platform/hostsystem.h"
+
 #include <QAction>
 #include <QHash>
 #include <QList>
@@ -86,6 +88,9 @@ inline constexpr int actionCount = int(ActionId::About) + 1;
 
 /// True for the actions that exist once, in the shell. All others exist once for each tab.
 [[nodiscard]] bool isApplicationAction(ActionId id);
+
+/// The action's default shortcuts on a system. On macOS, Qt maps Ctrl to Command and Meta to Control.
+[[nodiscard]] QList<QKeySequence> shortcutsOf(ActionId id, HostSystem conventions = hostSystem);
 
 /// Creates the actions from one table. Menus, toolbars and the list of shortcuts take them from here.
 class ActionRegistry final : public QObject {

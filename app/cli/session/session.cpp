@@ -5,6 +5,7 @@
 #include "base/async/callat.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/platform/descriptors.h"
 #include "base/text/bytetext.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/locktext.h"
@@ -19,10 +20,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <climits>
 
 #include <poll.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 namespace lockscope::cli {
@@ -193,8 +192,7 @@ bool Session::waitUntilWritable(int descriptor)
     return true;
 }
 
-// A blocking write could not be left when a signal comes: it is as much as there is room for now, or, where the system
-// cannot tell (pipes before Linux 6.4), as much as a pipe surely takes.
+// A signal could not interrupt a blocking write.
 qint64 Session::writeSome(const char* bytes, qint64 size)
 {
     const auto* file = qobject_cast<QFileDevice*>(m_streams.out);
@@ -204,9 +202,7 @@ qint64 Session::writeSome(const char* bytes, qint64 size)
         errno = EPIPE;
         return -1;
     }
-    const iovec all { const_cast<char*>(bytes), size_t(size) };
-    const ssize_t written = ::pwritev2(file->handle(), &all, 1, -1, RWF_NOWAIT);
-    return written > 0 ? written : ::write(file->handle(), bytes, size_t(std::min<qint64>(size, PIPE_BUF)));
+    return writeWhatFits(file->handle(), bytes, size_t(size));
 }
 
 void Session::queueOutput()

@@ -115,7 +115,7 @@ void ChildProcess::findDescendants()
         roots.append(process.number);
     m_descendants += descendantsOf(roots, sharesTerminal() ? 0 : m_id);
     m_descendants.removeIf([](const ProcessId& process) { return !process.isRunning(); });
-    // Without a process list, only the group tells whether descendants are left. This test also counts zombies.
+    // If ps failed, only the group tells whether descendants are left. This test also counts zombies.
     const bool groupExists = !LOCKSCOPE_LINUX_CALLS && !sharesTerminal() && ::kill(pid_t(-m_id), 0) == 0;
     if (!isRunning && m_descendants.isEmpty() && !groupExists)
         m_id = 0;

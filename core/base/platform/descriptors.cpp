@@ -3,8 +3,12 @@
 
 #include "base/platform/linuxcalls.h"
 
+#include <algorithm>
+#include <climits>
+
 #include <fcntl.h>
 #include <sys/socket.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 namespace lockscope {
@@ -62,5 +66,15 @@ std::optional<DescriptorPair> openNonBlockingPipe()
 }
 
 #endif
+
+std::ptrdiff_t writeWhatFits(int descriptor, const char* bytes, std::size_t size)
+{
+#if LOCKSCOPE_LINUX_CALLS && defined(RWF_NOWAIT) // glibc 2.27; pipes support it from Linux 6.4
+    const iovec all { const_cast<char*>(bytes), size };
+    if (const ssize_t written = ::pwritev2(descriptor, &all, 1, -1, RWF_NOWAIT); written > 0)
+        return written;
+#endif
+    return ::write(descriptor, bytes, std::min<std::size_t>(size, PIPE_BUF));
+}
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <optional>
 
 namespace lockscope {
@@ -16,5 +17,9 @@ using DescriptorPair = std::array<int, 2>;
 [[nodiscard]] std::optional<DescriptorPair> openSocketPair();
 /// The read end and the write end of a pipe; neither blocks.
 [[nodiscard]] std::optional<DescriptorPair> openNonBlockingPipe();
+
+/// Writes part of `bytes` to a blocking descriptor that poll() reported as writable, and does not block: as much as
+/// fits, or what a pipe is sure to accept where the system cannot tell. Returns the number of bytes written, or -1.
+[[nodiscard]] std::ptrdiff_t writeWhatFits(int descriptor, const char* bytes, std::size_t size);
 
 } // namespace lockscope

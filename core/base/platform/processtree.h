@@ -7,10 +7,10 @@ namespace lockscope {
 
 /// What the kernel says of a process (proc(5), stat).
 struct ProcessState {
-    char letter = 0; ///< `R`, `S`, `T`, `Z`…; 0: there is no such process
+    char letter = 0; ///< `R`, `S`, `T`, `Z`…; `?`: unknown; 0: there is no such process
     qint64 parent = 0;
     qint64 group = 0;
-    quint64 startedAt = 0; ///< in the kernel's ticks since boot
+    quint64 startedAt = 0; ///< identifies the start time; compare it only for equality
 };
 [[nodiscard]] ProcessState processState(qint64 process);
 
@@ -24,7 +24,7 @@ struct ProcessId {
     friend bool operator==(const ProcessId&, const ProcessId&) = default;
 };
 
-/// All processes below these ones, parents before their children, as /proc tells them now (proc(5)), and those of a
+/// All processes below these ones, parents before their children, as /proc or ps lists them now, and those of a
 /// group with what is below them. Those whose parent has ended are found by their group alone. Nothing, if one of the
 /// numbers is none of a process.
 [[nodiscard]] QList<ProcessId> descendantsOf(const QList<qint64>& processes, qint64 group = 0);

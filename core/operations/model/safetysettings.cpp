@@ -5,11 +5,11 @@
 #include "base/config/inifile.h"
 #include "base/errortext.h"
 #include "base/files/textfile.h"
+#include "base/platform/hostsystem.h"
 #include "base/text/closestword.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <QStandardPaths>
 
 namespace lockscope {
 
@@ -35,11 +35,7 @@ std::optional<int> limitOf(QByteArrayView written)
 
 } // namespace
 
-QString SafetySettings::standardFile()
-{
-    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)
-        + QStringLiteral("/lockscope/lockscope.ini");
-}
+QString SafetySettings::standardFile() { return configFolder() + QStringLiteral("/lockscope.ini"); }
 
 SafetySettings SafetySettings::read(const QString& file)
 {

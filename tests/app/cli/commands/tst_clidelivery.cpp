@@ -167,6 +167,9 @@ void CliDeliveryTest::restartedAlertmanagerGetsTheAlertAgain()
 
 void CliDeliveryTest::failedSaveIsNoAllClear()
 {
+#ifndef __linux__
+    QSKIP("only Linux can limit the file size of a running process");
+#else
     m_alerts->writeRules(m_rule);
     const QProcess& recorder = m_alerts->startRecorder();
     QTRY_VERIFY_WITH_TIMEOUT(m_alerts->isQuiet(), 30000);
@@ -180,6 +183,7 @@ void CliDeliveryTest::failedSaveIsNoAllClear()
     limit.rlim_cur = RLIM_INFINITY;
     QCOMPARE(::prlimit(pid_t(recorder.processId()), RLIMIT_FSIZE, &limit, nullptr), 0);
     QTRY_COMPARE_WITH_TIMEOUT(state(), QStringLiteral("firing"), 30000);
+#endif
 }
 
 void CliDeliveryTest::alertsWorkUnderAMemoryLimit()

@@ -4,15 +4,18 @@
 #include "base/platform/childprocess.h"
 #include "base/platform/descriptors.h"
 #include "base/platform/filesystem.h"
+#include "base/platform/hostsystem.h"
 #include "base/platform/precisetimer.h"
 #include "base/platform/serverprocess.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <climits>
 #include <cstdio>
 
 #include <fcntl.h>
@@ -32,7 +35,7 @@ constexpr const char* familyScript = "sleep 600 & echo $!; wait";
 QString shell() { return QStringLiteral("/bin/sh"); }
 QStringList script(const char* text) { return { QStringLiteral("-c"), QString::fromLatin1(text) }; }
 
-/// Independent of processState(), whose fallback does not know the state. 0: there is no such process.
+/// Independent of processState(). 0: there is no such process.
 char stateOf(qint64 process)
 {
     QFile file(QStringLiteral("/proc/%1/stat").arg(process));
@@ -91,6 +94,8 @@ private Q_SLOTS:
     void theTimerKeepsOnlyItsLastDeadline();
     void descriptorsAreNotInherited();
     void theStampChangesWithTheFile();
+    void aWriteLargerThanThePipeDoesNotBlock();
+    void userFoldersFollowTheSystem();
 };
 
 void PlatformTest::initTestCase()
@@ -137,8 +142,8 @@ void PlatformTest::destructionKillsAndReapsAPausedGroup()
 
 void PlatformTest::killAllReachesDescendantsOutsideTheGroup()
 {
-    if (!LOCKSCOPE_LINUX_CALLS)
-        QSKIP("the fallback has no process list");
+    if (!LOCKSCOPE_LINUX_CALLS && !QFile::exists(QStringLiteral("/bin/ps")))
+        QSKIP("ps is not installed");
     ChildProcess child;
     QSignalSpy finished(&child, &QProcess::finished);
     child.launch(shell(), script("setsid sh -c 'echo $$; exec sleep 600' & wait"));
@@ -313,6 +318,34 @@ void PlatformTest::theStampChangesWithTheFile()
     QCOMPARE(fileChangeStamp(file.fileName()), empty);
     file.write("x");
     QVERIFY(fileChangeStamp(file.fileName()) != empty);
+}
+
+void PlatformTest::aWriteLargerThanThePipeDoesNotBlock()
+{
+    DescriptorPair ends {};
+    QCOMPARE(::pipe(ends.data()), 0);
+    const QByteArray bytes(4 << 20, 'x'); // more than any pipe holds
+    const std::ptrdiff_t written = writeWhatFits(ends[1], bytes.constData(), size_t(bytes.size()));
+    QVERIFY(written >= PIPE_BUF && written < bytes.size());
+    for (const int end : ends)
+        ::close(end);
+}
+
+void PlatformTest::userFoldersFollowTheSystem()
+{
+    qputenv("XDG_CONFIG_HOME", "/srv/config");
+    qputenv("XDG_DATA_HOME", "/srv/data");
+    for (const HostSystem conventions : { hostSystem, HostSystem::MacOs }) {
+        QCOMPARE(configFolder(conventions), u"/srv/config/lockscope");
+        QCOMPARE(dataFolder(conventions), u"/srv/data/lockscope");
+    }
+    qunsetenv("XDG_CONFIG_HOME");
+    qputenv("XDG_DATA_HOME", "relative");
+    const QString library = QDir::homePath() + QStringLiteral("/Library/Application Support/lockscope");
+    QCOMPARE(configFolder(HostSystem::MacOs), library);
+    QCOMPARE(dataFolder(HostSystem::MacOs), library);
+    if (hostSystem == HostSystem::Unix)
+        QCOMPARE(configFolder(), QDir::homePath() + QStringLiteral("/.config/lockscope"));
 }
 
 QTEST_GUILESS_MAIN(PlatformTest)

@@ -6,6 +6,7 @@
 #include <QTcpServer>
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -41,7 +42,8 @@ public:
         m_sockets.append(::socket(AF_INET, SOCK_STREAM, 0));
         m_listens = ::bind(m_sockets.first(), place, sizeof(address)) == 0 && ::listen(m_sockets.first(), 0) == 0;
         for (int i = 0; i < 8; ++i) {
-            m_sockets.append(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0));
+            m_sockets.append(::socket(AF_INET, SOCK_STREAM, 0));
+            ::fcntl(m_sockets.last(), F_SETFL, O_NONBLOCK);
             ::connect(m_sockets.last(), place, sizeof(address));
         }
     }
