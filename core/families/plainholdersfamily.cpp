@@ -183,8 +183,8 @@ public:
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         return { m_script,
-            QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this holder if it is still there. All other elements are kept. The holder is not notified.") };
+            QT_TRANSLATE_NOOP(
+                "lockscope::Recipes", "Removes this holder if it is still there. All other elements are kept.") };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& /*key*/) const override
     {

@@ -58,13 +58,14 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
     for (qsizetype i = 0; i < (isFull ? evidence.size() : problem.finding ? 1 : 0); ++i)
         add(IncidentText::tr("Evidence"), evidence[i]);
     qsizetype releases = 0;
+    QString label = IncidentText::tr("Next");
     for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
         releases += step.command.contains(u" force-release ") ? 1 : 0;
         if (!isFull && releases > 1) {
             add({}, IncidentText::tr("This command releases the first batch. Use --verbose to show all batches."));
             break;
         }
-        add(IncidentText::tr("Next"), step.text);
+        add(std::exchange(label, {}), step.text);
         if (!step.command.isEmpty())
             section.lines.append({ {}, step.command, true });
     }

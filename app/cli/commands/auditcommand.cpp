@@ -21,7 +21,9 @@ namespace lockscope::cli {
 namespace {
 
 constexpr size_t auditColumnCount = 9;
+constexpr size_t auditServerColumn = 3;
 constexpr int widestAuditCell = 44;
+constexpr int widestAuditServer = 120; // includes the route through SSH or Kubernetes
 
 /// Operators' own words may hold anything: on a terminal they are shown, not obeyed.
 QString shown(const QString& text) { return displayText(text.toUtf8()); }
@@ -72,6 +74,7 @@ TextTable::Row auditRow(const AuditEntry& entry)
 TextTable auditTable(Session& session)
 {
     std::vector<TextTable::Column> columns(auditColumnCount, { false, widestAuditCell });
+    columns[auditServerColumn] = { false, widestAuditServer };
     TextTable table(std::move(columns), [&session](const QByteArray& piece) { session.write(piece); });
     table.add({ Cli::tr("ID"), Cli::tr("TIME"), Cli::tr("WHO"), Cli::tr("SERVER/DB"), Cli::tr("ACTION"), Cli::tr("KEY"),
         Cli::tr("TOKEN"), Cli::tr("OUTCOME"), Cli::tr("REASON") });

@@ -31,9 +31,11 @@ QString listText(const SavedConnections& book)
         const QString environment = connection.environment == Environment::Unspecified
             ? QStringLiteral("-")
             : QString(environmentName(connection.environment));
-        rows.push_back(
-            { displayText(path.toUtf8()), environment, QString(passwordSourceName(connection.passwordSource)),
-                displayText(connection.uris().join(QLatin1Char(' ')).toUtf8()) });
+        const bool usesSecret = !connection.specs.isEmpty() && !connection.specs.constFirst().kubeSecret.isEmpty();
+        const QString password
+            = usesSecret ? QStringLiteral("kube-secret") : QString(passwordSourceName(connection.passwordSource));
+        rows.push_back({ displayText(path.toUtf8()), environment, password,
+            displayText(connection.uris().join(QLatin1Char(' ')).toUtf8()) });
     }
     std::array<int, 3> widths {};
     for (const ConnectionRow& row : rows) {
@@ -125,7 +127,7 @@ Result<SavedConnection> typedConnection(const Invocation& invocation, const QStr
         spec.forgetPasswords();
     }
     connection.environment = invocation.deployment.environment;
-    connection.readOnly = invocation.deployment.readOnly;
+    connection.readOnly = invocation.deployment.readOnly || connection.environment == Environment::Production;
     connection.matches = invocation.deployment.watch.matches;
     if (const CredentialOptions& credentials = invocation.typed.credentials; credentials.passwordCommand) {
         connection.passwordSource = PasswordSource::Command;
@@ -167,6 +169,9 @@ Result<int> addConnection(Session& session, const QString& path)
         && !session.invocation().deployment.specs.constFirst().password.isEmpty())
         session.note(Cli::tr("the password was not saved, so you will be prompted for it. To avoid the prompt, add the "
                              "connection with --password-command"));
+    if (connection->readOnly && !session.invocation().deployment.readOnly)
+        session.note(Cli::tr("a production connection is saved as read-only. To allow releases, clear Read-only in the "
+                             "window, or set read_only to false in connections.json"));
     return reportChange(session, *connection, Cli::tr("added connection %1"));
 }
 

@@ -157,7 +157,7 @@ bool isConfirmed(Session& session, LockRelease& release)
         if (prompt.ask(session, session.environmentPrefix() + question, TerminalPrompt::Echo::On) != QByteArray("yes"))
             return false;
     }
-    const Confirmation last = confirmationOf(review, session.invocation().deployment.environment);
+    const Confirmation last = confirmationOf(review, session.invocation().deployment.environment, PlanDetail::Whole);
     return prompt.ask(session, session.environmentPrefix() + last.question, TerminalPrompt::Echo::On) == last.expected;
 }
 
@@ -526,7 +526,7 @@ Result<int> ForceReleaseCommand::run(Session& session)
     for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
         session.complain(line);
     if (isAsked && !isConfirmed(session, release)) {
-        session.note(Cli::tr("nothing was done"));
+        session.note(Cli::tr("nothing was done, because the answer was not the requested text"));
         return session.exitStatus(1);
     }
     // --yes covers all that would have been asked; it is said all the same, also with --quiet.

@@ -45,10 +45,12 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
         texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
-    texts += snapshot.status.completeness.keysScanned > 0
-        ? Cli::tr("short-lived locks are easier to see with the watch command. If you know a lock's name, inspect the "
-                  "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'")
-        : Cli::tr("there were no keys to scan");
+    if (snapshot.status.completeness.keysScanned > 0)
+        texts += Cli::tr(
+            "short-lived locks are easier to see with the watch command. If you know a lock's name, inspect the "
+            "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'");
+    else if (texts.isEmpty())
+        texts += Cli::tr("there were no keys to scan");
     return texts;
 }
 
@@ -177,8 +179,12 @@ QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) cons
 
 void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const
 {
-    session.note(summary(snapshot, locks) + scanSourceText(snapshot.status) + QStringLiteral(" - ")
-        + serverText(snapshot.status));
+    // Almost every server with a cache is sampled, so sampling gets its own line only if nothing was found.
+    const bool isSampled = snapshot.status.sampledOut > 0;
+    QStringList parts { summary(snapshot, locks) + scanSourceText(snapshot.status), serverText(snapshot.status) };
+    if (isSampled && !snapshot.locks.empty())
+        parts.insert(1, Cli::tr("skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
+    session.note(parts.join(QStringLiteral(" - ")));
     if (m_stuck && !isWatched())
         session.note(Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to observe them first"));
     const auto problems
@@ -187,7 +193,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         session.note(Cli::tr("possibly stuck locks: %1. Add --stuck to see the evidence").arg(problems));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
-    if (snapshot.status.sampledOut > 0)
+    if (isSampled && snapshot.locks.empty())
         session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(snapshot.status)));
     for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
         session.note(text);

@@ -51,6 +51,10 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& co
 
 tl::unexpected<Error> unknownOption(const QString& typed, const QStringList& known)
 {
+    if (isOneOfWords(typed, "--context --namespace"))
+        return usage(Cli::tr("unknown option %1; use --kube CONTEXT/NAMESPACE/TARGET").arg(typed));
+    if (typed == u"--kubeconfig")
+        return usage(Cli::tr("unknown option %1; set KUBECONFIG in the environment").arg(typed));
     const bool isLong = typed.startsWith(u"--");
     QStringList names = known;
     names << QStringLiteral("tls") << QStringLiteral("cacert") << QStringLiteral("askpass") << QStringLiteral("user");

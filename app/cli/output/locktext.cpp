@@ -119,6 +119,12 @@ QString serverText(const WatchStatus& status)
         if (node.isMember)
             names += node.name;
     }
+    // The nodes behind one tunnel share its route, which the last name shows.
+    const qsizetype routeAt = names.isEmpty() ? -1 : names.last().indexOf(u" via ");
+    for (qsizetype i = 0; routeAt >= 0 && i + 1 < names.size(); ++i) {
+        if (names[i].endsWith(names.last().sliced(routeAt)))
+            names[i].chop(names.last().size() - routeAt);
+    }
     const DatabaseChoice databases { false,
         status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases };
     QString text

@@ -131,8 +131,9 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
     const QString left = !found.exists ? QStringLiteral("-")
         : found.ttlMs < 0              ? Cli::tr("no TTL")
                                        : durationText(Milliseconds(found.ttlMs));
-    return Cli::tr("%1: %2; holder %3 %4; remaining %5")
-               .arg(displayText(candidate.seen.key), plannedText(expected), holder, hintsText(found.owner), left)
+    return Cli::tr("%1: %2; holder %3; remaining %4")
+               .arg(displayText(candidate.seen.key), plannedText(expected),
+                   found.owner.isEmpty() ? holder : QString(holder + u' ' + hintsText(found.owner)), left)
         + QLatin1Char('\n');
 }
 
@@ -299,13 +300,16 @@ QStringList warningLines(const ReleaseReview& review, PlanDetail detail)
     return lines;
 }
 
-Confirmation confirmationOf(const ReleaseReview& review, Environment environment)
+Confirmation confirmationOf(const ReleaseReview& review, Environment environment, PlanDetail shown)
 {
     const QString act = actEffect(review.act().act, review.act().ttlMs);
     const QString fingerprint = confirmationFingerprint(review.targets());
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
         : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
+    // The full preview has already said what happens to the holder.
+    if (shown != PlanDetail::Brief && review.count() == 1 && review.at(0).impact && review.targetCount() == 1)
+        question = Cli::tr("%1: 1 lock.").arg(act);
     const QList<ForceReleaseTarget> targets = review.targets();
     if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());

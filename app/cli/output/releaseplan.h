@@ -27,7 +27,8 @@ struct Confirmation {
     QString question;
     QByteArray expected; ///< yes; in production the end of the fingerprint, which no habit types
 };
-[[nodiscard]] Confirmation confirmationOf(const ReleaseReview& review, Environment environment);
+[[nodiscard]] Confirmation confirmationOf(
+    const ReleaseReview& review, Environment environment, PlanDetail shown = PlanDetail::Brief);
 
 /// A line a lock, with what `restore` takes.
 [[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target);

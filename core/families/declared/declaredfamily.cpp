@@ -39,13 +39,13 @@ constexpr const char* undeclaredWaiters
 
 constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the "
-    "families file. The holder is not notified.");
+    "families file.");
 constexpr const char* deletesField = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock's field if it still contains this token, and wakes waiters as declared in the families file. The "
-    "other fields of the hash are kept. The holder is not notified.");
+    "other fields of the hash are kept.");
 constexpr const char* removesHolder = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder "
-    "remains, the lock and its auxiliary keys are deleted. The holder is not notified.");
+    "remains, the lock and its auxiliary keys are deleted.");
 
 QLatin1StringView placeName(HolderPlace place)
 {

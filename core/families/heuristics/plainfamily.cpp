@@ -133,8 +133,7 @@ ReleaseRecipe PlainFamily::releaseRecipe() const
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock "
-            "waiters, because this lock could belong to either library. The holder is not notified and may continue as "
-            "if it held the lock.") };
+            "waiters, because this lock could belong to either library.") };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

@@ -149,7 +149,7 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also "
-                "contains other data, only the holder's field is deleted. The holder is not notified.") };
+                "contains other data, only the holder's field is deleted.") };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& /*key*/) const override
     {

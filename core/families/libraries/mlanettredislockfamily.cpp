@@ -19,7 +19,7 @@ constexpr const char* mlanettRedisLockNameTokenTtl = QT_TRANSLATE_NOOP(
 constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "expiry time");
 constexpr const char* mlanettRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted "
-    "only if both keys are in the same slot. The holder is not notified.");
+    "only if both keys are in the same slot.");
 
 constexpr QByteArrayView ownerPrefix = "lock:owner:";
 constexpr QByteArrayView expiryPrefix = "lock:expire:";

@@ -60,10 +60,7 @@ QList<ScriptFingerprint> LockFamily::fingerprints() const { return {}; }
 ReleaseRecipe LockFamily::releaseRecipe() const
 {
     static const QByteArray source = compareAndDeleteScript();
-    return { source,
-        QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token. The holder is not notified and may continue as if it held "
-            "the lock.") };
+    return { source, QT_TRANSLATE_NOOP("lockscope::Recipes", "Deletes the key if it still holds this token.") };
 }
 
 QList<QByteArray> LockFamily::releaseKeys(const QByteArray& key) const { return { key }; }

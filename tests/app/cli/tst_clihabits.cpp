@@ -134,7 +134,11 @@ void CliHabitsTest::misuseIsExplained_data()
     row("wait k -h ", "-h requires a value");
     row("wait k -hdb-1", "unknown option -h");
     row("list -p 70000", "1 to 65535");
-    row("list -n prod", "-n: expected a whole number");
+    row("list -n 1.5", "-n: expected a whole number");
+    row("list -n prod", "--kube NAMESPACE/TARGET");
+    row("list --context admin", "--kube CONTEXT/NAMESPACE/TARGET");
+    row("list --namespace=shop", "--kube CONTEXT/NAMESPACE/TARGET");
+    row("list --kubeconfig f", "KUBECONFIG");
     row("list -h a --uri redis://b", "cannot be used together");
     row("list -h redis://:SECRET@a", "pass a URI with -u");
     row("list -h a --cacert /ca", "require --tls");
@@ -312,6 +316,8 @@ void CliHabitsTest::connectionsAreAddedAndRemoved()
     QVERIFY(run(QStringLiteral("list --connection orders -a Zebra77")).out.contains("lock:a"));
     QVERIFY(run(QStringLiteral("acquire k --connection orders -a Zebra77")).err.contains("read-only"));
     QCOMPARE(run(QStringLiteral("connections add other --uri redis://h --environment production")).status, 0);
+    const QJsonArray both = run(QStringLiteral("connections --json")).json().value(u"connections").toArray();
+    QVERIFY(both.size() == 2 && both[0][u"read_only"].toBool() && both[1][u"read_only"].toBool());
     QCOMPARE(run(QStringLiteral("connections remove order")).status, 2);
     QCOMPARE(run(QStringLiteral("connections remove shop/orders")).status, 0);
     const QByteArray left = run(QStringLiteral("connections")).out;

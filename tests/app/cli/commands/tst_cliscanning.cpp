@@ -56,6 +56,10 @@ void CliScanningTest::samplingIsReportedAndDeepReadsEverything()
     const QByteArray hidden = hideLockInCache(cli);
     QVERIFY(field(cli.run(words("list --json")).json(), "sampled_out").toInt() > 20'000);
     QVERIFY(cli.run(words("list")).err.contains("--deep"));
+    cli.ask({ "SET", "lock:visible", "0f8fad5bd9cb469fa16570867728950e", "EX", "600" });
+    const QByteArray summary = cli.run(words("list")).err;
+    QVERIFY2(summary.count('\n') == 1 && summary.contains("skipped by sampling"), summary.constData());
+    cli.ask({ "DEL", "lock:visible" });
     const CliResult deep = cli.run(words("list --json --deep"));
     QCOMPARE(field(deep.json(), "sampled_out"), QJsonValue(0));
     QCOMPARE(field(locksOf(deep).at(0), "key").toString().toUtf8(), hidden);

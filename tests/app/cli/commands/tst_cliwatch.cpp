@@ -388,6 +388,7 @@ void CliWatchTest::forceReleaseAsksOnATerminal()
             QStringLiteral("--reason"), QStringLiteral("test") },
         m_cli->environment());
     QVERIFY2(terminal.waitFor("Type yes"), terminal.output().constData());
+    QCOMPARE(terminal.output().count("keeps running") + terminal.output().count("not notified"), 1);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:asked" }), QByteArray("1"));
     terminal.type(answer);
     QCOMPARE(CliFixture::finish(*process).status, status);
