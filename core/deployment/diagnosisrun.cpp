@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/diagnosisrun.h"
 
+#include "assessment/assessment.h"
 #include "assessment/observation.h"
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
@@ -97,6 +98,21 @@ void DiagnosisRun::setSnapshot(const LockSnapshot& snapshot)
     m_finder.take(all);
 }
 
+/// A hold must last 15 s to be blocking, so a shorter diagnosis cannot clear one that outlasted it.
+bool DiagnosisRun::hasUnjudgedWaiters() const
+{
+    constexpr Milliseconds sufficientLimit { 20'000 };
+    if (m_limit >= sufficientLimit)
+        return false;
+    const SteadyTime now = steadyNow();
+    bool isOpen = false;
+    m_locks.each([&](const SharedLock& lock) {
+        const Assessment verdict = assess(*lock, now);
+        isOpen = isOpen || (verdict.isContended && !verdict.problem && verdict.heldFor >= m_limit * 3 / 4);
+    });
+    return isOpen;
+}
+
 ProblemReport DiagnosisRun::diagnosis() const
 {
     ProblemReport result
@@ -108,6 +124,11 @@ ProblemReport DiagnosisRun::diagnosis() const
         const auto isLessUrgent
             = [](const Problem& problem) { return !problem.isContended || problem.severity == TraceSeverity::Info; };
         result.problems.insert(std::ranges::find_if(result.problems, isLessUrgent), *m_shortLease);
+    }
+    if (hasUnjudgedWaiters()) {
+        result.coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate("lockscope::Assessment",
+                "Clients waited for a lock that was never released, but the observation was too short to judge it") });
     }
     if (m_key)
         std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });

@@ -36,6 +36,7 @@ public:
 
 private:
     void pull();
+    [[nodiscard]] bool hasUnjudgedWaiters() const;
     void noteExpiries(const LockDelta& delta);
     void onProgress(const TraceReport& report);
     [[nodiscard]] Milliseconds elapsed() const;

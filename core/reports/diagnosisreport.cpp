@@ -88,9 +88,10 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 
 QString incidentHeadline(const ProblemReport& diagnosis)
 {
-    const QString observed = diagnosis.wasTraced ? IncidentText::tr("Locks held: %1. Observed with MONITOR for %2.")
-        : diagnosis.duration.count() > 0         ? IncidentText::tr("Locks held: %1. Observed without MONITOR for %2.")
-                                                 : QString();
+    const QString observed = diagnosis.wasTraced
+        ? IncidentText::tr("Locks held: %1. Observed for %2, including a MONITOR trace.")
+        : diagnosis.duration.count() > 0 ? IncidentText::tr("Locks held: %1. Observed without MONITOR for %2.")
+                                         : QString();
     return diagnosisSummary(diagnosis) + u' '
         + (observed.isEmpty()
                 ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)

@@ -39,6 +39,7 @@ class CliDiagnoseTest : public QObject {
 private Q_SLOTS:
     void everyCommandGivesTheSameVerdict();
     void findsTheSandboxDeadlock();
+    void aShortDiagnosisDoesNotClearALockWithWaiters();
     void suggestedReleasesWorkAsPrinted();
     void aHealthyWorkloadEndsEarlyAndQuietly();
     void continuesWithoutMonitor_data();
@@ -92,6 +93,14 @@ void CliDiagnoseTest::findsTheSandboxDeadlock()
     QVERIFY2(firstProblem(result)[u"kind"].toString() == u"deadlock", QByteArray(result.out + result.err).constData());
     QCOMPARE(firstProblem(result)[u"liveness"].toString(), u"alive");
     QCOMPARE(firstProblem(result)[u"next"][0][u"command"].toString().count(u"--expect-token"), 1);
+}
+
+void CliDiagnoseTest::aShortDiagnosisDoesNotClearALockWithWaiters()
+{
+    TraceFixture fixture(program);
+    const ContendedLock lock(fixture.server->port(), "lock:billing", "billing-worker-1", timeToken(0min));
+    const CliResult result = fixture.cli.run(words("diagnose --yes --force --duration 8s"));
+    QVERIFY2(result.out.contains("too short") && !result.out.contains("No problems found."), result.out.constData());
 }
 
 void CliDiagnoseTest::suggestedReleasesWorkAsPrinted()

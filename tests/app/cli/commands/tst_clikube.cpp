@@ -188,6 +188,8 @@ void CliKubeTest::aClusterThatAnnouncesPodNamesIsFollowed()
     const QString last = keys.last();
     keys.sort();
     QCOMPARE(keysOf(run(u"--kube shop/svc/cluster list --json"_s)), keys);
+    const QByteArray summary = run(u"--kube shop/svc/cluster list"_s).err.trimmed().split('\n').constLast();
+    QVERIFY2(summary.count(" via kube:") == 1, summary.constData());
     const CliResult released
         = run(u"--kube shop/svc/cluster force-release %1 --expect-token %2 --reason test --yes"_s.arg(
             last, QLatin1StringView(token)));
