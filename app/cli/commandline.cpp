@@ -107,6 +107,8 @@ Status checkOptions(const QCommandLineParser& parser, const Command& command, co
     for (const QString& name : parser.optionNames()) {
         if (known.contains(name))
             continue;
+        if (command.name() == u"force-release" && (name == u"token" || name == u"force"))
+            return usage(Cli::tr("force-release has no option --%1; use --expect-token or --any-token").arg(name));
         const QString near = nearestWord(name, own);
         return usage(near.isEmpty()
                 ? Cli::tr("%1 has no option --%2").arg(command.name(), name)
@@ -201,6 +203,8 @@ Result<ParsedCommandLine> parse(const NativeArguments& native, std::vector<Comma
         return ParsedCommandLine { Kind::Help, nullptr };
     if (wantsHelp && (words.first() == u"filter" || words.first() == u"filters"))
         return ParsedCommandLine { Kind::FilterHelp, nullptr };
+    if (wantsHelp && isRemovalWord(words.first()))
+        words = { QStringLiteral("force-release") };
     const auto named = std::find_if(commands.begin(), commands.end(),
         [&words](const CommandPointer& command) { return command->name() == words.value(0); });
     const Command* const command = named == commands.end() ? nullptr : named->get();

@@ -191,7 +191,7 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "the lock may have expired or been released; also check the key name and the database"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use --wait, or contact the holder"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait longer with --wait, or contact the holder"));
     case ErrorKind::Expired:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "another client may now hold the lock; use a longer TTL, or renew earlier"));

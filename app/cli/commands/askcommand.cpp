@@ -3,6 +3,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
+#include "cli/session/progress.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -59,6 +60,7 @@ AskCommand::AskCommand()
 
 Result<bool> AskCommand::waitUntilLetGo(Session& session, const LockInspection& before) const
 {
+    const Progress progress(session, Cli::tr("Waiting for %1").arg(displayText(invocation().key(), 40)), *m_wait);
     const SteadyTime end = SystemClock::instance().now() + *m_wait;
     while (true) {
         const Result<LockInspection> seen = session.await(session.deployment().inspect({ invocation().key() }));

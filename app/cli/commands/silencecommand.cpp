@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/silencecommand.h"
+#include "base/text/processname.h"
 
 #include "alerts/silencematch.h"
 #include "base/durationtext.h"
@@ -76,7 +77,7 @@ Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertR
     silence.madeMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     silence.untilMs = silence.madeMs + length.count();
     silence.reason = invocation.reason;
-    silence.by = qEnvironmentVariable("USER", QStringLiteral("?")) + QLatin1Char('@') + QHostInfo::localHostName();
+    silence.by = accountName() + QLatin1Char('@') + QHostInfo::localHostName();
     if (const Status added = addSilence(alertFiles(invocation), silence); !added)
         return fail(added.error());
     if (ends)

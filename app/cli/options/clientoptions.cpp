@@ -46,7 +46,8 @@ TypedOption splitOption(const QString& argument)
         QHash<QString, QString> all;
         for (const auto& [other, ours] : { std::pair("--host", "-h"), { "--port", "-p" }, { "--socket", "-s" },
                  { "--url", "-u" }, { "--pass", "-a" }, { "--password", "-a" }, { "--output", "-o" },
-                 { "--pattern", "--match" }, { "--database", "--db" }, { "-q", "--quiet" }, { "-help", "--help" } })
+                 { "--pattern", "--match" }, { "--database", "--db" }, { "-q", "--quiet" }, { "-help", "--help" },
+                 { "-y", "--yes" }, { "--sort-by", "--sort" }, { "--username", "--user" } })
             all.insert(QString::fromLatin1(other), QString::fromLatin1(ours));
         return all;
     }();
@@ -74,6 +75,7 @@ public:
 private:
     [[nodiscard]] bool takesValue(const QString& name) const;
     [[nodiscard]] bool isHelpAt(qsizetype at) const;
+    [[nodiscard]] bool lacksHost(qsizetype at) const;
     [[nodiscard]] bool isForClient(const QString& name) const;
     Status take(const QString& name, const QString& value);
     void takeText(const QString& name, const QString& value);
@@ -117,6 +119,17 @@ bool ArgumentTranslator::isHelpAt(qsizetype at) const
             || (m_command.isEmpty() && m_words.commands.contains(m_typed[at + 1])));
 }
 
+/// `-h $HOST -p 6379` with an unset variable. The exit code 0 of the help would tell a script that the lock is free.
+bool ArgumentTranslator::lacksHost(qsizetype at) const
+{
+    const auto isAddressPart = [](const QString& argument) {
+        const QString name = splitOption(argument).name;
+        return name != u"-h" && name != u"-o" && findClientOption(name);
+    };
+    return (m_command == u"wait" || m_command == u"acquire" || m_command == u"force-release") && m_typed[at] == u"-h"
+        && std::ranges::any_of(m_typed.mid(0, m_typed.indexOf(u"--")), isAddressPart);
+}
+
 /// `--user` and `--key` are Lockscope's options too.
 bool ArgumentTranslator::isForClient(const QString& name) const
 {
@@ -130,6 +143,8 @@ Result<NativeArguments> ArgumentTranslator::translate()
     QStringList& arguments = m_native.arguments;
     qsizetype at = 0;
     for (; at < m_typed.size() && m_typed[at] != u"--"; ++at) {
+        if (isHelpAt(at) && lacksHost(at))
+            return usage(Cli::tr("%1 requires a value").arg(m_typed[at]));
         if (isHelpAt(at)) {
             arguments += QStringLiteral("--help");
             continue;

@@ -15,12 +15,26 @@ bool isOneOfWords(const QString& word, const char* words)
 /// The command that does what redis-cli, kubectl or a shell does with this word; empty: none.
 QString equivalentCommand(const QString& word)
 {
-    for (const auto& [command, words] : { std::pair("list", "ls keys scan ps locks status"),
-             { "show", "get describe inspect ttl pttl exists" }, { "watch", "top tail events" }, { "trace", "monitor" },
-             { "history", "log logs" }, { "acquire", "lock set setnx" }, { "extend", "renew expire pexpire" },
-             { "doctor", "info ping check" }, { "restore", "undo" }, { "connections", "config connect" } }) {
+    for (const auto& [command, words] :
+        { std::pair("list", "ls keys scan ps locks status"), { "show", "describe inspect ttl pttl exists" },
+            { "watch", "top tail events" }, { "trace", "monitor" }, { "history", "log logs" },
+            { "acquire", "lock set setnx" }, { "extend", "renew" }, { "force-release --act add-ttl", "expire pexpire" },
+            { "doctor", "info ping check" }, { "restore", "undo" }, { "connections", "config connect" } }) {
         if (isOneOfWords(word, words))
             return QString::fromLatin1(command);
+    }
+    return {};
+}
+
+/// What replaces an option of redis-cli or kubectl; empty: nothing.
+QString equivalentOption(const QString& typed)
+{
+    for (const auto& [ours, options] : { std::pair("--kube CONTEXT/NAMESPACE/TARGET", "--context --namespace"),
+             { "KUBECONFIG=FILE", "--kubeconfig" }, { "NO_COLOR=1", "--no-color" }, { "--db all", "-A --all" },
+             { "lockscope-cli watch", "-w --watch --follow" }, { "lockscope-cli list PATTERN", "--scan" },
+             { "--timeout", "-t" }, { "--columns … --quiet", "--no-headers" } }) {
+        if (QString::fromLatin1(options).split(u' ').contains(typed))
+            return QString::fromUtf8(ours);
     }
     return {};
 }
@@ -42,6 +56,8 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& co
 {
     if (typed.contains(QLatin1StringView("://")))
         return usage(Cli::tr("pass the address with --uri, before or after the command"));
+    if (isOneOfWords(typed, "get"))
+        return usage(Cli::tr("unknown command '%1'; use list for all locks, or show KEY for one lock").arg(typed));
     QString near = equivalentCommand(typed);
     if (near.isEmpty())
         near = nearestWord(typed, commands + QStringList { QStringLiteral("help") });
@@ -51,10 +67,8 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& co
 
 tl::unexpected<Error> unknownOption(const QString& typed, const QStringList& known)
 {
-    if (isOneOfWords(typed, "--context --namespace"))
-        return usage(Cli::tr("unknown option %1; use --kube CONTEXT/NAMESPACE/TARGET").arg(typed));
-    if (typed == u"--kubeconfig")
-        return usage(Cli::tr("unknown option %1; set KUBECONFIG in the environment").arg(typed));
+    if (const QString instead = equivalentOption(typed); !instead.isEmpty())
+        return usage(Cli::tr("unknown option %1; use %2").arg(typed, instead));
     const bool isLong = typed.startsWith(u"--");
     QStringList names = known;
     names << QStringLiteral("tls") << QStringLiteral("cacert") << QStringLiteral("askpass") << QStringLiteral("user");

@@ -14,11 +14,11 @@ namespace lockscope::cli {
 namespace {
 
 /// What a narrow terminal gives up, in order: a column and its remaining width, or 0 to hide it. The key comes last.
-constexpr std::pair<LockColumn, int> lockTableCuts[]
-    = { { LockColumn::Token, 16 }, { LockColumn::Rhythm, 0 }, { LockColumn::Owner, 24 }, { LockColumn::Key, 48 },
-          { LockColumn::Token, 0 }, { LockColumn::Owner, 14 }, { LockColumn::Key, 32 }, { LockColumn::Family, 0 },
-          { LockColumn::Owner, 0 }, { LockColumn::Node, 15 }, { LockColumn::Rhythm, 14 }, { LockColumn::Key, 16 },
-          { LockColumn::Node, 0 }, { LockColumn::Held, 0 }, { LockColumn::State, 0 }, { LockColumn::Key, 6 } };
+constexpr std::pair<LockColumn, int> lockTableCuts[] = { { LockColumn::Token, 16 }, { LockColumn::Rhythm, 0 },
+    { LockColumn::Owner, 24 }, { LockColumn::Key, 48 }, { LockColumn::Owner, 14 }, { LockColumn::Token, 10 },
+    { LockColumn::Key, 32 }, { LockColumn::Family, 0 }, { LockColumn::Token, 0 }, { LockColumn::Owner, 0 },
+    { LockColumn::Node, 15 }, { LockColumn::Rhythm, 14 }, { LockColumn::Key, 16 }, { LockColumn::Node, 0 },
+    { LockColumn::Held, 0 }, { LockColumn::State, 0 }, { LockColumn::Key, 6 } };
 
 /// The database and node are shown only if there are several.
 std::vector<LockColumn> defaultColumns(const WatchStatus& status)
@@ -64,6 +64,12 @@ TextTable LockListing::table(const std::vector<LockColumn>& columns, bool mayHid
         shapes.push_back(
             { column == LockColumn::Remaining || column == LockColumn::Held || column == LockColumn::Database });
     std::vector<TextTable::Cut> cuts;
+    // Random tokens name no owner. The token is then all that identifies a holder, so the empty column goes first.
+    const auto owner = std::ranges::find(columns, LockColumn::Owner);
+    const auto hasOwner
+        = [this](const LockRecord& lock) { return !row(lock, { LockColumn::Owner }).front().isEmpty(); };
+    if (mayHide && m_style.width > 0 && owner != columns.end() && std::ranges::none_of(m_snapshot.locks, hasOwner))
+        cuts.push_back({ size_t(owner - columns.begin()), 0 });
     for (const auto& [column, narrowest] : lockTableCuts) {
         const auto found = std::ranges::find(columns, column);
         if (found != columns.end() && (mayHide || narrowest > 0))

@@ -149,6 +149,13 @@ void CliHabitsTest::misuseIsExplained_data()
     row("list -aSECRET", "unknown option -a");
     row("list -o yaml", "json, wide");
     row("list redis://:SECRET@h", "pass the address with --uri");
+    row("wait k -h -p 6379", "-h requires a value");
+    row("acquire k --tls -h", "-h requires a value");
+    row("list -A", "--db all");
+    row("list -w", "lockscope-cli watch");
+    row("get locks", "use list");
+    row("expire k 30", "add-ttl");
+    row("force-release k --token abc", "--expect-token");
     row("ls", "did you mean list?");
     row("describe k", "did you mean show?");
     row("connections add c", "--uri URI");
@@ -174,6 +181,7 @@ void CliHabitsTest::dashHWithoutHostIsHelp()
         const CliResult result = run(QString::fromLatin1(line));
         QVERIFY2(result.status == 0 && result.out == help, line);
     }
+    QCOMPARE(run(QStringLiteral("help unlock")).out, run(QStringLiteral("help force-release")).out);
 }
 
 void CliHabitsTest::dashHWithHostReachesTheServer()
@@ -369,6 +377,9 @@ void CliHabitsTest::problemsComeFirstInColor()
     QVERIFY(listOnTerminal(QStringLiteral("list --sort key"), 80).section(u'\n', 1, 1).contains(u"lock:a"));
     QVERIFY(!listOnTerminal(QStringLiteral("list"), 60).contains(QLatin1StringView(token)));
     QVERIFY(listOnTerminal(QStringLiteral("list -o wide"), 60).contains(QLatin1StringView(token)));
+    m_cli->ask({ "SET", "lock:" + QByteArray(60, 'x'), token });
+    const QString narrow = listOnTerminal(QStringLiteral("list"), 80);
+    QVERIFY2(narrow.contains(u"TOKEN") && !narrow.contains(u"OWNER"), qPrintable(narrow));
 }
 
 void CliHabitsTest::pipedListIsPlain()
@@ -387,6 +398,7 @@ void CliHabitsTest::pipedListIsPlain()
     QVERIFY2(table.contains(expected), qPrintable(table));
     const CliResult stuck = run(QStringLiteral("list --stuck"));
     static const QRegularExpression suspect(QStringLiteral("^ *\\d+  lock:z  .*\n     no_ttl: .*\n$"));
+    QTest::newRow("ask") << QStringLiteral("ask lock:a --reason r --wait 5m") << QStringLiteral("Waiting for lock:a (");
     QVERIFY2(QString::fromUtf8(stuck.out).contains(suspect), stuck.out.constData());
     QVERIFY2(stuck.err.startsWith("lockscope-cli: 1 possibly stuck (total: 2 locks, complete"), stuck.err.constData());
 }
