@@ -2,6 +2,7 @@
 #include "watch/holderwatch.h"
 
 #include "redis/serverfacts.h"
+#include "watch/state/lockannotations.h"
 
 #include <QPointer>
 
@@ -157,7 +158,7 @@ bool HolderWatch::follow(const ClientIndex& clients)
             if (join.misses >= missesUntilGone)
                 join.found.link = HolderLink::Gone;
         }
-        if (join.found.link != before && m_tracker.setHolderLink(it.key(), join.token, join.found))
+        if (join.found.link != before && setHolderLink(m_tracker.store(), it.key(), join.token, join.found))
             isNews = true;
     }
     return isNews;
@@ -183,7 +184,7 @@ bool HolderWatch::joinMore(const ClientIndex& clients)
         found.address = match->address;
         found.lastConnected = m_readAt;
         m_joins.insert(slot.record().id, { slot.record().token, found, 0 });
-        isNews = m_tracker.setHolderLink(slot.record().id, slot.record().token, found) || isNews;
+        isNews = setHolderLink(m_tracker.store(), slot.record().id, slot.record().token, found) || isNews;
     }
     return isNews;
 }

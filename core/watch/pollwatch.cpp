@@ -2,6 +2,7 @@
 #include "watch/pollwatch.h"
 
 #include "locks/lockage.h"
+#include "watch/state/lockannotations.h"
 
 #include <QPointer>
 
@@ -172,7 +173,7 @@ void PollWatch::consider(const LockRecord& record, const KeyReading& reading)
         && !(record.extras->doubts && record.extras->doubts->isPollingKnown);
     if (isOpen && idle >= 0 && !isRecent) {
         ++m_quietLocks;
-        m_tracker.setPolling(record.id, {}, {}, true);
+        setPolling(m_tracker.store(), record.id, {}, {}, true);
     } else if ((hadAccess || isOpen) && m_followed.size() < mostFollowedLocks) {
         follow(record, reading.receivedAt, hadAccess);
     }
@@ -269,10 +270,10 @@ void PollWatch::publish(Followed& followed, const LockRecord& record)
     followed.wasPolled = followed.wasPolled || evidence.isPolled();
     bool isNews = false;
     if (evidence.isPolled()) {
-        isNews = m_tracker.setPolling(followed.id, evidence.firstAccess(), evidence.lastAccess(), true);
+        isNews = setPolling(m_tracker.store(), followed.id, evidence.firstAccess(), evidence.lastAccess(), true);
     } else if (isPolledLock(record) || (evidence.isQuiet() && (m_isEager || followed.wasPolled))) {
         m_quietLocks += before && before->isPollingKnown ? 0 : 1;
-        isNews = m_tracker.setPolling(followed.id, {}, {}, evidence.isQuiet());
+        isNews = setPolling(m_tracker.store(), followed.id, {}, {}, evidence.isQuiet());
     }
     if (isNews)
         Q_EMIT changed();
@@ -284,7 +285,7 @@ bool PollWatch::review(Followed& followed, SteadyTime now, int& allowance)
     if (!record)
         return false;
     if (!canObserve(*record)) {
-        if (isPolledLock(*record) && m_tracker.setPolling(followed.id, {}, {}, false))
+        if (isPolledLock(*record) && setPolling(m_tracker.store(), followed.id, {}, {}, false))
             Q_EMIT changed();
         return false;
     }

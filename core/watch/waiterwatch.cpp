@@ -2,6 +2,7 @@
 #include "watch/waiterwatch.h"
 
 #include "families/waiterreader.h"
+#include "watch/state/lockannotations.h"
 
 #include <QPointer>
 
@@ -112,7 +113,8 @@ bool WaiterWatch::askFor(LockId id)
             return;
         --self->m_unanswered;
         self->m_wasRefused = self->m_wasRefused || (reading.error && reading.error->kind == ErrorKind::Permission);
-        if (!reading.error && self->m_tracker.setWaiters(id, qint32(std::min<qint64>(reading.count, INT32_MAX))))
+        if (!reading.error
+            && setWaiters(self->m_tracker.store(), id, qint32(std::min<qint64>(reading.count, INT32_MAX))))
             Q_EMIT self->changed();
     });
     return true;

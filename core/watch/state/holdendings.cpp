@@ -104,6 +104,20 @@ EndEvidence HoldEndings::evidenceOf(
     return evidence;
 }
 
+/// Replies and announcements travel on different sockets. If the first read of this holder overtook the announcements
+/// of earlier holds, it is too late to report these in order, so they are counted as missed.
+quint32 HoldEndings::confirmHolder(const LockRecord& record, const ChangeHints& hints, const Clock& clock)
+{
+    const bool isAfterEnd = hints.finalVerb != KeyVerb::Ignored;
+    const quint32 holds = m_announced.confirmHolder(record.key, isAfterEnd);
+    if (isAfterEnd && hints.isOvertaken)
+        m_announced.noteOvertakenRead(record.key);
+    if (holds == 0 || record.type != KeyType::String || record.acquiredAt == unknownTime || !record.hasDeadline())
+        return 0;
+    const bool isFirstConfirmation = record.renewals == 0 && clock.now() - record.firstSeen < 1s;
+    return isFirstConfirmation ? holds : 0;
+}
+
 void HoldEndings::noteEnding(const HoldEnding& ending, SteadyTime now)
 {
     if (ending.kind == LockEventKind::Forgotten && ending.loss != LossCause::Flush)

@@ -27,6 +27,8 @@ public:
     /// If the reading shows that the hold ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    /// The known holder was read again. Returns how many earlier holds can no longer be reported.
+    [[nodiscard]] quint32 confirmHolder(const LockRecord& record, const ChangeHints& hints, const Clock& clock);
     /// Call for every ending that was decided.
     void noteEnding(const HoldEnding& ending, SteadyTime now);
     [[nodiscard]] quint64 forgotten() const { return m_forgotten; } ///< locks lost in restarts and failovers, ever

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/state/locktracker.h"
+#include "watch/state/lockdeadlines.h"
 
 #include <algorithm>
-
-// What it means that a deadline is another one than before.
 
 namespace lockscope {
 
@@ -13,6 +11,10 @@ using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 using std::chrono::microseconds;
 
+/// The server compares `now > when` in whole milliseconds: 2 ms later it surely agrees.
+constexpr auto pokeDelay = 2ms;
+/// A deadline measured a little better is no news.
+constexpr auto deadlineNews = 5ms;
 /// A deadline that moves less between two readings, without a notification of it, has not been renewed.
 constexpr auto renewalThreshold = 20ms;
 constexpr auto eventRenewalThreshold = 2ms;
@@ -20,6 +22,28 @@ constexpr auto eventRenewalThreshold = 2ms;
 constexpr int driftDivisor = 5000;
 /// How exactly a jump of the server's clock is known.
 constexpr microseconds jumpPrecision = 100ms;
+
+bool isWorthTelling(SteadyTime told, SteadyTime now)
+{
+    if (told == noDeadline || now == noDeadline)
+        return told != now;
+    return (now > told ? now - told : told - now) >= deadlineNews;
+}
+
+/// A renewal that fails to come is looked for half a period after it was due, long before the lease ends.
+SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime now)
+{
+    const SteadyTime end = std::max(deadline, now) + pokeDelay;
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    if (!rhythm)
+        return end;
+    SteadyTime check = nextBeatCheck(*rhythm, now);
+    // Missed renewals count once half of the lease is used. The checks above are too far apart by then.
+    const SteadyTime halfUsed = rhythm->lastBeat + (deadline - rhythm->lastBeat) / 2 + Milliseconds(rhythm->periodMs);
+    if (rhythm->periodMs > 0 && halfUsed > now)
+        check = std::min(check, halfUsed);
+    return std::min(end, std::max(check, now + pokeDelay));
+}
 
 /// A TTL above maximumTtlMs is capped, so its deadline seems to move with every reading.
 bool isCappedDeadline(SteadyTime deadline, SteadyTime now)
@@ -32,44 +56,88 @@ microseconds uncertaintyOf(const LockStore::Slot& slot, SteadyTime now)
     return microseconds(slot.uncertaintyUs) + duration_cast<microseconds>(now - slot.verifiedAt) / driftDivisor;
 }
 
-/// The deadline may be that of the holders, who can expire before their key does.
-bool mayEndBeforeKey(const LockRecord& record) { return record.extras->holders || record.type == KeyType::SortedSet; }
-
 } // namespace
 
-bool LockTracker::hasExpectedTtl(const KeyReading& reading)
+Milliseconds leaseOf(const KeyReading& reading, SteadyTime end)
 {
-    const LockStore::Slot* slot = findSettled(reading.sample.key);
-    if (!slot)
-        return false;
-    const SteadyTime now = reading.receivedAt;
-    const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
-    if (fresh.at == noDeadline || slot->deadline == noDeadline)
-        return fresh.at == slot->deadline || (fresh.at == noDeadline && mayEndBeforeKey(slot->record()));
-    if (isCappedDeadline(fresh.at, now) && isCappedDeadline(slot->deadline, now))
-        return true;
-    const microseconds tolerance = fresh.uncertainty + uncertaintyOf(*slot, now);
-    const auto moved = fresh.at - slot->deadline;
-    return moved >= -tolerance && (moved <= tolerance || mayEndBeforeKey(slot->record()));
+    return end == noDeadline
+        ? 0ms
+        : std::chrono::round<Milliseconds>(end - reading.receivedAt + (reading.receivedAt - reading.sentAt) / 2);
 }
 
-void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
+LockDeadlines::LockDeadlines(const Clock& clock, const WatchedLocks& table, LockEventWriter events, bool schedulesReads)
+    : m_clock(clock)
+    , m_store(table.store)
+    , m_events(std::move(events))
+    , m_renewals(table)
+    , m_queue(clock.now())
+    , m_schedulesReads(schedulesReads)
 {
-    slot.pass = m_pass;
-    confirmCounted(reading.sample.key);
+}
+
+void LockDeadlines::set(LockStore::Slot& slot, const LeaseEnd& deadline)
+{
+    m_unexplained.erase(slot.record().id.slot); // this one is newer
+    slot.deadline = deadline.at;
+    slot.uncertaintyUs = quint32(std::min<qint64>(deadline.uncertainty.count(), LockStore::Slot::mostUncertaintyUs));
+    if (isWorthTelling(slot.record().deadline, deadline.at)) {
+        m_store->edit(slot);
+        m_store->touch(slot);
+    }
+    m_store->setState(slot, deadline.at == noDeadline ? LockState::NoTtl : LockState::Held);
+    if (!m_schedulesReads)
+        return;
+    const quint32 index = slot.record().id.slot;
+    if (deadline.pokeAt == noDeadline)
+        m_queue.remove(index);
+    else
+        m_queue.set(index, pokeTime(slot.record(), deadline.pokeAt, m_clock.now()));
+}
+
+void LockDeadlines::update(
+    LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd& fresh)
+{
+    const bool had = slot.deadline != noDeadline;
+    const bool has = fresh.at != noDeadline;
+    if (const Milliseconds lease = leaseOf(reading, fresh.at); lease > Milliseconds(slot.record().lease))
+        m_store->edit(slot).lease = lease;
+    if (had && has) {
+        compare(slot, fresh, hints, reading.receivedAt);
+    } else if (had != has) {
+        set(slot, fresh);
+        m_events.add(slot.record(), has ? LockEventKind::Renewed : LockEventKind::LostTtl, eventSourceOf(hints));
+    }
+    m_store->setState(slot, has ? LockState::Held : LockState::NoTtl);
+    m_renewals.noteVerified(slot, reading.receivedAt);
+}
+
+bool LockDeadlines::isExpected(const LockStore::Slot& slot, const KeyReading& reading)
+{
+    const SteadyTime now = reading.receivedAt;
+    const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
+    if (fresh.at == noDeadline || slot.deadline == noDeadline)
+        return fresh.at == slot.deadline || (fresh.at == noDeadline && mayEndBeforeKey(slot.record()));
+    if (isCappedDeadline(fresh.at, now) && isCappedDeadline(slot.deadline, now))
+        return true;
+    const microseconds tolerance = fresh.uncertainty + uncertaintyOf(slot, now);
+    const auto moved = fresh.at - slot.deadline;
+    return moved >= -tolerance && (moved <= tolerance || mayEndBeforeKey(slot.record()));
+}
+
+void LockDeadlines::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
+{
     if (slot.record().extras->holders) {
         confirmUnchanged(slot, reading.receivedAt);
     } else if (mayEndBeforeKey(slot.record()) || slot.deadline == noDeadline) {
-        setDeadline(slot, { slot.deadline, slot.deadline, uncertaintyOf(slot, reading.receivedAt) });
+        set(slot, { slot.deadline, slot.deadline, uncertaintyOf(slot, reading.receivedAt) });
     } else {
         const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
-        compareDeadlines(slot, fresh, {}, reading.receivedAt);
+        compare(slot, fresh, {}, reading.receivedAt);
     }
-    noteQuiet(slot, reading.receivedAt);
-    noteVerified(slot, reading.receivedAt);
+    m_renewals.noteVerified(slot, reading.receivedAt);
 }
 
-void LockTracker::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
+void LockDeadlines::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
 {
     const SteadyTime confirmedAt = std::min(until, slot.deadline);
     if (slot.record().state == LockState::Stale || confirmedAt <= slot.verifiedAt)
@@ -82,8 +150,8 @@ void LockTracker::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
     // The record follows with its next change. Copying all records now would stall a large table for seconds.
     if (!slot.record().extras->holders)
         return;
-    LockRecord& record = m_store.edit(slot);
-    m_store.touch(slot);
+    LockRecord& record = m_store->edit(slot);
+    m_store->touch(slot);
     std::vector<LockHolder> holders = *record.extras->holders;
     for (LockHolder& holder : holders) {
         if (holder.ttlMs >= 0)
@@ -92,12 +160,11 @@ void LockTracker::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
     record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(std::move(holders)));
 }
 
-void LockTracker::compareDeadlines(
-    LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
+void LockDeadlines::compare(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
 {
     const SteadyTime known = slot.deadline;
     if (isCappedDeadline(known, now) && isCappedDeadline(fresh.at, now)) {
-        setDeadline(slot, { known, std::min(known, fresh.pokeAt), fresh.uncertainty });
+        set(slot, { known, std::min(known, fresh.pokeAt), fresh.uncertainty });
         return;
     }
     const microseconds knownUncertainty = uncertaintyOf(slot, now);
@@ -124,42 +191,86 @@ void LockTracker::compareDeadlines(
         if (fresh.pokeAt == fresh.at)
             best.pokeAt = best.at;
     }
-    setDeadline(slot, best);
+    set(slot, best);
 }
 
-void LockTracker::prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
+void LockDeadlines::prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
 {
-    ++m_store.edit(slot).renewals;
-    m_store.touch(slot);
-    noteBeat(slot, fresh, hints, now);
-    setDeadline(slot, fresh);
-    addEvent(slot.record(), LockEventKind::Renewed, sourceOf(hints));
+    ++m_store->edit(slot).renewals;
+    m_store->touch(slot);
+    m_renewals.noteRenewal(slot, fresh, hints, now);
+    set(slot, fresh);
+    m_events.add(slot.record(), LockEventKind::Renewed, eventSourceOf(hints));
 }
 
-void LockTracker::explainDeadlines(Milliseconds jump)
+void LockDeadlines::explain(WatchedPlace place, Milliseconds jump)
 {
     const auto unexplained = std::exchange(m_unexplained, {});
     // What was read since the clock told last may know of the jump already.
-    const SteadyTime toldAt = std::exchange(m_clockToldAt, m_clock.now());
+    const SteadyTime toldAt = std::exchange(m_explainedAt, m_clock.now());
     // A lease ends at a time of the server's clock: that one has not moved.
-    for (quint32 index = 0; index < m_store.slotCount() && jump != 0ms; ++index) {
-        LockStore::Slot& slot = m_store.slot(index);
-        if (!owns(slot) || slot.deadline == noDeadline)
+    for (quint32 index = 0; index < m_store->slotCount() && jump != 0ms; ++index) {
+        LockStore::Slot& slot = m_store->slot(index);
+        if (!place.owns(slot) || slot.deadline == noDeadline)
             continue;
         const SteadyTime end = slot.deadline - jump;
         const microseconds doubt = slot.verifiedAt > toldAt ? microseconds(std::chrono::abs(jump)) : 0us;
-        setDeadline(slot, { end, end, microseconds(slot.uncertaintyUs) + jumpPrecision + doubt });
+        set(slot, { end, end, microseconds(slot.uncertaintyUs) + jumpPrecision + doubt });
     }
     for (const auto& [index, found] : unexplained) {
-        LockStore::Slot& slot = m_store.slot(index);
-        if (!owns(slot))
+        LockStore::Slot& slot = m_store->slot(index);
+        if (!place.owns(slot))
             continue;
         const auto moved = found.fresh.at - slot.deadline;
         if (moved > microseconds(slot.uncertaintyUs) + found.fresh.uncertainty + renewalThreshold)
             prolong(slot, found.fresh, found.hints, found.at);
         else
-            setDeadline(slot, found.fresh);
+            set(slot, found.fresh);
     }
+}
+
+void LockDeadlines::forget(const LockStore::Slot& slot)
+{
+    m_queue.remove(slot.record().id.slot);
+    m_unexplained.erase(slot.record().id.slot);
+    stopAwaiting(slot);
+    m_renewals.forget(slot.record());
+}
+
+bool LockDeadlines::awaitNotification(LockStore::Slot& slot)
+{
+    if (!m_schedulesReads)
+        return false;
+    const SteadyTime now = m_clock.now();
+    const auto [awaited, isNew] = m_awaited.try_emplace(slot.record().id.slot, now + socketSkew);
+    if (!isNew)
+        return now < awaited->second;
+    m_store->setState(slot, LockState::Due);
+    m_queue.set(slot.record().id.slot, awaited->second);
+    return true;
+}
+
+std::optional<QByteArray> LockDeadlines::takeDue(WatchedPlace place, SteadyTime now)
+{
+    std::optional<quint32> index = m_queue.takeDue(now);
+    while (index && !place.owns(m_store->slot(*index))) // it has moved to another place
+        index = m_queue.takeDue(now);
+    if (!index)
+        return {};
+    LockStore::Slot& slot = m_store->slot(*index);
+    if (slot.record().state == LockState::Held && slot.deadline <= now)
+        m_store->setState(slot, LockState::Due);
+    return slot.record().key;
+}
+
+void LockDeadlines::postpone(const LockStore::Slot& slot, SteadyTime when)
+{
+    if (!m_schedulesReads)
+        return;
+    if (slot.deadline != noDeadline)
+        m_queue.set(slot.record().id.slot, std::max(slot.deadline + pokeDelay, when));
+    else if (slot.record().extras->holders)
+        m_queue.set(slot.record().id.slot, when); // their own times may be over
 }
 
 } // namespace lockscope

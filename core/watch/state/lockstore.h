@@ -32,7 +32,7 @@ public:
         SteadyTime verifiedAt {};
         SteadyTime deadline = noDeadline;
         quint32 hash = 0;
-        quint16 pass = 0; ///< last pass during which it was seen or read, as LockTracker counts them
+        quint16 pass = 0; ///< last pass during which it was seen or read, as PassHistory counts them
         quint16 families = 0; ///< which list of families it was examined with
 
     private:
@@ -87,6 +87,13 @@ public:
     LockRecord& edit(Slot& slot);
     /// Says that the record of this slot has changed.
     void touch(Slot& slot);
+    void setState(Slot& slot, LockState state)
+    {
+        if (slot.record().state == state)
+            return;
+        edit(slot).state = state;
+        touch(slot);
+    }
     void remove(Slot& slot);
     /// Forgets all; the next delta is a reset.
     void clear();
@@ -121,6 +128,17 @@ private:
     std::vector<quint32> m_changed;
     std::vector<LockId> m_removed;
     bool m_reset = false;
+};
+
+/// One database on one master.
+struct WatchedPlace {
+    qint32 database = 0;
+    quint16 node = 0;
+
+    [[nodiscard]] bool owns(const LockStore::Slot& slot) const
+    {
+        return slot.alive && slot.record().node == node && slot.record().database == database;
+    }
 };
 
 } // namespace lockscope

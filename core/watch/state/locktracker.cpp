@@ -4,6 +4,7 @@
 #include "base/heap.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
+#include "watch/state/lockannotations.h"
 
 #include <algorithm>
 
@@ -15,49 +16,13 @@ using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 using std::chrono::microseconds;
 
-/// The server compares `now > when` in whole milliseconds: 2 ms later it surely agrees.
-constexpr auto pokeDelay = 2ms;
-/// How far a notification may lag behind a reading that arrived on the other socket.
-constexpr auto socketSkew = 25ms;
 /// How late a slow subscription may tell of a lock's end, when a reading has shown its next holder already.
 constexpr auto lateNews = 1s;
 /// MIGRATE sends what is left of a TTL, not its end: the time on the way to another node prolongs the lease.
 constexpr microseconds migrationTime = 1s;
 constexpr auto impreciseReading = 25ms;
-/// A deadline measured a little better is no news.
-constexpr auto deadlineNews = 5ms;
 /// How old the consumer's idea of `verifiedAt` may get.
 constexpr auto verifiedRefresh = 10s;
-
-bool isWorthTelling(SteadyTime told, SteadyTime now)
-{
-    if (told == noDeadline || now == noDeadline)
-        return told != now;
-    return (now > told ? now - told : told - now) >= deadlineNews;
-}
-
-/// The full length of a lease that ends at `end`.
-Milliseconds leaseOf(const KeyReading& reading, SteadyTime end)
-{
-    return end == noDeadline
-        ? 0ms
-        : std::chrono::round<Milliseconds>(end - reading.receivedAt + (reading.receivedAt - reading.sentAt) / 2);
-}
-
-/// A renewal that fails to come is looked for half a period after it was due, long before the lease ends.
-SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime now)
-{
-    const SteadyTime end = std::max(deadline, now) + pokeDelay;
-    const RenewalRhythm* rhythm = record.extras->rhythm.get();
-    if (!rhythm)
-        return end;
-    SteadyTime check = nextBeatCheck(*rhythm, now);
-    // Missed renewals count once half of the lease is used. The checks above are too far apart by then.
-    const SteadyTime halfUsed = rhythm->lastBeat + (deadline - rhythm->lastBeat) / 2 + Milliseconds(rhythm->periodMs);
-    if (rhythm->periodMs > 0 && halfUsed > now)
-        check = std::min(check, halfUsed);
-    return std::min(end, std::max(check, now + pokeDelay));
-}
 
 /// Whether the answer tells that the lock is not there (any more).
 bool isTelling(KeyReading::Outcome outcome)
@@ -89,24 +54,7 @@ void takeMatch(LockRecord& record, const FamilyMatch& match)
     record.extras.set(&LockExtras::doubt, *match.recognition.doubt ? match.recognition.doubt : nullptr);
 }
 
-void forgetHolderLink(LockRecord& record)
-{
-    if (!record.extras->doubts || record.extras->doubts->link == HolderLink::Unknown)
-        return;
-    LockDoubts doubts = *record.extras->doubts;
-    doubts.link = HolderLink::Unknown;
-    record.extras.set(
-        &LockExtras::doubts, doubts.isEmpty() ? nullptr : std::make_shared<const LockDoubts>(std::move(doubts)));
-}
-
 } // namespace
-
-LockEventSource LockTracker::sourceOf(const ChangeHints& hints)
-{
-    if (hints.byEvent)
-        return hints.touched ? LockEventSource::Tracking : LockEventSource::Notification;
-    return hints.byPass ? LockEventSource::Pass : LockEventSource::Verify;
-}
 
 LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books)
     : m_clock(clock)
@@ -116,20 +64,23 @@ LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
-    , m_deadlines(clock.now())
+    , m_events(clock, m_watched, m_options.keepEvents)
+    , m_deadlines(clock, m_watched, m_events, m_options.keepDeadlines)
+    , m_reviewer(clock, m_store, m_options.holds)
 {
 }
 
 void LockTracker::setPlace(qint32 database, quint16 node)
 {
-    m_database = database;
+    m_place = { database, node };
     m_classifier.setDatabase(database);
-    m_node = node;
+    // All masters of a quorum see the same holds. Only the first one shares them, so that each hold counts once.
+    m_reviewer.setLearnsAlone(node != 0 && !m_options.keysMove);
 }
 
 LockStore::Slot* LockTracker::find(QByteArrayView key)
 {
-    LockStore::Slot* slot = m_store.find(m_database, key);
+    LockStore::Slot* slot = m_store.find(m_place.database, key);
     return slot && owns(*slot) ? slot : nullptr;
 }
 
@@ -141,12 +92,18 @@ const LockStore::Slot* LockTracker::findSettled(QByteArrayView key)
     return isSettled ? slot : nullptr;
 }
 
+bool LockTracker::hasExpectedTtl(const KeyReading& reading)
+{
+    const LockStore::Slot* slot = findSettled(reading.sample.key);
+    return slot && LockDeadlines::isExpected(*slot, reading);
+}
+
 void LockTracker::adopt(LockStore::Slot& slot)
 {
     LockRecord& record = m_store.edit(slot);
-    record.node = m_node;
+    record.node = m_place.node;
     record.state = LockState::Stale;
-    forgetHolderLink(record); // here its holder may have no business
+    forgetHolderLink(m_store, slot); // here its holder may have no business
     slot.uncertaintyUs
         = quint32(std::min<qint64>(slot.uncertaintyUs + migrationTime.count(), LockStore::Slot::mostUncertaintyUs));
     slot.pass = 0;
@@ -157,17 +114,85 @@ void LockTracker::forgetHolderLinks()
 {
     for (quint32 index = 0; index < m_store.slotCount(); ++index) {
         LockStore::Slot& slot = m_store.slot(index);
-        if (owns(slot) && slot.record().extras->doubts) {
-            forgetHolderLink(m_store.edit(slot));
-            m_store.touch(slot);
-        }
+        if (owns(slot))
+            forgetHolderLink(m_store, slot);
     }
 }
 
 KeyType LockTracker::typeOf(QByteArrayView key)
 {
-    const LockStore::Slot* slot = m_store.find(m_database, key);
+    const LockStore::Slot* slot = m_store.find(m_place.database, key);
     return slot ? slot->record().type : KeyType::String;
+}
+
+void LockTracker::beginPass(quint32 pass)
+{
+    m_passes.begin(pass, m_clock.now());
+    m_classifier.possible().beginPass();
+    m_unreadable.beginPass();
+}
+
+void LockTracker::completePass()
+{
+    m_passes.complete();
+    m_classifier.endScan(m_store, [this](const LockStore::Slot& slot) { return owns(slot); });
+    m_unreadable.keys().endPass();
+}
+
+std::vector<QByteArray> LockTracker::takePostponed()
+{
+    std::vector<QByteArray> keys = m_classifier.takePostponed();
+    for (const QByteArray& key : m_classifier.takeKeysWithSharedTokens(m_store)) {
+        keys.push_back(key);
+        if (LockStore::Slot* slot = find(key))
+            --slot->families; // examined again when it is read
+    }
+    return keys;
+}
+
+void LockTracker::setRegistry(const FamilyRegistry& registry)
+{
+    m_classifier.setRegistry(registry);
+    examineAllAnew();
+}
+
+void LockTracker::showPossible(bool show)
+{
+    if (m_classifier.showPossible(show))
+        examineAllAnew();
+}
+
+void LockTracker::useMarks(const KeyMarks& marks, const QByteArray& key)
+{
+    m_classifier.setMarks(marks);
+    m_newlyMarked = key;
+    if (LockStore::Slot* slot = find(key))
+        --slot->families; // examined anew when it is read
+}
+
+bool LockTracker::isAcquired(const LockLook& look) const
+{
+    if (look.hints.finalVerb != KeyVerb::Ignored)
+        return true;
+    // Another server now has this address. What its first scan finds may have been there for a long time.
+    if (m_endings.losses().isAfterServerChange() && !look.hints.byEvent)
+        return false;
+    if (m_classifier.isNewlyEvident())
+        return false;
+    // Before the first pass has ended, a `set` may be the extension of a lock that was not reached yet.
+    return m_passes.knowsAllLocks() && (look.hints.byEvent || look.reading.sample.key != m_newlyMarked);
+}
+
+void LockTracker::examineAllAnew()
+{
+    m_passes.invalidate();
+    ++m_families;
+}
+
+void LockTracker::confirmCounted(QByteArrayView key)
+{
+    m_classifier.possible().confirm(key);
+    m_unreadable.keys().confirm(key);
 }
 
 bool LockTracker::confirmSeen(QByteArrayView key, SteadyTime since)
@@ -176,26 +201,16 @@ bool LockTracker::confirmSeen(QByteArrayView key, SteadyTime since)
     const bool isSure = slot && slot->verifiedAt >= since
         && (slot->record().state == LockState::Held || slot->record().state == LockState::NoTtl);
     if (isSure) {
-        slot->pass = m_pass;
+        slot->pass = m_passes.current();
         m_classifier.countPossible(slot->record().key, verdictAt(slot->record().confidence));
-        m_unreadable.confirm(key);
+        m_unreadable.keys().confirm(key);
     }
     return isSure;
 }
 
-bool LockTracker::setWaiters(LockId id, qint32 waiters)
-{
-    LockStore::Slot* slot = m_store.find(id);
-    if (!slot || slot->record().extras->waiters == waiters)
-        return false;
-    m_store.edit(*slot).extras.set(&LockExtras::waiters, waiters);
-    m_store.touch(*slot);
-    return true;
-}
-
 bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
 {
-    LockStore::Slot* slot = m_store.find(m_database, reading.sample.key);
+    LockStore::Slot* slot = m_store.find(m_place.database, reading.sample.key);
     if (reading.isUnchanged) {
         if (slot && owns(*slot))
             confirmByTtl(*slot, reading);
@@ -203,8 +218,9 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
-    countUnreadable(reading, hints);
+    m_unreadable.note(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
+        m_classifier.possible().forget(reading.sample.key);
         if (!slot && reading.outcome == KeyReading::Outcome::Missing)
             reportMissing(reading.sample.key);
         else if (!slot)
@@ -216,8 +232,8 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         if (isTelling(reading.outcome) || (isHidden && (hints.unnamed || hints.finalVerb != KeyVerb::Ignored))) {
             removeGone(*slot, reading, hints);
         } else if (isHidden) {
-            slot->pass = m_pass;
-            setState(*slot, LockState::Stale);
+            slot->pass = m_passes.current();
+            m_store.setState(*slot, LockState::Stale);
         }
         return false;
     }
@@ -245,6 +261,14 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     return look.deadline.uncertainty > impreciseReading;
 }
 
+void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
+{
+    slot.pass = m_passes.current();
+    confirmCounted(reading.sample.key);
+    m_deadlines.confirmByTtl(slot, reading);
+    noteVerified(slot, reading.receivedAt);
+}
+
 /// A known lock, with other families than before: whoever holds it, that is no transition.
 void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
 {
@@ -253,7 +277,7 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
         return;
     }
     slot.families = m_families;
-    slot.pass = m_pass;
+    slot.pass = m_passes.current();
     LockRecord& record = m_store.edit(slot);
     const bool sameFamily = record.family == look.match.id && !registry().declared(record.family);
     m_store.touch(slot);
@@ -270,7 +294,7 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     record.extras.set(&LockExtras::waiters, -1);
     record.lease = std::max<Milliseconds>(record.lease, leaseOf(look.reading, look.deadline.at));
     slot.verifiedAt = record.verifiedAt = look.reading.receivedAt;
-    setDeadline(slot, look.deadline);
+    m_deadlines.set(slot, look.deadline);
 }
 
 QString LockTracker::ownerOf(const LockRecord& record) const
@@ -311,15 +335,15 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 void LockTracker::insert(const LockLook& look)
 {
     const bool isString = look.reading.sample.type == KeyType::String;
-    reportUnread(look.reading.sample.key, look.match.id,
+    m_events.addUnread(m_place, look.reading.sample.key, look.match.id,
         m_endings.announced().takeBeforeHolder(look.reading.sample.key, isString));
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
     LockRecord record;
     record.key = look.reading.sample.key;
-    record.database = m_database;
-    record.node = m_node;
+    record.database = m_place.database;
+    record.node = m_place.node;
     setHolder(record, look);
     record.verifiedAt = look.reading.receivedAt;
     const bool isNew = isAcquired(look) && (look.hints.byEvent || !look.hints.wasSkipped);
@@ -327,20 +351,21 @@ void LockTracker::insert(const LockLook& look)
         m_newlyMarked.clear();
     if (isNew && look.hints.written)
         setAcquired(record, look.hints.writtenAt);
-    else if (isNew && record.acquiredAt < m_completePassStartedAt) // the value is older than this hold: restored, say
+    else if (isNew
+        && record.acquiredAt < m_passes.completeStartedAt()) // the value is older than this hold: restored, say
         setAge(record, { .idleSeconds = record.idleSeconds(), .idleDoubt = record.ageDoubt });
     LockStore::Slot& slot = m_store.insert(std::move(record));
-    forgetAwaited(slot);
-    slot.pass = m_pass;
+    m_deadlines.stopAwaiting(slot);
+    slot.pass = m_passes.current();
     slot.families = m_families;
-    setDeadline(slot, look.deadline);
-    addEvent(slot.record(), isNew ? LockEventKind::Acquired : LockEventKind::Found, sourceOf(look.hints));
+    m_deadlines.set(slot, look.deadline);
+    m_events.add(slot.record(), isNew ? LockEventKind::Acquired : LockEventKind::Found, eventSourceOf(look.hints));
 }
 
 void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
 {
-    slot.pass = m_pass;
-    forgetAwaited(slot);
+    slot.pass = m_passes.current();
+    m_deadlines.stopAwaiting(slot);
     const KeyReading& reading = look.reading;
     // Of a string that says the same nothing was looked at.
     const bool wasExamined = look.match.id != FamilyId::None;
@@ -359,14 +384,16 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
             m_store.edit(slot).ageDoubt = AgeDoubt::Rewritten;
             m_store.touch(slot);
         }
-        updateDeadline(slot, reading, look.hints, look.deadline);
-        noteQuiet(slot, reading.receivedAt);
+        const bool wasRenewed = slot.record().renewals > 0;
+        m_deadlines.update(slot, reading, look.hints, look.deadline);
+        if (!wasRenewed && slot.record().renewals > 0 && slot.record().type == KeyType::String)
+            reconsider(slot, reading);
     } else {
         LockRecord& record = m_store.edit(slot);
         record.lease = std::max<Milliseconds>(record.lease, leaseOf(reading, look.deadline.at));
-        setDeadline(slot, look.deadline);
+        m_deadlines.set(slot, look.deadline);
     }
-    confirmHolder(slot.record(), look.hints);
+    m_watched.events->noteMissed(2 * quint64(m_endings.confirmHolder(slot.record(), look.hints, m_clock)));
     noteVerified(slot, reading.receivedAt);
 }
 
@@ -407,31 +434,27 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
         // The key was free in between, so this is another lock.
         const HoldEnding released { LockEventKind::Released, false, ending.loss, ending.inGap };
         remove(slot, ending.kind == LockEventKind::HolderChanged ? released : ending,
-            evidence.verb == KeyVerb::Ignored ? sourceOf(look.hints) : LockEventSource::Notification);
+            evidence.verb == KeyVerb::Ignored ? eventSourceOf(look.hints) : LockEventSource::Notification);
         insert(look);
         return;
     }
     const auto previousToken = slot.record().hasToken ? std::optional(slot.record().token) : std::nullopt;
-    noteHold(slot.record(), ending, look.reading.receivedAt);
-    giveBackHistory(slot.record());
+    if (m_options.keepDeadlines)
+        m_reviewer.noteEnding(slot.record(), ending, look.reading.receivedAt);
+    m_deadlines.renewals().forget(slot.record());
     LockRecord& record = m_store.edit(slot);
     setHolder(record, look);
     if (look.hints.written)
         setAcquired(record, look.hints.writtenAt);
     slot.verifiedAt = record.verifiedAt = look.reading.receivedAt;
     m_store.touch(slot);
-    setDeadline(slot, look.deadline);
+    m_deadlines.set(slot, look.deadline);
     ++m_holdersSeen;
     m_endings.noteEnding(ending, m_clock.now());
     m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
-    if (!m_options.keepEvents)
-        return;
-    LockEvent event = eventOf(slot.record(), ending, sourceOf(look.hints));
-    event.previousToken = previousToken.value_or(QByteArray());
-    event.hasPreviousToken = previousToken.has_value();
-    m_watched.events->push(std::move(event));
+    m_events.addEnding(slot.record(), ending, eventSourceOf(look.hints), previousToken);
 }
 
 void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
@@ -445,76 +468,88 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
     record.extras.set(&LockExtras::owner, ownerOf(record));
 }
 
-void LockTracker::updateDeadline(
-    LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd& fresh)
+void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)
 {
-    const bool had = slot.deadline != noDeadline;
-    const bool has = fresh.at != noDeadline;
-    const quint32 renewals = slot.record().renewals;
-    if (const Milliseconds lease = leaseOf(reading, fresh.at); lease > Milliseconds(slot.record().lease))
-        m_store.edit(slot).lease = lease;
-    if (had && has) {
-        compareDeadlines(slot, fresh, hints, reading.receivedAt);
-        if (renewals == 0 && slot.record().renewals > 0 && slot.record().type == KeyType::String)
-            reconsider(slot, reading);
-    } else if (had != has) {
-        setDeadline(slot, fresh);
-        addEvent(slot.record(), has ? LockEventKind::Renewed : LockEventKind::LostTtl, sourceOf(hints));
-    }
-    setState(slot, has ? LockState::Held : LockState::NoTtl);
-}
-
-void LockTracker::setDeadline(LockStore::Slot& slot, const LeaseEnd& deadline)
-{
-    m_unexplained.erase(slot.record().id.slot); // this one is newer
-    slot.deadline = deadline.at;
-    slot.uncertaintyUs = quint32(std::min<qint64>(deadline.uncertainty.count(), LockStore::Slot::mostUncertaintyUs));
-    if (isWorthTelling(slot.record().deadline, deadline.at)) {
-        m_store.edit(slot);
-        m_store.touch(slot);
-    }
-    setState(slot, deadline.at == noDeadline ? LockState::NoTtl : LockState::Held);
-    if (!m_options.keepDeadlines)
+    using Known = AnnouncedHolds::Known;
+    const LockStore::Slot* slot = find(key);
+    if (!m_options.keepEvents || (!slot && !isLockName && m_endings.announced().familyOfName(key) == FamilyId::None))
         return;
-    const quint32 index = slot.record().id.slot;
-    if (deadline.pokeAt == noDeadline)
-        m_deadlines.remove(index);
-    else
-        m_deadlines.set(index, pokeTime(slot.record(), deadline.pokeAt, m_clock.now()));
+    const Known known = !slot                      ? Known::Nothing
+        : slot->record().state == LockState::Stale ? Known::StaleHolder
+                                                   : Known::Holder;
+    m_endings.announced().note(key, verb, known, m_clock.now());
+    if (!slot && isFinal(verb))
+        reportMissing(key);
 }
 
-void LockTracker::setState(LockStore::Slot& slot, LockState state)
+/// The announced holds of a key that is neither in the table nor on the server.
+void LockTracker::reportMissing(QByteArrayView key)
 {
-    if (slot.record().state == state)
+    const FamilyId remembered = m_endings.announced().familyOfName(key);
+    const bool isTouched = m_endings.announced().firstTouch(key).has_value();
+    const std::vector<UnreadHold> holds = m_endings.announced().takeOfMissing(key, remembered != FamilyId::None);
+    if (holds.empty())
         return;
-    m_store.edit(slot).state = state;
-    m_store.touch(slot);
+    // Client tracking does not name the database.
+    const bool mayBeElsewhere = isTouched && m_hasOtherDatabases;
+    if (remembered == FamilyId::None && (mayBeElsewhere || !m_classifier.wantsAllFamilies()))
+        return;
+    if (!m_classifier.isMarkedAsData(key))
+        m_events.addUnread(m_place, key, remembered == FamilyId::None ? registry().byName("plain") : remembered, holds);
 }
 
-bool LockTracker::awaitVerb(LockStore::Slot& slot, const ChangeHints& hints)
+std::optional<Disappearance> LockTracker::unexplainedEnd(const KeyReading& reading, const ChangeHints& hints)
 {
-    if (!hints.verbsHeard || !m_options.keepDeadlines)
-        return false;
-    const SteadyTime now = m_clock.now();
-    const auto [awaited, isNew] = m_awaited.try_emplace(slot.record().id.slot, now + socketSkew);
-    if (!isNew)
-        return now < awaited->second;
-    setState(slot, LockState::Due);
-    m_deadlines.set(slot.record().id.slot, awaited->second);
-    return true;
+    const LockStore::Slot* slot = m_options.keepEvents ? find(reading.sample.key) : nullptr;
+    return slot ? m_endings.unexplainedEnd(*slot, reading, hints) : std::nullopt;
 }
 
-void LockTracker::forgetAwaited(const LockStore::Slot& slot)
+void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
 {
-    if (!m_awaited.empty())
-        m_awaited.erase(slot.record().id.slot);
+    const EndEvidence evidence = m_endings.evidenceOf(slot, reading, hints, nullptr);
+    if (evidence.verb == KeyVerb::Ignored && evidence.isDue && isKeyGone(reading) && hints.verbsHeard
+        && m_deadlines.awaitNotification(slot))
+        return;
+    const LockEventSource source = evidence.verb != KeyVerb::Ignored ? LockEventSource::Notification
+        : hints.touched                                              ? LockEventSource::Tracking
+        : hints.byPass                                               ? LockEventSource::Pass
+                                                                     : LockEventSource::Verify;
+    remove(slot, decideEnding(evidence), source);
+}
+
+/// `verb`: the latest notification that the key is gone.
+void LockTracker::removeAnnounced(LockStore::Slot& slot, KeyVerb verb)
+{
+    KeyReading missing;
+    missing.sample.key = slot.record().key;
+    missing.sentAt = missing.receivedAt = m_clock.now();
+    ChangeHints hints;
+    hints.finalVerb = verb;
+    hints.byEvent = true;
+    remove(slot, decideEnding(m_endings.evidenceOf(slot, missing, hints, nullptr)), LockEventSource::Notification);
+}
+
+void LockTracker::remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source)
+{
+    const LockRecord& record = slot.record();
+    const QByteArray key = record.key;
+    const FamilyId family = record.family;
+    const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
+    m_endings.noteEnding(ending, m_clock.now());
+    m_events.addEnding(record, ending, source);
+    if (m_options.keepEvents && verdictAt(record.confidence) == Verdict::Lock)
+        m_endings.announced().rememberName(key, family);
+    if (m_options.keepDeadlines)
+        m_reviewer.noteEnding(record, ending, m_clock.now());
+    drop(slot);
+    m_events.addUnread(m_place, key, family, m_endings.announced().takeAfterEnd(key, countsTouches));
 }
 
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)
 {
     LockStore::Slot* slot = find(key);
     m_classifier.possible().forget(key);
-    m_unreadable.forget(key);
+    m_unreadable.keys().forget(key);
     if (!slot)
         return Removal::NotKnown;
     const SteadyTime now = m_clock.now();
@@ -532,11 +567,14 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
 
 void LockTracker::drop(LockStore::Slot& slot)
 {
-    m_deadlines.remove(slot.record().id.slot);
-    m_unexplained.erase(slot.record().id.slot);
-    forgetAwaited(slot);
-    giveBackHistory(slot.record());
+    m_deadlines.forget(slot);
     m_store.remove(slot);
+}
+
+void LockTracker::postpone(QByteArrayView key, SteadyTime when)
+{
+    if (const LockStore::Slot* slot = find(key))
+        m_deadlines.postpone(*slot, when);
 }
 
 void LockTracker::markAllStale()
@@ -545,76 +583,14 @@ void LockTracker::markAllStale()
     for (quint32 index = 0; index < m_store.slotCount(); ++index) {
         LockStore::Slot& slot = m_store.slot(index);
         if (owns(slot))
-            setState(slot, LockState::Stale);
+            m_store.setState(slot, LockState::Stale);
     }
 }
 
 void LockTracker::markStale(QByteArrayView key)
 {
     if (LockStore::Slot* slot = find(key))
-        setState(*slot, LockState::Stale);
-}
-
-std::optional<QByteArray> LockTracker::takeDue(SteadyTime now)
-{
-    std::optional<quint32> index = m_deadlines.takeDue(now);
-    while (index && !owns(m_store.slot(*index))) // it has moved to another place
-        index = m_deadlines.takeDue(now);
-    if (!index)
-        return {};
-    LockStore::Slot& slot = m_store.slot(*index);
-    if (slot.record().state == LockState::Held && slot.deadline <= now)
-        setState(slot, LockState::Due);
-    return slot.record().key;
-}
-
-void LockTracker::postpone(QByteArrayView key, SteadyTime when)
-{
-    const LockStore::Slot* slot = find(key);
-    if (!slot || !m_options.keepDeadlines)
-        return;
-    if (slot->deadline != noDeadline)
-        m_deadlines.set(slot->record().id.slot, std::max(slot->deadline + pokeDelay, when));
-    else if (slot->record().extras->holders)
-        m_deadlines.set(slot->record().id.slot, when); // their own times may be over
-}
-
-void LockTracker::addGapEvent(qint64 sinceMs)
-{
-    if (!m_options.keepEvents)
-        return;
-    LockEvent event;
-    event.atMs = m_clock.wallNow().toMSecsSinceEpoch();
-    event.sinceMs = sinceMs;
-    event.kind = LockEventKind::Gap;
-    event.source = LockEventSource::Pass;
-    event.database = m_database;
-    event.node = m_node;
-    m_watched.events->push(std::move(event));
-}
-
-void LockTracker::addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source)
-{
-    if (m_options.keepEvents)
-        m_watched.events->push(eventOf(record, kind, source, true));
-}
-
-LockEvent LockTracker::eventOf(const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain) const
-{
-    LockEvent event;
-    event.atMs = m_clock.wallNow().toMSecsSinceEpoch();
-    event.kind = kind;
-    event.source = source;
-    event.certain = certain;
-    event.family = record.family;
-    event.database = record.database;
-    event.node = record.node;
-    event.id = record.id;
-    event.key = record.key;
-    event.token = record.token;
-    event.hasToken = record.hasToken;
-    event.ttlMs = record.hasDeadline() ? record.remaining(m_clock.now()).count() : -1;
-    return event;
+        m_store.setState(*slot, LockState::Stale);
 }
 
 } // namespace lockscope

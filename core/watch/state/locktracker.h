@@ -2,14 +2,13 @@
 #pragma once
 
 #include "locks/lockage.h"
-#include "watch/holds/holdhistory.h"
-#include "watch/state/deadlinequeue.h"
 #include "watch/state/holdendings.h"
+#include "watch/state/holdreviewer.h"
 #include "watch/state/idlememory.h"
 #include "watch/state/keyclassifier.h"
-#include "watch/state/watchedlocks.h"
-
-#include <unordered_map>
+#include "watch/state/lockdeadlines.h"
+#include "watch/state/passhistory.h"
+#include "watch/state/unreadablekeys.h"
 
 namespace lockscope {
 
@@ -21,7 +20,7 @@ public:
     struct Options {
         bool possible = false; ///< keeps as well what may be a lock
         bool explicitMatch = false; ///< the operator named the keys that count as locks
-        QList<FamilyId> families; ///< only these; empty: all
+        QList<FamilyId> families {}; ///< only these; empty: all
         bool keepEvents = true;
         bool keepDeadlines = true; ///< false: nobody will ask for nextDeadline()
         KeyMarks marks {};
@@ -52,7 +51,7 @@ public:
     /// As LockStore::prefetch(), in this tracker's database.
     void prefetch(std::span<const QByteArrayView> keys) const
     {
-        m_deadlines.prefetch(m_store.prefetch(m_database, keys));
+        m_deadlines.prefetch(m_store.prefetch(m_place.database, keys));
     }
     /// Whether the operator has marked this key, or Lockscope has acquired it.
     [[nodiscard]] bool isMarked(QByteArrayView key) const { return m_classifier.isMarked(key); }
@@ -68,10 +67,7 @@ public:
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
     void setPlace(qint32 database, quint16 node);
-    [[nodiscard]] bool owns(const LockStore::Slot& slot) const
-    {
-        return slot.alive && slot.record().node == m_node && slot.record().database == m_database;
-    }
+    [[nodiscard]] bool owns(const LockStore::Slot& slot) const { return m_place.owns(slot); }
     /// Makes a lock of another place ours: stale until it is read.
     void adopt(LockStore::Slot& slot);
     /// Another server has our locks from now on: of their holders' connections it is not known yet.
@@ -81,31 +77,23 @@ public:
     /// Other families from now on; outlives this object. Each known lock is examined anew when it is read next: that
     /// one is told of silently, since on the server nothing has changed.
     void setRegistry(const FamilyRegistry& registry);
-    /// How many wait for a lock, if it is still there. True if that is news.
-    bool setWaiters(LockId id, qint32 waiters);
 
     /// Keeps what may be a lock, or only counts it, from now on; what is known is examined anew.
     void showPossible(bool show);
     /// What is known of single keys has changed for this one: it has to be read.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     [[nodiscard]] const KeyCounter& possible() const { return m_classifier.possible(); }
-    [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable; }
+    [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable.keys(); }
     /// Why the first of them was not, in the server's words to the last pass that met one.
-    [[nodiscard]] const std::optional<Error>& refusal() const { return m_refusal; }
+    [[nodiscard]] const std::optional<Error>& refusal() const { return m_unreadable.refusal(); }
     /// Keys that are judged by the others of their form: to be read once the pass has come upon all.
     [[nodiscard]] std::vector<QByteArray> takePostponed();
 
     /// What is on screen: these keep the history of their renewals, however many others renew.
-    void setCloselyWatched(std::vector<LockId> ids);
-    /// Whether the holder's connection is there, if the lock is still held by the token that was looked for. True if
-    /// that is news.
-    bool setHolderLink(LockId id, const QByteArray& token, const LockDoubts& found);
-    /// Sets the polling fields of LockDoubts, if the lock is still there. True if that is news.
-    bool setPolling(LockId id, SteadyTime since, SteadyTime last, bool isKnown);
+    void setCloselyWatched(std::vector<LockId> ids) { m_deadlines.renewals().setVisible(std::move(ids)); }
     /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
     /// brought news.
-    bool reviewHolds(quint32 count);
-    [[nodiscard]] HoldHistory& holds();
+    bool reviewHolds(quint32 count) { return m_reviewer.review(m_place, count); }
 
     /// Records read from now on belong to this pass. Kept in sixteen bits; 0 stands for none.
     void beginPass(quint32 pass);
@@ -125,33 +113,32 @@ public:
     /// If the reading shows a hold that ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(const KeyReading& reading, const ChangeHints& hints);
     [[nodiscard]] quint64 forgotten() const { return m_endings.forgotten(); } ///< so many locks, ever
-    /// A lease that ends later than before although nobody told of a renewal may come from a server's clock that was
-    /// set back: it waits until explainDeadlines() says how far that went since it was last asked (0: not at all).
-    void doubtClock(bool doubted) { m_doubtsClock = doubted; }
+    /// See LockDeadlines::doubtClock().
+    void doubtClock(bool doubted) { m_deadlines.doubtClock(doubted); }
     void setReadOnce(bool isReadOnce) { m_isReadOnce = isReadOnce; } ///< LockRecord::isReadOnce of new records
     void setIdleTimeFacts(const IdleTimeFacts& facts) { m_idleTimeFacts = facts; }
-    [[nodiscard]] bool hasUnexplained() const { return !m_unexplained.empty(); }
-    void explainDeadlines(Milliseconds jump);
+    [[nodiscard]] bool hasUnexplained() const { return m_deadlines.hasUnexplained(); }
+    void explainDeadlines(Milliseconds jump) { m_deadlines.explain(m_place, jump); }
     /// A pass came upon a key. True if it is a lock that was read after `since` and was not doubted: it counts as seen.
     bool confirmSeen(QByteArrayView key, SteadyTime since);
     /// A pass came upon a key that is no lock, and need not be read again: it counts as it did.
     void confirmCounted(QByteArrayView key);
-    [[nodiscard]] bool isSeenByPass(const LockStore::Slot& slot) const { return slot.pass == m_pass; }
+    [[nodiscard]] bool isSeenByPass(const LockStore::Slot& slot) const { return slot.pass == m_passes.current(); }
 
     /// Takes in what the server answered. True if the deadline is so imprecise that a calmer second reading is worth
     /// it.
     bool apply(const KeyReading& reading, const ChangeHints& hints);
     Removal removeByEvent(QByteArrayView key, KeyVerb verb);
     /// The server announced every change up to `until`, and none for this lock. That confirms it as a read would.
-    void confirmUnchanged(LockStore::Slot& slot, SteadyTime until);
+    void confirmUnchanged(LockStore::Slot& slot, SteadyTime until) { m_deadlines.confirmUnchanged(slot, until); }
     /// The connection is gone: what we know is as old as that.
     void markAllStale();
-    void addGapEvent(qint64 sinceMs);
+    void addGapEvent(qint64 sinceMs) { m_events.addGap(m_place, sinceMs); }
 
     /// When the next lock's deadline asks for a question to the server (2 ms after it).
-    [[nodiscard]] std::optional<SteadyTime> nextDeadline() const { return m_deadlines.head(); }
+    [[nodiscard]] std::optional<SteadyTime> nextDeadline() const { return m_deadlines.next(); }
     /// The key of the next lock whose deadline has passed; it is shown as due from now on.
-    [[nodiscard]] std::optional<QByteArray> takeDue(SteadyTime now);
+    [[nodiscard]] std::optional<QByteArray> takeDue(SteadyTime now) { return m_deadlines.takeDue(m_place, now); }
     /// The question about this key got no answer: it is due again at `when`.
     void postpone(QByteArrayView key, SteadyTime when);
     /// The server cannot tell of this key at present: what we know is as old as the last reading.
@@ -161,7 +148,6 @@ public:
     void takeEvents(LockDelta& delta) { m_watched.events->takeInto(delta); }
 
 private:
-    void countUnreadable(const KeyReading& reading, const ChangeHints& hints);
     void examineAllAnew();
     /// Whether a key that is not in the table yet has become a lock just now.
     [[nodiscard]] bool isAcquired(const LockLook& look) const;
@@ -172,74 +158,35 @@ private:
     void noteVerified(LockStore::Slot& slot, SteadyTime at);
     void changeHolder(LockStore::Slot& slot, const LockLook& look);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look);
-    void updateDeadline(
-        LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd& fresh);
-    [[nodiscard]] static LockEventSource sourceOf(const ChangeHints& hints);
-    void prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
-    void compareDeadlines(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
-    void setDeadline(LockStore::Slot& slot, const LeaseEnd& deadline);
-    void setState(LockStore::Slot& slot, LockState state);
     void setHolder(LockRecord& record, const LockLook& look);
-    [[nodiscard]] bool awaitVerb(LockStore::Slot& slot, const ChangeHints& hints);
-    void forgetAwaited(const LockStore::Slot& slot);
-    void noteBeat(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
-    void noteQuiet(LockStore::Slot& slot, SteadyTime now);
-    void noteHold(const LockRecord& record, const HoldEnding& ending, SteadyTime end);
-    bool restoreAge(LockStore::Slot& slot);
-    void giveBackHistory(const LockRecord& record); ///< of a lock that is over, or leaves the table
-    bool reviewHold(LockStore::Slot& slot, SteadyTime now);
-    void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
-    void drop(LockStore::Slot& slot);
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
-    void remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source);
+    void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
-    void confirmHolder(const LockRecord& record, const ChangeHints& hints);
+    void remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source);
+    void drop(LockStore::Slot& slot);
     void reportMissing(QByteArrayView key);
-    void reportUnread(QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
-    [[nodiscard]] LockEvent eventOf(
-        const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain) const;
-    [[nodiscard]] LockEvent eventOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const;
-    void addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source);
 
     const Clock& m_clock;
     const Options m_options; ///< m_classifier has the current marks, registry and `possible`
     KeyClassifier m_classifier;
-    qint32 m_database = 0;
-    quint16 m_node = 0;
+    WatchedPlace m_place;
     const WatchedLocks m_watched;
     LockStore& m_store;
-    DeadlineQueue m_deadlines;
-    std::unordered_map<quint32, SteadyTime> m_awaited; ///< gone: by then a notification has said how; by slot
-    HoldHistory m_holds;
-    QHash<QByteArray, quint32> m_heldByPattern; ///< as counted by the last complete round of reviewHolds()
-    QHash<QByteArray, quint32> m_heldInRound;
-    std::vector<LockId> m_close; ///< on screen, sorted by slot
-    quint32 m_reviewed = 0; ///< where the round of reviewHolds() stands
-    quint16 m_pass = 0;
-    quint16 m_families = 0; ///< counts the lists of families that there were
-    struct Unexplained {
-        LeaseEnd fresh;
-        ChangeHints hints;
-        SteadyTime at; ///< when it was read
-    };
-    std::unordered_map<quint32, Unexplained> m_unexplained; ///< by slot
-    bool m_doubtsClock = false;
-    SteadyTime m_clockToldAt {}; ///< when explainDeadlines() was called last
-    quint64 m_holdersSeen = 0;
-    std::optional<SteadyTime> m_notifiedUntil;
+    LockEventWriter m_events;
+    LockDeadlines m_deadlines;
+    HoldReviewer m_reviewer;
     HoldEndings m_endings;
-    SteadyTime m_passStartedAt {};
-    SteadyTime m_completePassStartedAt {}; ///< a lock that is new in the table did not exist at some time since then
-    bool m_hasOtherDatabases = false;
-    bool m_firstPassDone = false;
-    QByteArray m_newlyMarked;
+    PassHistory m_passes;
+    UnreadableKeys m_unreadable;
     IdleMemory m_idleTimes;
     IdleTimeFacts m_idleTimeFacts;
+    QByteArray m_newlyMarked;
+    std::optional<SteadyTime> m_notifiedUntil;
+    quint64 m_holdersSeen = 0;
+    quint16 m_families = 0; ///< counts the lists of families that there were
+    bool m_hasOtherDatabases = false;
     bool m_isReadOnce = false;
-    KeyCounter m_unreadable;
-    std::optional<Error> m_refusal;
-    bool m_isRefusalOld = true; ///< from before this pass
 };
 
 } // namespace lockscope

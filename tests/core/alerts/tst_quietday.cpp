@@ -34,8 +34,8 @@ public:
         for (size_t i = 0; i < m_workers.size(); ++i)
             plan(i, varied(100ms));
         // A deployment holds its lock, which has no TTL, for half an hour. That is healthy only once it is known.
-        m_tracker.holds().note("lock:deploy:production", 25min);
-        m_tracker.holds().note("lock:deploy:production", 30min);
+        m_history->note("lock:deploy:production", 25min);
+        m_history->note("lock:deploy:production", 30min);
         m_tracker.beginPass(1);
         m_tracker.completePass();
         m_status.link = LinkState::Ready;
@@ -216,7 +216,8 @@ private:
     std::priority_queue<Due> m_due;
     QHash<QByteArray, Held> m_held;
     QByteArray m_hanging;
-    LockTracker m_tracker { m_clock, {} };
+    const std::shared_ptr<HoldHistory> m_history = std::make_shared<HoldHistory>();
+    LockTracker m_tracker { m_clock, { .holds = m_history } };
     AlertJudge m_judge { AlertSetting { QStringLiteral("sandbox"), {} } };
     WatchStatus m_status;
     int m_holds = 0;

@@ -120,8 +120,9 @@ void TestHoldReview::keysLeftToExpireAreHealthy()
 void TestHoldReview::earlyReleasesAmongManyHeldKeysProveNothing()
 {
     SteppedClock clock;
-    LockTracker tracker(clock, {});
-    noteHolds(tracker.holds(), 3, 500ms);
+    const auto holds = std::make_shared<HoldHistory>();
+    LockTracker tracker(clock, { .holds = holds });
+    noteHolds(*holds, 3, 500ms);
     for (int i = 0; i < 30; ++i) {
         KeyReading reading;
         reading.outcome = KeyReading::Outcome::Present;
@@ -135,7 +136,7 @@ void TestHoldReview::earlyReleasesAmongManyHeldKeysProveNothing()
         clock.advance(1s);
         QVERIFY(!tracker.reviewHolds(1024));
     }
-    noteHolds(tracker.holds(), 100, 500ms);
+    noteHolds(*holds, 100, 500ms);
     QVERIFY(tracker.reviewHolds(1024));
 }
 

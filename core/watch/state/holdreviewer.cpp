@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/holdreviewer.h"
+
+#include "watch/holds/holdreview.h"
+#include "watch/state/lockannotations.h"
+#include "watch/state/lockeventwriter.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A lock that ends this close to its deadline counts as expired.
+constexpr auto expiryTolerance = 20ms;
+/// Held locks are counted by pattern from this age on, well before the first of them can be suspected.
+constexpr auto shortestCountedHold = 2s;
+
+} // namespace
+
+HoldReviewer::HoldReviewer(const Clock& clock, LockStore& store, std::shared_ptr<HoldHistory> shared)
+    : m_clock(clock)
+    , m_store(store)
+    , m_shared(std::move(shared))
+{
+}
+
+void HoldReviewer::noteEnding(const LockRecord& record, const HoldEnding& ending, SteadyTime end)
+{
+    const bool isLost = ending.loss != LossCause::None || ending.kind == LockEventKind::Evicted;
+    if (record.state == LockState::Stale || isLost)
+        return;
+    if (record.hasDeadline() && record.deadline <= end + expiryTolerance) {
+        holds().noteExpiry(record.key);
+    } else if (const std::optional<HoldClass> kind = holdClassOf(record, end)) {
+        holds().offer({ lockEventOf(record, LockEventKind::Released, LockEventSource::Verify, m_clock),
+            record.surelyHeldFor(end), *kind });
+    }
+}
+
+bool HoldReviewer::restoreAge(LockStore::Slot& slot)
+{
+    const std::optional<LockRecord> earlier = m_shared ? m_shared->earlier().take(slot.record()) : std::nullopt;
+    if (!earlier)
+        return false;
+    LockRecord& record = m_store.edit(slot);
+    record.firstSeen = earlier->firstSeen;
+    record.packedIdle = earlier->packedIdle;
+    record.acquiredAt = earlier->acquiredAt;
+    record.isAcquiredAtEarliest = earlier->isAcquiredAtEarliest;
+    record.ageDoubt = earlier->idleSeconds() > 1 ? AgeDoubt::Unchecked : earlier->ageDoubt;
+    record.renewals = earlier->renewals;
+    record.lease = std::max<Milliseconds>(record.lease, earlier->lease);
+    m_store.touch(slot);
+    return true;
+}
+
+bool HoldReviewer::review(WatchedPlace place, quint32 count)
+{
+    bool isNews = false;
+    const quint32 slots = m_store.slotCount();
+    const SteadyTime now = m_clock.now();
+    for (quint32 looked = 0; looked < std::min(slots, count); ++looked) {
+        m_reviewed = (m_reviewed + 1) % slots;
+        if (m_reviewed == 0)
+            m_heldByPattern = std::exchange(m_heldInRound, {});
+        m_store.prefetch(m_reviewed + LockStore::prefetchDistance);
+        LockStore::Slot& slot = m_store.slot(m_reviewed);
+        if (!place.owns(slot) || slot.record().state == LockState::Stale)
+            continue;
+        isNews = restoreAge(slot) || isNews;
+        isNews = reviewHold(slot, now) || isNews;
+    }
+    return isNews;
+}
+
+bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
+{
+    const LockRecord& record = slot.record();
+    if (record.heldFor(now) < shortestCountedHold)
+        return false;
+    const std::optional<HoldHistory::Usual> usual = holds().usual(record.key);
+    if (usual)
+        ++m_heldInRound[usual->pattern];
+    if (record.heldFor(now) < shortestSuspectHold)
+        return false;
+    LockDoubts doubts = reviewedDoubts(record, usual, usual ? m_heldByPattern.value(usual->pattern) : 0, now);
+    if (record.extras->doubts ? doubts == *record.extras->doubts : doubts.isEmpty())
+        return false;
+    setDoubts(m_store, slot, std::move(doubts));
+    return true;
+}
+
+} // namespace lockscope
