@@ -18,7 +18,7 @@ set(fast
     "assessment/(assessment|evidenceledger|problemfinder)"
     "base/text/jsonwriter"
     "reports/lockjson"
-    "alerts/(alertcondition|alertjudge)"
+    "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
     "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|segmentfile)")
 set(fast_sources "")
 foreach(names IN LISTS fast)

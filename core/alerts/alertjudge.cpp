@@ -2,17 +2,19 @@
 #include "alerts/alertjudge.h"
 
 #include "alerts/alertcondition.h"
+#include "alerts/alertmemory.h"
+#include "alerts/alertremarks.h"
+#include "locks/holdend.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
-
-// How the judge finds out what is wrong with which lock, and for how long.
 
 namespace lockscope {
 
 namespace {
 
 using namespace std::chrono_literals;
+using Sight = ServerVisibility::Sight;
 
 /// Between two holders nobody holds it, though many wait.
 constexpr auto handOverTime = 2s;
@@ -21,35 +23,17 @@ constexpr Milliseconds shortestAgeObservation = 30s;
 
 } // namespace
 
-AlertJudge::AlertJudge(AlertSetting setting)
-    : m_setting(std::move(setting))
+AlertJudge::AlertJudge(const AlertSetting& setting)
+    : m_setting(setting)
+    , m_visibility(setting.server)
+    , m_visibilityAlerts(setting)
+    , m_incidents(setting)
+    , m_grouper(setting)
 {
-    // Every changed lock is looked up and few are subjects, so most lookups should end at an empty bucket.
-    m_subjects.max_load_factor(0.25F);
     setRules(shippedAlertRules(), {});
 }
 
 AlertJudge::~AlertJudge() = default;
-
-AlertSubject* AlertJudge::find(qint32 database, const QByteArray& key)
-{
-    const auto found = m_subjects.find({ database, key });
-    return found == m_subjects.end() ? nullptr : &found->second;
-}
-
-AlertSubject& AlertJudge::subjectFor(qint32 database, const QByteArray& key)
-{
-    AlertSubject& subject = m_subjects[{ database, key }];
-    subject.database = database;
-    subject.key = key;
-    return subject;
-}
-
-void AlertJudge::dropIfIdle(AlertSubject& subject)
-{
-    if (subject.findings.empty())
-        m_subjects.erase(SubjectName { subject.database, QByteArray(subject.key) });
-}
 
 void AlertJudge::setRules(const QList<AlertRule>& rules, const AlertMoment& moment)
 {
@@ -81,8 +65,10 @@ void AlertJudge::setRules(const QList<AlertRule>& rules, const AlertMoment& mome
         subjects.push_back(&subject);
     }
     m_rules = rules;
+    m_grouper.setRules(rules);
+    m_visibilityAlerts.setRules(rules);
     for (AlertSubject* subject : subjects)
-        dropIfIdle(*subject);
+        m_subjects.dropIfIdle(*subject);
     m_locks.each([&](const SharedLock& lock) { judge(lock, moment); });
     m_countsChanged = true;
     m_nextSweep = moment.now;
@@ -95,7 +81,7 @@ void AlertJudge::begin(AlertSubject& subject, AlertFinding finding, const AlertM
         finding.lock = subject.lock;
     subject.findings.push_back(std::move(finding));
     AlertFinding& begun = subject.findings.back();
-    join(subject, begun, moment);
+    m_grouper.join(subject, begun, moment);
     lookAt(begun.isReady ? begun.endsAt : begun.readyAt);
 }
 
@@ -103,7 +89,7 @@ template <typename Predicate> void AlertJudge::end(AlertSubject& subject, const 
 {
     for (AlertFinding& finding : subject.findings) {
         if (isEnded(finding))
-            leave(subject, finding);
+            AlertGrouper::leave(subject, finding);
     }
     std::erase_if(subject.findings, [](const AlertFinding& finding) { return !finding.group; });
 }
@@ -160,31 +146,19 @@ void AlertJudge::follow(
     found->fewestWaiters = std::min(found->fewestWaiters, waiters);
     // Nobody has been told yet who the cause is.
     if (isOtherHolder && found->group->state == NoticeState::Pending) {
-        leave(subject, *found);
-        join(subject, *found, moment);
+        AlertGrouper::leave(subject, *found);
+        m_grouper.join(subject, *found, moment);
     }
     if (!found->isReady)
         lookAt(found->readyAt);
 }
 
-void AlertJudge::stopAges(AlertSubject& subject, const LockRecord& unconfirmed, SteadyTime confirmedAt)
-{
-    for (AlertFinding& finding : subject.findings) {
-        if (!finding.lock || finding.endedHoldMs || !hasSameHolder(*finding.lock, unconfirmed))
-            continue;
-        LockRecord lock = *finding.lock;
-        lock.state = LockState::Stale;
-        lock.verifiedAt = confirmedAt;
-        finding.lock = SharedLock(std::move(lock));
-    }
-}
-
 void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
 {
-    AlertSubject* subject = m_subjects.empty() ? nullptr : find(told->database, told->key);
+    AlertSubject* subject = m_subjects.isEmpty() ? nullptr : m_subjects.find(told->database, told->key);
     if (told->state == LockState::Stale) {
         if (subject) {
-            stopAges(*subject, *told, told->verifiedAt);
+            subject->stopAges(*told, told->verifiedAt);
             loseSight(*subject, moment);
         }
         return;
@@ -194,7 +168,7 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
     if (subject) {
         isOtherHolder = subject->lock && !hasSameHolder(*subject->lock, *told);
         if (isOtherHolder)
-            endHold(*subject, -1, &*told);
+            subject->endHold(-1, &*told);
         subject->isCarried = subject->isCarried && !isOtherHolder;
         if (subject->lock && subject->isCarried)
             lock = withEarlierKnowledge(told, *subject->lock);
@@ -207,7 +181,7 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
     for (const qsizetype rule : m_recordRules) {
         const bool holds = !mayBeNone && holdsFor(m_rules[rule], *lock, moment.now);
         if (holds && !subject) {
-            subject = &subjectFor(lock->database, lock->key);
+            subject = &m_subjects.findOrAdd(lock->database, lock->key);
             subject->lock = lock;
             subject->isLive = true;
         }
@@ -215,44 +189,27 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
             follow(*subject, rule, holds, isOtherHolder, moment);
     }
     if (subject)
-        dropIfIdle(*subject);
+        m_subjects.dropIfIdle(*subject);
 }
 
 void AlertJudge::noteRemoved(LockId id, const AlertMoment& moment)
 {
     const SharedLock lock = m_locks.remove(id);
-    AlertSubject* subject = lock && !m_subjects.empty() ? find(lock->database, lock->key) : nullptr;
+    AlertSubject* subject = lock && !m_subjects.isEmpty() ? m_subjects.find(lock->database, lock->key) : nullptr;
     if (!subject)
         return;
     subject->isLive = false;
-    if (isSeen(lock->node))
+    if (m_visibility.isSeen(lock->node))
         endLock(*subject, moment);
     else
         loseSight(*subject, moment);
-}
-
-/// Stops the hold time of the findings about the current hold, except those that are about `nextHolder`.
-void AlertJudge::endHold(AlertSubject& subject, qint64 heldMs, const LockRecord* nextHolder)
-{
-    for (AlertFinding& finding : subject.findings) {
-        if (finding.endedHoldMs || !finding.lock || (nextHolder && hasSameHolder(*finding.lock, *nextHolder)))
-            continue;
-        finding.endedHoldMs = heldMs;
-        // The resolved message repeats the last one, after the findings are gone.
-        for (NoticedLock& lock : finding.group->last.locks) {
-            if (lock.database == subject.database && lock.key == subject.key) {
-                lock.heldMs = heldMs;
-                lock.id = {};
-            }
-        }
-    }
 }
 
 /// Nobody holds it any more.
 void AlertJudge::endLock(AlertSubject& subject, const AlertMoment& moment)
 {
     subject.isLive = false;
-    endHold(subject, -1); // unless an event has reported the ending
+    subject.endHold(-1); // unless an event has reported the ending
     regainSight(subject, moment);
     for (AlertFinding& finding : subject.findings) {
         const AlertRule& rule = m_rules[finding.rule];
@@ -266,7 +223,7 @@ void AlertJudge::endLock(AlertSubject& subject, const AlertMoment& moment)
         lookAt(finding.endsAt);
     }
     end(subject, [](const AlertFinding& finding) { return !finding.isOver(); });
-    dropIfIdle(subject);
+    m_subjects.dropIfIdle(subject);
 }
 
 /// Whether a subject in an unknown state can be evaluated again: its lock is confirmed, or a complete scan lacks it.
@@ -274,7 +231,7 @@ bool AlertJudge::canSettle(const AlertSubject& subject) const
 {
     if (subject.isRule())
         return false;
-    const Sight sight = sightOf(subject.lock ? subject.lock->node : 0);
+    const Sight sight = m_visibility.sightOf(subject.node());
     if (!subject.isLive)
         return sight == Sight::Whole;
     const SharedLock* lock = subject.lock && sight != Sight::None ? m_locks.find(subject.lock->id) : nullptr;
@@ -341,7 +298,7 @@ void AlertJudge::sweep(const AlertMoment& moment)
 
 void AlertJudge::countFor(qsizetype rule, const AlertMoment& moment)
 {
-    if (m_blindness)
+    if (blindness())
         return;
     const AlertRule& by = m_rules[rule];
     const QByteArray name = by.name.toUtf8();
@@ -349,16 +306,16 @@ void AlertJudge::countFor(qsizetype rule, const AlertMoment& moment)
     m_locks.each(
         [&](const SharedLock& lock) { count += !isPossible(*lock) && by.filter.accepts(*lock, moment.now) ? 1 : 0; });
     const bool holds = by.condition == AlertCondition::MoreThan ? count > by.number : count < by.number;
-    AlertSubject* subject = find(AlertSubject::countingDatabase, name);
+    AlertSubject* subject = m_subjects.find(AlertSubject::countingDatabase, name);
     if (!subject && !holds)
         return;
     if (!subject)
-        subject = &subjectFor(AlertSubject::countingDatabase, name);
+        subject = &m_subjects.findOrAdd(AlertSubject::countingDatabase, name);
     regainSight(*subject, moment);
     subject->count = count;
     subject->isLive = true;
     follow(*subject, rule, holds, false, moment);
-    dropIfIdle(*subject);
+    m_subjects.dropIfIdle(*subject);
 }
 
 /// True where nothing is left to tell of it.
@@ -366,11 +323,11 @@ bool AlertJudge::advance(AlertSubject& subject, const AlertMoment& moment)
 {
     if (subject.unknownSince)
         return false;
-    if (subject.isRule() || isSeen(subject.lock ? subject.lock->node : 0))
+    if (subject.isRule() || m_visibility.isSeen(subject.node()))
         end(subject, [&moment](const AlertFinding& finding) { return finding.endsAt <= moment.now; });
     for (AlertFinding& finding : subject.findings) {
         if (!finding.isReady && !finding.isOver() && finding.readyAt <= moment.now)
-            makeReady(subject, finding, moment);
+            m_grouper.makeReady(subject, finding, moment);
         const SteadyTime next = finding.isReady || finding.isOver() ? finding.endsAt : finding.readyAt;
         if (next > moment.now)
             lookAt(next);
@@ -386,13 +343,96 @@ void AlertJudge::advance(const AlertMoment& moment)
             idle.push_back(&subject);
     }
     for (AlertSubject* subject : idle)
-        dropIfIdle(*subject);
+        m_subjects.dropIfIdle(*subject);
+}
+
+void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment)
+{
+    m_locks.noteStatus(status);
+    const ServerVisibility::Change change = m_visibility.take(status, moment);
+    m_grouper.upheavals().noteStatus(status, m_visibility, moment);
+    m_changes += change.ofBlindness ? 1 : 0;
+    if (change.ofBlindness && !blindness()) {
+        m_countsChanged = true;
+        lookAt(moment.now);
+    }
+    if (!change.ofSight)
+        return;
+    m_isSettleDue = true;
+    for (auto& [name, subject] : m_subjects) {
+        const bool isHidden
+            = subject.isRule() ? blindness().has_value() : m_visibility.sightOf(subject.node()) == Sight::None;
+        // The watch marks its locks as unconfirmed only when it gives the connection up, several seconds later.
+        if (isHidden && subject.lock && !subject.unknownSince && status.silentSince)
+            subject.stopAges(*subject.lock, *status.silentSince);
+        if (isHidden)
+            loseSight(subject, moment);
+    }
+}
+
+// What was known of a lock stays as it was until it is seen again.
+void AlertJudge::loseSight(AlertSubject& subject, const AlertMoment& moment)
+{
+    m_isSettleDue = m_isSettleDue || canSettle(subject);
+    if (subject.unknownSince)
+        return;
+    subject.unknownSince = moment.now;
+    for (const AlertFinding& finding : subject.findings)
+        finding.group->isChanged = true;
+}
+
+void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
+{
+    if (!subject.unknownSince)
+        return;
+    const SteadyTime::duration unknown = moment.now - *subject.unknownSince;
+    subject.unknownSince.reset();
+    for (AlertFinding& finding : subject.findings) {
+        if (!finding.isReady)
+            finding.readyAt += unknown;
+        lookAt(finding.isReady ? finding.endsAt : finding.readyAt);
+        finding.group->isChanged = true;
+    }
+}
+
+void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
+{
+    if (AlertSubject* subject
+        = !m_subjects.isEmpty() && holdEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr)
+        subject->endHold(endedHoldMs(event, m_locks, moment));
+    if (isLoss(event))
+        m_grouper.upheavals().noteLoss(event, m_locks.status().nodeName(event.node), moment);
+    for (const LockIncident& incident : m_incidents.take(event, m_locks, moment))
+        addIncident(incident, moment);
+}
+
+void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& moment)
+{
+    const SharedLock& lock = incident.lock;
+    for (qsizetype i = 0; i < m_rules.size(); ++i) {
+        const AlertRule& rule = m_rules[i];
+        const bool isTooFew = incident.condition == AlertCondition::LeaseExpired && incident.occurrences < rule.number;
+        if (!rule.isOn || isTooFew || rule.condition != incident.condition || !rule.filter.accepts(*lock, moment.now))
+            continue;
+        AlertSubject& subject = m_subjects.findOrAdd(lock->database, lock->key);
+        if (!subject.lock)
+            subject.lock = lock;
+        AlertFinding finding { i, moment.wallMs, moment.now, moment.now + std::max<Milliseconds>(rule.keep, 1min) };
+        finding.isReady = true;
+        finding.evidence = incident.evidence;
+        finding.lock = lock;
+        finding.endedHoldMs = incident.endedHoldMs;
+        if (AlertFinding* found = subject.find(i))
+            m_grouper.repeat(subject, *found, std::move(finding), moment);
+        else
+            begin(subject, std::move(finding), moment);
+    }
 }
 
 QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment)
 {
     // The events of a first scan say nothing that its locks do not.
-    if (delta.eventsDropped > 0 && m_hasStatus && !m_blindness) {
+    if (delta.eventsDropped > 0 && m_visibility.seesAll()) {
         m_eventsDroppedUntil = moment.now + std::chrono::minutes(5);
         ++m_changes;
     }
@@ -421,6 +461,83 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     m_countsChanged = m_countsChanged || delta.reset || !delta.removed.empty() || !delta.changed.empty();
     lookAt(nextSweep());
     return look(moment);
+}
+
+QList<Notice> AlertJudge::look(const AlertMoment& moment)
+{
+    if (moment.now >= nextLook()) {
+        m_nextLook = SteadyTime::max();
+        if (moment.now >= nextSweep())
+            sweep(moment);
+        lookAt(nextSweep());
+        advance(moment);
+        m_mayAdvanceAt = moment.now + std::chrono::microseconds(10 * m_subjects.size()); // some percent of a core
+    }
+    QList<Notice> told = m_grouper.review(m_locks, moment);
+    told += m_visibilityAlerts.review(watch(), moment);
+    lookAt(std::min(m_grouper.nextReview(), m_visibilityAlerts.nextReview()));
+    return told;
+}
+
+QList<Notice> AlertJudge::notices(const AlertMoment& moment) const
+{
+    QList<Notice> notices = m_visibilityAlerts.notices(watch(), moment, true);
+    for (const AlertGroup& group : m_grouper.groups())
+        notices += m_grouper.noticeOf(group, m_locks.status(), moment);
+    const auto rank = [](const Notice& notice) {
+        return notice.state == NoticeState::CannotTell ? 0
+            : notice.state == NoticeState::Firing      ? 1
+            : notice.state == NoticeState::Pending     ? 2
+                                                       : 3;
+    };
+    std::stable_sort(notices.begin(), notices.end(), [&](const Notice& one, const Notice& other) {
+        return std::pair(rank(one), -one.changedMs) < std::pair(rank(other), -other.changedMs);
+    });
+    return notices;
+}
+
+QList<Notice> AlertJudge::activeNotices(const AlertMoment& moment) const
+{
+    return m_visibilityAlerts.notices(watch(), moment, false) + m_grouper.activeNotices(m_locks.status(), moment);
+}
+
+AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
+{
+    if (!m_visibility.seesAll())
+        return { coverageOf(m_locks.status()), {} };
+    return alertRemarksOf(m_locks, m_subjects, m_setting.target, moment.now < m_eventsDroppedUntil, moment);
+}
+
+QHash<QString, qint64> AlertJudge::firingByRule() const
+{
+    QHash<QString, qint64> counts;
+    for (const auto& [name, subject] : m_subjects) {
+        for (const AlertFinding& finding : subject.findings) {
+            if (finding.isReady)
+                ++counts[m_rules[finding.rule].name];
+        }
+    }
+    return counts;
+}
+
+QByteArray AlertJudge::memory(const AlertMoment& moment) const
+{
+    return alertMemoryJson(m_grouper, m_subjects, m_rules, m_visibilityAlerts.memory(), m_locks.status(), moment);
+}
+
+void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
+{
+    AlertMemory earlier = alertMemoryFrom(memory, m_rules, moment);
+    m_grouper.restore(std::move(earlier.groups));
+    for (AlertSubject& kept : earlier.subjects) {
+        if (kept.findings.empty() || m_subjects.contains(kept.database, kept.key))
+            continue;
+        AlertSubject& subject = m_subjects.findOrAdd(kept.database, kept.key);
+        subject = std::move(kept);
+        m_grouper.restoreMember(subject, moment);
+    }
+    m_isSettleDue = !m_subjects.isEmpty();
+    m_visibilityAlerts.remember(earlier.visibility, moment);
 }
 
 } // namespace lockscope

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/alertjudge.h"
+#include "alerts/alertmemory.h"
 
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
@@ -7,8 +7,6 @@
 #include "recording/recordedlock.h"
 
 #include <QJsonArray>
-
-// What a judge leaves to the next one. Times are lengths of time: a clock that was set in between changes none of them.
 
 namespace lockscope {
 
@@ -135,18 +133,58 @@ SharedLock lockFromMemory(const QJsonObject& json, qint32 database, const QByteA
     return SharedLock(std::move(record));
 }
 
+AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertGroup*>& groups,
+    const QList<AlertRule>& rules, const AlertMoment& moment)
+{
+    const QString lockName = QStringLiteral("lock");
+    const QString groupName = QStringLiteral("group");
+    AlertSubject subject { qint32(numberIn(json, "db")), bytesIn(json, "key") };
+    subject.count = numberIn(json, "count");
+    subject.isCarried = true;
+    subject.unknownSince = moment.now;
+    if (json.contains(lockName))
+        subject.lock = lockFromMemory(json.value(lockName).toObject(), subject.database, subject.key, moment);
+    for (const QJsonValue& found : json.value(QStringLiteral("findings")).toArray()) {
+        const QJsonObject kept = found.toObject();
+        const QString name = kept.value(QStringLiteral("rule")).toString();
+        const auto rule = std::find_if(
+            rules.cbegin(), rules.cend(), [&name](const AlertRule& one) { return one.isOn && one.name == name; });
+        // Earlier versions had one group for all findings of a lock.
+        const qint64 group = kept.value(groupName).toInteger(json.value(groupName).toInteger(-1));
+        if (rule == rules.cend() || group < 0 || group >= std::ssize(groups))
+            continue;
+        AlertFinding finding { rule - rules.cbegin(), momentFromJson(kept.value(QStringLiteral("since"))),
+            moment.now + Milliseconds(numberIn(kept, "ready_ms")) };
+        if (const qint64 ends = numberIn(kept, "ends_ms"); ends >= 0)
+            finding.endsAt = moment.now + Milliseconds(ends);
+        finding.fewestWaiters = qint32(numberIn(kept, "waiters"));
+        finding.isReady = kept.value(QStringLiteral("ready")).toBool();
+        finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool(groups[size_t(group)]->isTold);
+        finding.evidence = kept.value(QStringLiteral("evidence")).toString();
+        if (kept.contains(QStringLiteral("ended_hold_ms")))
+            finding.endedHoldMs = numberIn(kept, "ended_hold_ms");
+        finding.lock = kept.contains(lockName)
+            ? lockFromMemory(kept.value(lockName).toObject(), subject.database, subject.key, moment)
+            : subject.lock;
+        finding.group = groups[size_t(group)];
+        subject.findings.push_back(finding);
+    }
+    return subject;
+}
+
 } // namespace
 
-QByteArray AlertJudge::memory(const AlertMoment& moment) const
+QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& subjects, const QList<AlertRule>& rules,
+    const VisibilityAlerts::Memory& visibility, const WatchStatus& status, const AlertMoment& moment)
 {
     MemoryWriter to(moment);
     JsonWriter& json = to.json;
     json.beginObject();
     json.beginArray("groups");
     QHash<const AlertGroup*, qint64> numbers;
-    for (const AlertGroup& group : m_groups) {
+    for (const AlertGroup& group : grouper.groups()) {
         numbers.insert(&group, numbers.size());
-        Notice last = noticeOf(group, moment);
+        Notice last = grouper.noticeOf(group, status, moment);
         last.state = group.state;
         json.beginObject();
         json.field("cause", qint64(group.cause.kind));
@@ -163,7 +201,7 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
     }
     json.endArray();
     json.beginArray("subjects");
-    for (const auto& [name, subject] : m_subjects) {
+    for (const auto& [name, subject] : subjects) {
         // What is not known now has stopped the time of what waits for its time.
         const SteadyTime known = subject.unknownSince.value_or(moment.now);
         json.beginObject();
@@ -175,7 +213,7 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
         json.beginArray("findings");
         for (const AlertFinding& finding : subject.findings) {
             json.beginObject();
-            json.field("rule", m_rules[finding.rule].name);
+            json.field("rule", rules[finding.rule].name);
             writeMoment(json, "since", finding.sinceMs);
             json.field("ready", finding.isReady);
             json.field("announced", finding.isAnnounced);
@@ -194,22 +232,23 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
         json.endObject();
     }
     json.endArray();
-    if (m_hidden && m_hidden->isTold) {
-        json.field("hidden", m_hidden->why);
-        json.field("hidden_since_ms", m_hidden->sinceMs);
+    if (!visibility.hiddenWhy.isEmpty()) {
+        json.field("hidden", visibility.hiddenWhy);
+        json.field("hidden_since_ms", visibility.hiddenSinceMs);
     }
-    json.field("blind", m_blindId);
-    writeMoment(json, "blind_since", m_blindSinceMs);
+    json.field("blind", visibility.outageId);
+    writeMoment(json, "blind_since", visibility.outageSinceMs);
     json.endObject();
     return json.take();
 }
 
-void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
+AlertMemory alertMemoryFrom(const QJsonObject& memory, const QList<AlertRule>& rules, const AlertMoment& moment)
 {
+    AlertMemory found;
     std::vector<AlertGroup*> groups;
     for (const QJsonValue& value : memory.value(QStringLiteral("groups")).toArray()) {
         const QJsonObject json = value.toObject();
-        AlertGroup& group = m_groups.emplace_back();
+        AlertGroup& group = found.groups.emplace_back();
         group.cause = { AlertCause::Kind(std::clamp<qint64>(numberIn(json, "cause"), 0, int(AlertCause::Kind::Crowd))),
             json.value(QStringLiteral("name")).toString() };
         group.last = noticeFromJson(json.value(QStringLiteral("notice")).toObject());
@@ -221,62 +260,15 @@ void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
         group.lastJoined = moment.now - Milliseconds(numberIn(json, "joined_ms"));
         group.endedAt = moment.now - Milliseconds(numberIn(json, "ended_ms"));
         group.lastMembers = size_t(group.last.keyCount);
-        group.isChanged = true; // perhaps its rule is gone
-        if (group.state == NoticeState::Pending)
-            m_pending.insert(group.cause, &group);
-        else if (group.state == NoticeState::Firing && !m_firing.contains(group.cause)) // the newest comes first
-            m_firing.insert(group.cause, &group);
         groups.push_back(&group);
     }
     for (const QJsonValue& value : memory.value(QStringLiteral("subjects")).toArray())
-        rememberSubject(value.toObject(), groups, moment);
-    m_isSettleDue = !m_subjects.empty();
-    if (const QString why = memory.value(QStringLiteral("hidden")).toString(); !why.isEmpty())
-        m_hidden = HiddenLocks { numberIn(memory, "hidden_since_ms"), why, moment.now, noDeadline, true };
-    m_blindId = memory.value(QStringLiteral("blind")).toString();
-    m_blindSinceMs = momentFromJson(memory.value(QStringLiteral("blind_since")));
-}
-
-void AlertJudge::rememberSubject(
-    const QJsonObject& json, const std::vector<AlertGroup*>& groups, const AlertMoment& moment)
-{
-    const QString lockName = QStringLiteral("lock");
-    const QString groupName = QStringLiteral("group");
-    AlertSubject& subject = subjectFor(qint32(numberIn(json, "db")), bytesIn(json, "key"));
-    subject.count = numberIn(json, "count");
-    subject.isCarried = true;
-    subject.unknownSince = moment.now;
-    if (json.contains(lockName))
-        subject.lock = lockFromMemory(json.value(lockName).toObject(), subject.database, subject.key, moment);
-    for (const QJsonValue& found : json.value(QStringLiteral("findings")).toArray()) {
-        const QJsonObject kept = found.toObject();
-        const QString name = kept.value(QStringLiteral("rule")).toString();
-        const auto rule = std::find_if(
-            m_rules.cbegin(), m_rules.cend(), [&name](const AlertRule& one) { return one.isOn && one.name == name; });
-        // Earlier versions had one group for all findings of a lock.
-        const qint64 group = kept.value(groupName).toInteger(json.value(groupName).toInteger(-1));
-        if (rule == m_rules.cend() || group < 0 || group >= std::ssize(groups))
-            continue;
-        AlertFinding finding { rule - m_rules.cbegin(), momentFromJson(kept.value(QStringLiteral("since"))),
-            moment.now + Milliseconds(numberIn(kept, "ready_ms")) };
-        if (const qint64 ends = numberIn(kept, "ends_ms"); ends >= 0)
-            finding.endsAt = moment.now + Milliseconds(ends);
-        finding.fewestWaiters = qint32(numberIn(kept, "waiters"));
-        finding.isReady = kept.value(QStringLiteral("ready")).toBool();
-        finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool(groups[size_t(group)]->isTold);
-        finding.evidence = kept.value(QStringLiteral("evidence")).toString();
-        if (kept.contains(QStringLiteral("ended_hold_ms")))
-            finding.endedHoldMs = numberIn(kept, "ended_hold_ms");
-        finding.lock = kept.contains(lockName)
-            ? lockFromMemory(kept.value(lockName).toObject(), subject.database, subject.key, moment)
-            : subject.lock;
-        subject.findings.push_back(finding);
-        AlertGroup& his = *groups[size_t(group)];
-        const SteadyTime joined = his.lastJoined;
-        enter(his, subject, subject.findings.back(), moment);
-        his.lastJoined = joined;
-    }
-    dropIfIdle(subject);
+        found.subjects.push_back(subjectFromMemory(value.toObject(), groups, rules, moment));
+    found.visibility = { .outageId = memory.value(QStringLiteral("blind")).toString(),
+        .outageSinceMs = momentFromJson(memory.value(QStringLiteral("blind_since"))),
+        .hiddenWhy = memory.value(QStringLiteral("hidden")).toString(),
+        .hiddenSinceMs = numberIn(memory, "hidden_since_ms") };
+    return found;
 }
 
 } // namespace lockscope

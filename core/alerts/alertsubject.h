@@ -5,6 +5,7 @@
 
 #include <QHash>
 
+#include <unordered_map>
 #include <unordered_set>
 
 namespace lockscope {
@@ -47,6 +48,47 @@ struct AlertSubject {
             findings.begin(), findings.end(), [rule](const AlertFinding& finding) { return finding.rule == rule; });
         return found == findings.end() ? nullptr : &*found;
     }
+    [[nodiscard]] quint16 node() const { return lock ? lock->node : 0; }
+    /// Makes the ages in messages about the hold of `unconfirmed` stop at `confirmedAt`.
+    void stopAges(const LockRecord& unconfirmed, SteadyTime confirmedAt);
+    /// Stops the hold time of the findings about the current hold, except those that are about `nextHolder`.
+    void endHold(qint64 heldMs, const LockRecord* nextHolder = nullptr);
+};
+
+/// The subjects of one judge, by database and key. A subject keeps its address until it is dropped.
+class AlertSubjects {
+public:
+    // Every changed lock is looked up and few are subjects, so most lookups should end at an empty bucket.
+    AlertSubjects() { m_subjects.max_load_factor(0.25F); }
+
+    [[nodiscard]] bool isEmpty() const { return m_subjects.empty(); }
+    [[nodiscard]] size_t size() const { return m_subjects.size(); }
+    [[nodiscard]] bool contains(qint32 database, const QByteArray& key) const
+    {
+        return m_subjects.contains({ database, key });
+    }
+    [[nodiscard]] AlertSubject* find(qint32 database, const QByteArray& key);
+    AlertSubject& findOrAdd(qint32 database, const QByteArray& key);
+    /// Destroys the subject if it has no findings.
+    void dropIfIdle(AlertSubject& subject);
+
+    [[nodiscard]] auto begin() { return m_subjects.begin(); }
+    [[nodiscard]] auto end() { return m_subjects.end(); }
+    [[nodiscard]] auto begin() const { return m_subjects.begin(); }
+    [[nodiscard]] auto end() const { return m_subjects.end(); }
+
+private:
+    struct SubjectName {
+        qint32 database = 0;
+        QByteArray key;
+        friend bool operator==(const SubjectName&, const SubjectName&) = default;
+    };
+    struct SubjectHash {
+        // Not noexcept, so that libstdc++ stores each hash. Otherwise a lookup reads and hashes other subjects' keys.
+        size_t operator()(const SubjectName& name) const { return qHash(name.key, size_t(name.database)); }
+    };
+
+    std::unordered_map<SubjectName, AlertSubject, SubjectHash> m_subjects;
 };
 
 /// What locks in trouble have in common.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/alertjudge.h"
+#include "alerts/alertsetting.h"
+#include "alerts/alertsubject.h"
+#include "locks/changes/lockdelta.h"
 
 namespace lockscope {
 

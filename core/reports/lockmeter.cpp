@@ -212,13 +212,12 @@ void LockMeter::writeWatch(MetricsWriter& writer) const
 /// Of an operator's rules he knows the names himself: only here a label may say which keys are meant.
 void LockMeter::writeAlerts(MetricsWriter& writer, const AlertJudge& judge)
 {
-    const QList<qint64> firing = judge.firingByRule();
+    const QHash<QString, qint64> firing = judge.firingByRule();
     writer.begin(Kind::Gauge, "lockscope_alert_locks", "Locks for which an alert rule fires.");
-    for (qsizetype i = 0; i < firing.size(); ++i) {
-        const AlertRule& rule = judge.rules()[i];
+    for (const AlertRule& rule : judge.rules()) {
         const QLatin1StringView severity = alertSeverityName(rule.severity);
         if (rule.isOn)
-            writer.sample(double(firing[i]),
+            writer.sample(double(firing.value(rule.name)),
                 { { "rule", rule.name.toUtf8() }, { "severity", { severity.data(), severity.size() } } });
     }
 }

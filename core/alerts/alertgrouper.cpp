@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/alertjudge.h"
+#include "alerts/alertgrouper.h"
 
-#include "alerts/alerttext.h"
 #include "alerts/noticetext.h"
 
 #include <QCryptographicHash>
 
 #include <algorithm>
-
-// How the judge makes one notice of what has one cause, and when it is told.
 
 namespace lockscope {
 
@@ -20,12 +17,8 @@ using namespace std::chrono_literals;
 constexpr auto gatherTime = 3s;
 /// What comes later than this after the last one is news, whatever its cause.
 constexpr auto joinTime = 2min;
-/// A server that is away for less is not worth waking anybody.
-constexpr auto blindPatience = 1min;
 /// Messages about joined locks back off up to this interval.
 constexpr Milliseconds longestAnnouncePause = 1min;
-/// Clients that a restart or failover has disconnected show it within this time.
-constexpr Milliseconds disconnectShowsWithin = 1min;
 constexpr auto resolvedIsShown = 1h;
 constexpr size_t mostResolved = 100;
 /// So many holders in trouble at a time have something else in common.
@@ -41,39 +34,20 @@ bool isAnnouncedIn(const AlertGroup& group, const AlertSubject& subject)
 
 } // namespace
 
-/// Coincidence in time is not enough: a wrong cause misleads the operator and takes the lock out of its own alert.
-bool AlertJudge::canExplain(const Upheaval& upheaval, const AlertFinding& finding) const
-{
-    switch (m_rules[finding.rule].condition) {
-    case AlertCondition::Lost:
-    case AlertCondition::FenceBack: // the counter can be lost like any other key
-        return true;
-    case AlertCondition::HolderGone:
-    case AlertCondition::RenewalsMissed: {
-        const Milliseconds delay(finding.sinceMs - upheaval.noticed.wallMs);
-        return (upheaval.cause == LossCause::Restart || upheaval.cause == LossCause::Failover)
-            && finding.lock->heldSince() <= upheaval.noticed.now && delay >= 0ms && delay <= disconnectShowsWithin;
-    }
-    default:
-        return false;
-    }
-}
-
-AlertCause AlertJudge::causeOf(
+AlertCause AlertGrouper::causeOf(
     const AlertSubject& subject, const AlertFinding& finding, const AlertMoment& moment) const
 {
     const QString rule = m_rules[finding.rule].name;
     if (subject.isRule() || !finding.lock)
         return { AlertCause::Kind::Rule, rule };
-    const auto upheaval = m_upheavals.constFind(finding.lock->node);
-    if (upheaval != m_upheavals.constEnd() && upheaval->until > moment.now && canExplain(*upheaval, finding))
-        return { AlertCause::Kind::Server, upheaval->text };
+    if (QString upheaval = m_upheavals.causeOf(m_rules[finding.rule].condition, finding, moment); !upheaval.isEmpty())
+        return { AlertCause::Kind::Server, std::move(upheaval) };
     const QString holder = whoHolds(*finding.lock);
     return holder.isEmpty() ? AlertCause { AlertCause::Kind::Rule, rule }
                             : AlertCause { AlertCause::Kind::Holder, holder };
 }
 
-AlertGroup& AlertJudge::newGroup(const AlertCause& cause, const AlertMoment& moment)
+AlertGroup& AlertGrouper::newGroup(const AlertCause& cause, const AlertMoment& moment)
 {
     AlertGroup& group = m_groups.emplace_front();
     group.cause = cause;
@@ -86,7 +60,7 @@ AlertGroup& AlertJudge::newGroup(const AlertCause& cause, const AlertMoment& mom
 }
 
 /// The notice of this cause that people have just been told of; null: what comes now is news.
-AlertGroup* AlertJudge::toldLately(
+AlertGroup* AlertGrouper::toldLately(
     const AlertSubject& subject, const AlertCause& cause, const AlertMoment& moment) const
 {
     const auto isRecent
@@ -97,7 +71,7 @@ AlertGroup* AlertJudge::toldLately(
     return cause.kind != AlertCause::Kind::Server && !subject.isRule() && isRecent(crowd) ? crowd : nullptr;
 }
 
-void AlertJudge::join(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
+void AlertGrouper::join(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
 {
     const AlertCause cause = causeOf(subject, finding, moment);
     AlertGroup* group = finding.isReady ? toldLately(subject, cause, moment) : nullptr;
@@ -106,7 +80,7 @@ void AlertJudge::join(AlertSubject& subject, AlertFinding& finding, const AlertM
     enter(group ? *group : newGroup(cause, moment), subject, finding, moment);
 }
 
-void AlertJudge::enter(AlertGroup& group, AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
+void AlertGrouper::enter(AlertGroup& group, AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
 {
     finding.group = &group;
     group.members.insert(&subject);
@@ -115,7 +89,7 @@ void AlertJudge::enter(AlertGroup& group, AlertSubject& subject, AlertFinding& f
         countReady(finding, moment);
 }
 
-void AlertJudge::countReady(const AlertFinding& finding, const AlertMoment& moment)
+void AlertGrouper::countReady(const AlertFinding& finding, const AlertMoment& moment)
 {
     AlertGroup& group = *finding.group;
     group.isChanged = true;
@@ -126,7 +100,7 @@ void AlertJudge::countReady(const AlertFinding& finding, const AlertMoment& mome
     group.gravest = std::max(group.gravest, m_rules[finding.rule].severity);
 }
 
-void AlertJudge::leave(AlertSubject& subject, AlertFinding& finding)
+void AlertGrouper::leave(AlertSubject& subject, AlertFinding& finding)
 {
     AlertGroup& group = *std::exchange(finding.group, nullptr);
     group.isChanged = true;
@@ -137,7 +111,7 @@ void AlertJudge::leave(AlertSubject& subject, AlertFinding& finding)
         group.members.erase(&subject);
 }
 
-void AlertJudge::makeReady(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
+void AlertGrouper::makeReady(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
 {
     AlertGroup* told = toldLately(subject, finding.group->cause, moment);
     if (!told || told == finding.group) {
@@ -149,8 +123,24 @@ void AlertJudge::makeReady(AlertSubject& subject, AlertFinding& finding, const A
     enter(*told, subject, finding, moment);
 }
 
+void AlertGrouper::repeat(AlertSubject& subject, AlertFinding& finding, AlertFinding incident, const AlertMoment& moment)
+{
+    const AlertCause cause = causeOf(subject, incident, moment);
+    const AlertCause& before = finding.group->cause;
+    if (cause != before && (cause.kind == AlertCause::Kind::Server || before.kind == AlertCause::Kind::Server)) {
+        leave(subject, finding);
+        finding = std::move(incident);
+        return join(subject, finding, moment);
+    }
+    incident.sinceMs = finding.sinceMs;
+    incident.isAnnounced = finding.isAnnounced;
+    incident.group = finding.group;
+    incident.group->isChanged = true;
+    finding = std::move(incident);
+}
+
 /// Where many holders get into trouble at a time, that is one notice and not one for each of them.
-void AlertJudge::gatherCrowd(const AlertMoment& moment)
+void AlertGrouper::gatherCrowd(const AlertMoment& moment)
 {
     std::vector<AlertGroup*> waiting;
     int told = 0;
@@ -181,7 +171,7 @@ void AlertJudge::gatherCrowd(const AlertMoment& moment)
     }
 }
 
-void AlertJudge::setSilences(const QList<Silence>& silences)
+void AlertGrouper::setSilences(const QList<Silence>& silences)
 {
     m_silences.clear();
     for (const Silence& silence : silences)
@@ -190,7 +180,7 @@ void AlertJudge::setSilences(const QList<Silence>& silences)
         group.hasUnannounced = true; // a lock that joined under a silence may no longer be covered
 }
 
-const Silence* AlertJudge::silenceOf(
+const Silence* AlertGrouper::silenceOf(
     const AlertSubject& subject, const AlertFinding& finding, const AlertMoment& moment) const
 {
     const auto found = std::find_if(m_silences.begin(), m_silences.end(), [&](const ReadSilence& one) {
@@ -201,7 +191,7 @@ const Silence* AlertJudge::silenceOf(
     return found == m_silences.end() ? nullptr : &found->silence;
 }
 
-Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment, bool namesJoined) const
+Notice AlertGrouper::noticeOf(const AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, bool namesJoined) const
 {
     Notice notice = group.last;
     notice.state = group.state;
@@ -225,7 +215,7 @@ Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment, 
                 firstToEnd = silence;
         }
     }
-    notice = noticeInWords(group.cause, std::move(troubles), m_rules, m_setting, m_locks.status(), moment);
+    notice = noticeInWords(group.cause, std::move(troubles), m_rules, m_setting, status, moment);
     notice.id = group.last.id;
     notice.sinceMs = group.last.sinceMs;
     notice.changedMs = group.last.changedMs;
@@ -236,7 +226,7 @@ Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment, 
 }
 
 /// Whether it does from now on, or did already.
-bool AlertJudge::fires(AlertGroup& group, const AlertMoment& moment)
+bool AlertGrouper::fires(AlertGroup& group, const AlertMoment& moment)
 {
     if (group.state != NoticeState::Pending)
         return true;
@@ -268,7 +258,7 @@ bool AlertJudge::fires(AlertGroup& group, const AlertMoment& moment)
     return true;
 }
 
-void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told)
+void AlertGrouper::resolve(AlertGroup& group, const LockMirror& locks, const AlertMoment& moment, QList<Notice>& told)
 {
     group.state = group.last.state = NoticeState::Resolved;
     if (m_firing.value(group.cause) == &group)
@@ -278,7 +268,7 @@ void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Not
     group.last.trace.clear();
     group.last.joined.clear();
     for (NoticedLock& lock : group.last.locks) {
-        if (lock.id.isValid() && !m_locks.find(lock.id)) // it ended after it had left the alert
+        if (lock.id.isValid() && !locks.find(lock.id)) // it ended after it had left the alert
             lock.heldMs = -1;
     }
     group.endedAt = moment.now;
@@ -293,7 +283,7 @@ void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Not
 }
 
 /// Whether a lock that is not silenced has joined since the last message, and the next message is due.
-bool AlertJudge::hasJoinedLocks(AlertGroup& group, const AlertMoment& moment)
+bool AlertGrouper::hasJoinedLocks(AlertGroup& group, const AlertMoment& moment)
 {
     if (!group.isTold || !group.hasUnannounced)
         return false;
@@ -318,7 +308,7 @@ bool AlertJudge::hasJoinedLocks(AlertGroup& group, const AlertMoment& moment)
     return false;
 }
 
-void AlertJudge::markAnnounced(AlertGroup& group, const AlertMoment& moment)
+void AlertGrouper::markAnnounced(AlertGroup& group, const AlertMoment& moment)
 {
     group.hasUnannounced = false;
     for (AlertSubject* subject : group.members) {
@@ -337,7 +327,7 @@ void AlertJudge::markAnnounced(AlertGroup& group, const AlertMoment& moment)
 }
 
 /// Sends the alert when it fires, when its severity rises, and when locks join it.
-void AlertJudge::tell(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told)
+void AlertGrouper::tell(AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, QList<Notice>& told)
 {
     const bool hasJoined = hasJoinedLocks(group, moment);
     if (group.isTold && !hasJoined && group.gravest <= group.toldAs.severity
@@ -345,7 +335,7 @@ void AlertJudge::tell(AlertGroup& group, const AlertMoment& moment, QList<Notice
         return;
     if (moment.now < group.nextWords)
         return lookAt(group.nextWords);
-    group.last = noticeOf(group, moment, hasJoined);
+    group.last = noticeOf(group, status, moment, hasJoined);
     group.lastMembers = group.members.size();
     group.nextWords = moment.now + restOfWords * qint64(group.lastMembers);
     const bool isGraver = !group.isTold || group.last.severity > group.toldAs.severity;
@@ -365,7 +355,7 @@ void AlertJudge::tell(AlertGroup& group, const AlertMoment& moment, QList<Notice
 }
 
 /// Only what has to wait for its time: the others fire at once.
-void AlertJudge::tellPending(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told) const
+void AlertGrouper::tellPending(AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, QList<Notice>& told) const
 {
     const auto isWaiting = [&](const AlertSubject* subject) {
         return std::any_of(subject->findings.begin(), subject->findings.end(),
@@ -373,80 +363,29 @@ void AlertJudge::tellPending(AlertGroup& group, const AlertMoment& moment, QList
     };
     if (group.isPendingTold || group.ready > 0 || std::none_of(group.members.begin(), group.members.end(), isWaiting))
         return;
-    const Notice pending = noticeOf(group, moment);
+    const Notice pending = noticeOf(group, status, moment);
     if (pending.state != NoticeState::Pending || pending.silenced)
         return;
     group.isPendingTold = true;
     told += pending;
 }
 
-void AlertJudge::review(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told)
+void AlertGrouper::review(AlertGroup& group, const LockMirror& locks, const AlertMoment& moment, QList<Notice>& told)
 {
     m_changes += std::exchange(group.isChanged, false) ? 1 : 0;
     if (!fires(group, moment)) {
         if (m_tellsPending)
-            tellPending(group, moment, told);
+            tellPending(group, locks.status(), moment, told);
     } else if (group.state == NoticeState::Firing && group.members.empty()) {
-        resolve(group, moment, told);
+        resolve(group, locks, moment, told);
     } else if (group.state == NoticeState::Firing) {
-        tell(group, moment, told);
+        tell(group, locks.status(), moment, told);
     }
 }
 
-Notice AlertJudge::blindNotice(const AlertMoment& moment) const
+QList<Notice> AlertGrouper::review(const LockMirror& locks, const AlertMoment& moment)
 {
-    Notice notice;
-    notice.id = m_blindId;
-    notice.rule = QStringLiteral("blind");
-    notice.rules = { notice.rule };
-    // As grave as the worst that cannot be told meanwhile.
-    notice.severity = AlertSeverity::Info;
-    for (const AlertRule& rule : m_rules)
-        notice.severity = rule.isOn ? std::max(notice.severity, rule.severity) : notice.severity;
-    notice.state = m_blindness ? NoticeState::CannotTell : NoticeState::Resolved;
-    notice.server = m_setting.server;
-    notice.sinceMs = m_blindness ? m_blindness->sinceMs : m_blindSinceMs;
-    notice.changedMs = m_blindness ? notice.sinceMs : moment.wallMs;
-    const bool isPartial = std::count(m_sight.begin(), m_sight.end(), Sight::Whole) > 0;
-    notice.cause = AlertText::tr("Locks are visible again");
-    if (m_blindness)
-        notice.cause
-            = (isPartial ? AlertText::tr("Some locks are not visible: %1") : AlertText::tr("Lock state is unknown: %1"))
-                  .arg(m_blindness->why);
-    notice.evidence = AlertText::tr("Alerting is paused for unreachable locks.");
-    notice.look = SuggestedCommand("doctor").text(m_setting.target.orNode(m_locks.status().nodeName(0)));
-    return notice;
-}
-
-/// That nobody can tell has to be told, too.
-void AlertJudge::tellBlindness(const AlertMoment& moment, QList<Notice>& told)
-{
-    if (!m_blindness) {
-        if (!m_blindId.isEmpty() && m_hasStatus)
-            told += blindNotice(moment);
-        if (m_hasStatus)
-            m_blindId.clear();
-        return;
-    }
-    if (!m_blindId.isEmpty() || m_blindCountsFrom == noDeadline)
-        return;
-    if (moment.now < m_blindCountsFrom + blindPatience)
-        return lookAt(m_blindCountsFrom + blindPatience);
-    m_blindSinceMs = m_blindness->sinceMs;
-    m_blindId = QStringLiteral("blind-") + QString::number(m_blindSinceMs, 36);
-    told += blindNotice(moment);
-}
-
-QList<Notice> AlertJudge::look(const AlertMoment& moment)
-{
-    if (moment.now >= nextLook()) {
-        m_nextLook = SteadyTime::max();
-        if (moment.now >= nextSweep())
-            sweep(moment);
-        lookAt(nextSweep());
-        advance(moment);
-        m_mayAdvanceAt = moment.now + std::chrono::microseconds(10 * m_subjects.size()); // some percent of a core
-    }
+    m_nextReview = SteadyTime::max();
     gatherCrowd(moment);
     QList<Notice> told;
     size_t resolved = 0;
@@ -456,7 +395,7 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
             && (!group->isTold || group->gravest > group->toldAs.severity || group->members.size() > group->lastMembers
                 || group->hasUnannounced);
         if (group->isChanged || isDue || isUntold)
-            review(*group, moment, told);
+            review(*group, locks, moment, told);
         if (group->state == NoticeState::Pending && group->firesAt && *group->firesAt > moment.now)
             lookAt(*group->firesAt);
         const bool isResolved = group->state == NoticeState::Resolved;
@@ -469,43 +408,16 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
             m_pending.remove(group->cause);
         group = isOver ? m_groups.erase(group) : std::next(group);
     }
-    tellBlindness(moment, told);
-    tellHidden(moment, told);
     return told;
 }
 
-QList<Notice> AlertJudge::notices(const AlertMoment& moment) const
-{
-    QList<Notice> notices;
-    if (m_blindness && !m_blindId.isEmpty())
-        notices += blindNotice(moment);
-    if (m_hidden && (m_hidden->isTold || m_hidden->endsAt == noDeadline))
-        notices += hiddenNotice(moment);
-    for (const AlertGroup& group : m_groups)
-        notices += noticeOf(group, moment);
-    const auto rank = [](const Notice& notice) {
-        return notice.state == NoticeState::CannotTell ? 0
-            : notice.state == NoticeState::Firing      ? 1
-            : notice.state == NoticeState::Pending     ? 2
-                                                       : 3;
-    };
-    std::stable_sort(notices.begin(), notices.end(), [&](const Notice& one, const Notice& other) {
-        return std::pair(rank(one), -one.changedMs) < std::pair(rank(other), -other.changedMs);
-    });
-    return notices;
-}
-
-QList<Notice> AlertJudge::activeNotices(const AlertMoment& moment) const
+QList<Notice> AlertGrouper::activeNotices(const WatchStatus& status, const AlertMoment& moment) const
 {
     QList<Notice> active;
-    if (m_blindness && !m_blindId.isEmpty())
-        active += blindNotice(moment);
-    if (m_hidden && m_hidden->isTold)
-        active += hiddenNotice(moment);
     for (const AlertGroup& group : m_groups) {
         if (group.state != NoticeState::Firing || !group.isTold)
             continue;
-        Notice notice = noticeOf(group, moment);
+        Notice notice = noticeOf(group, status, moment);
         notice.state = NoticeState::Firing; // also during an outage, which resolves nothing
         notice.rule = group.toldAs.rule;
         notice.severity = group.toldAs.severity;
@@ -515,14 +427,26 @@ QList<Notice> AlertJudge::activeNotices(const AlertMoment& moment) const
     return active;
 }
 
-QList<qint64> AlertJudge::firingByRule() const
+void AlertGrouper::restore(std::list<AlertGroup> groups)
 {
-    QList<qint64> counts(m_rules.size(), 0);
-    for (const auto& [name, subject] : m_subjects) {
-        for (const AlertFinding& finding : subject.findings)
-            counts[finding.rule] += finding.isReady ? 1 : 0;
+    for (AlertGroup& group : groups) {
+        group.isChanged = true; // its rule may have been removed
+        if (group.state == NoticeState::Pending)
+            m_pending.insert(group.cause, &group);
+        else if (group.state == NoticeState::Firing && !m_firing.contains(group.cause)) // the newest comes first
+            m_firing.insert(group.cause, &group);
     }
-    return counts;
+    m_groups.splice(m_groups.end(), groups);
+}
+
+void AlertGrouper::restoreMember(AlertSubject& subject, const AlertMoment& moment)
+{
+    for (AlertFinding& finding : subject.findings) {
+        AlertGroup& group = *finding.group;
+        const SteadyTime joined = group.lastJoined;
+        enter(group, subject, finding, moment);
+        group.lastJoined = joined;
+    }
 }
 
 } // namespace lockscope
