@@ -7,33 +7,19 @@
 #include "families/model/valuekind.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/model/actanswer.h"
+#include "operations/release/acttext.h"
 #include "operations/release/holdguards.h"
 
 #include <algorithm>
-
-// What ReleaseReview knows about each lock, and which holders the operator has selected.
 
 namespace lockscope {
 
 namespace {
 
-constexpr auto oldestLook = std::chrono::seconds(2);
-
 /// Two looks at a lock that names no holder: whether anything tells them apart.
 bool isSameValue(const LockInspection& one, const LockInspection& other)
 {
     return one.type == other.type && one.valueBytes == other.valueBytes && one.freePermits == other.freePermits;
-}
-
-/// The holders that were shown; none where nothing names them.
-QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
-{
-    QList<QByteArray> tokens = holderTokens(listedHolders(candidate.seen));
-    if (tokens.isEmpty() && candidate.seen.hasToken)
-        tokens.append(candidate.seen.token);
-    else if (tokens.isEmpty() && candidate.found.freePermits)
-        tokens.append(QByteArray::number(*candidate.found.freePermits));
-    return tokens;
 }
 
 /// Describes the hold as it was selected, so that a change before the first read counts too.
@@ -62,20 +48,6 @@ HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& toke
 
 } // namespace
 
-bool ReleaseCandidate::isStale(SteadyTime now) const
-{
-    const bool read = look != Look::Pending && look != Look::Failed;
-    return !read || now - found.at > oldestLook;
-}
-
-bool offersHolderChoice(const ReleaseCandidate& candidate)
-{
-    const std::vector<LockHolder>& holders = candidate.found.holders;
-    if (candidate.result || candidate.look == ReleaseCandidate::Look::Failed || holders.empty())
-        return false;
-    return holders.size() > 1 || (candidate.chosen && !candidate.chosen->contains(holders.front().token));
-}
-
 ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, bool severalDatabases)
 {
     const QList<LockRecord> taken = locks.mid(0, maximum);
@@ -87,11 +59,6 @@ ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, 
         candidate.namesDatabase = namesDatabase;
         m_candidates.append(candidate);
     }
-}
-
-ReleaseReview ReleaseReview::ofKey(const QByteArray& key, const std::optional<QByteArray>& token)
-{
-    return ofKeys({ { key, token } });
 }
 
 ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
@@ -109,19 +76,11 @@ ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
     return review;
 }
 
-bool ReleaseReview::isGuarded(const ReleaseCandidate& candidate) const
-{
-    if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
-        return false;
-    return candidate.isAgeBound
-        || actingFamily(FamilyRegistry::instance(), candidate.family()).isSharedToken(candidate.seen.token);
-}
-
 bool ReleaseReview::lacksWatch(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
     const LockRecord& lock = candidate.seen;
-    if (candidate.watch || candidate.result || !isGuarded(candidate) || lock.hasDeadline())
+    if (candidate.watch || candidate.result || !m_planner.isGuarded(candidate) || lock.hasDeadline())
         return false;
     // Other holders and application data also write to a structure, which only an age condition has to exclude.
     const bool storesTimes
@@ -134,15 +93,15 @@ InspectRequest ReleaseReview::nextRequest(qsizetype index)
     ReleaseCandidate& candidate = m_candidates[index];
     if (lacksWatch(index))
         candidate.watch = std::make_shared<const char>();
-    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_keyLimit > 0 };
+    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_planner.includesOtherKeys() };
 }
 
 /// Once a read has shown that a hold ended, the same token belongs to another hold.
 void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
 {
-    if (!isGuarded(candidate))
+    if (!m_planner.isGuarded(candidate))
         return;
-    for (const QByteArray& token : meantTokens(candidate)) {
+    for (const QByteArray& token : m_planner.meantTokens(candidate)) {
         if (!candidate.guards.contains(token))
             candidate.guards.insert(token, firstGuardOf(candidate, token));
     }
@@ -200,12 +159,13 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
 void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const
 {
     const LockInspection& found = candidate.found;
-    const QByteArrayList meant = candidate.chosen || m_aim == ReleaseAim::AllShown
-        ? meantTokens(candidate)
+    const QByteArrayList meant = candidate.chosen || aim() == ReleaseAim::AllShown
+        ? m_planner.meantTokens(candidate)
         : QByteArrayList { candidate.seen.token };
     updateGuards(candidate);
     const auto held = std::ranges::find_if(meant, [&](const QByteArray& token) {
-        return mayBeHeldWith(found, token) && !(isGuarded(candidate) && candidate.guards.value(token).isBroken);
+        return mayBeHeldWith(found, token)
+            && !(m_planner.isGuarded(candidate) && candidate.guards.value(token).isBroken);
     });
     const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
                                                 : !found.hasToken && (!before.exists || isSameValue(before, found));
@@ -223,27 +183,12 @@ void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
 {
     if (!candidate.impact)
         return;
-    const QByteArrayList meant = meantTokens(candidate);
+    const QByteArrayList meant = m_planner.meantTokens(candidate);
     candidate.impact->seen = describeHolder(candidate.found, meant.value(0, candidate.found.token));
-    candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
+    candidate.impact->releasesTogether = !m_planner.otherKeysOf(candidate).isEmpty();
     if (!candidate.impact->clientList.isEmpty())
         candidate.impact->evidence = evidenceForHolders(*candidate.impact, meant);
-    // No other connection takes the place of the one that was chosen.
-    const QList<ClientSeen>& clients = candidate.impact->evidence.clients;
-    const auto chosen = std::find_if(
-        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
-    m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
-}
-
-QByteArrayList ReleaseReview::meantTokens(const ReleaseCandidate& candidate) const
-{
-    if (candidate.chosen)
-        return *candidate.chosen;
-    if (m_aim == ReleaseAim::AllShown)
-        return shownTokens(candidate);
-    if (m_aim == ReleaseAim::Shown)
-        return { candidate.seen.token };
-    return needsNamedHolders(candidate.found) ? holderTokens(candidate.found.holders) : QByteArrayList();
+    m_planner.confirmClient(candidate.impact->evidence.clients);
 }
 
 qsizetype ReleaseReview::keptHoldersAt(qsizetype index) const
@@ -278,14 +223,6 @@ void ReleaseReview::setImpact(qsizetype index, const Result<ReleaseImpact>& impa
     setLook(index, impact->seen);
     m_candidates[index].impact = *impact;
     focusImpact(m_candidates[index]);
-}
-
-void ReleaseReview::setServerFacts(FamilyId family, ReleaseImpact impact)
-{
-    // Permissions for keys and channels differ from lock to lock.
-    for (QStringList& rights : impact.missingRights)
-        rights.removeIf([](const QString& right) { return !right.startsWith(QLatin1Char('+')); });
-    m_serverFacts.insert(int(family), impact);
 }
 
 void ReleaseReview::adopt(qsizetype index)
@@ -341,13 +278,185 @@ void ReleaseReview::expect(qsizetype index, const QByteArray& token)
 
 void ReleaseReview::setAct(const ReleaseAct& act)
 {
-    m_act = act;
-    // Only a release may end whoever holds it; anything else means the holder that was shown.
-    if (act.act != LockAct::Release)
-        m_aim = ReleaseAim::Shown;
+    m_planner.setAct(act);
     for (ReleaseCandidate& candidate : m_candidates) {
         if (candidate.impact)
-            candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
+            candidate.impact->releasesTogether = !m_planner.otherKeysOf(candidate).isEmpty();
+    }
+}
+
+QStringList ReleaseReview::warningsAt(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
+    return shared.isEmpty() || !candidate.seen.hasToken || !m_planner.forecast(candidate).isSent()
+        ? QStringList()
+        : QStringList { shared };
+}
+
+QStringList ReleaseReview::cautions(ReleaseCaution caution) const
+{
+    QStringList reasons;
+    for (qsizetype i = 0; i < count(); ++i) {
+        const QString why = cautionAt(i, caution);
+        if (!why.isEmpty() && !reasons.contains(why))
+            reasons.append(why);
+    }
+    return reasons;
+}
+
+bool ReleaseReview::lacksYes() const
+{
+    return std::any_of(releaseCautions.begin(), releaseCautions.end(),
+        [this](ReleaseCaution caution) { return !isAccepted(caution) && !cautions(caution).isEmpty(); });
+}
+
+QList<ForceReleaseTarget> ReleaseReview::targets() const
+{
+    QList<ForceReleaseTarget> targets;
+    for (const ReleaseCandidate& candidate : m_candidates) {
+        if (m_planner.forecast(candidate).isSent())
+            targets += m_planner.targetsOf(candidate);
+    }
+    return targets;
+}
+
+qsizetype ReleaseReview::targetCount() const
+{
+    return std::count_if(m_candidates.begin(), m_candidates.end(),
+        [this](const ReleaseCandidate& candidate) { return m_planner.forecast(candidate).isSent(); });
+}
+
+QList<ForceReleaseResult> ReleaseReview::expectedOutcomes() const
+{
+    QList<ForceReleaseResult> outcomes;
+    for (qsizetype i = 0; i < count(); ++i)
+        outcomes += expectedOutcomesAt(i);
+    return outcomes;
+}
+
+bool ReleaseReview::isReady(const QString& reason) const
+{
+    return allLooked() && !reason.trimmed().isEmpty() && targetCount() > 0 && !lacksYes();
+}
+
+QList<qsizetype> ReleaseReview::releasedIndexes() const
+{
+    QList<qsizetype> indexes;
+    for (qsizetype i = 0; i < count(); ++i) {
+        if (at(i).result && at(i).result->outcome == ReleaseOutcome::Released)
+            indexes.append(i);
+    }
+    return indexes;
+}
+
+void ReleaseReview::setNext(const QList<NextHolder>& next)
+{
+    const QList<qsizetype> indexes = releasedIndexes();
+    for (qsizetype i = 0; i < std::min(indexes.size(), next.size()); ++i)
+        m_candidates[indexes.at(i)].result->next = next.at(i);
+}
+
+QList<ForceReleaseResult> ReleaseReview::results() const
+{
+    QList<ForceReleaseResult> results;
+    for (const ReleaseCandidate& candidate : m_candidates)
+        results += candidate.results();
+    return results;
+}
+
+QList<ForceReleaseResult> ReleaseReview::outcomes() const
+{
+    QList<ForceReleaseResult> outcomes;
+    for (qsizetype i = 0; i < count(); ++i) {
+        const bool isUnsent = !at(i).result && forecast(i).isSent();
+        for (ForceReleaseResult result : at(i).result ? at(i).results() : expectedOutcomesAt(i)) {
+            if (isUnsent) {
+                result.outcome = ReleaseOutcome::NotSent;
+                result.nodes.clear();
+            }
+            outcomes.append(result);
+        }
+    }
+    return outcomes;
+}
+
+void ReleaseReview::setResults(const QList<ForceReleaseResult>& results)
+{
+    qsizetype next = 0;
+    for (ReleaseCandidate& candidate : m_candidates) {
+        if (!m_planner.forecast(candidate).isSent())
+            continue;
+        const qsizetype targets = m_planner.targetsOf(candidate).size();
+        if (next + targets > results.size())
+            return;
+        candidate.setResults(results.mid(next, targets));
+        next += targets;
+    }
+}
+
+void ReleaseReview::replaceResults(const QList<ForceReleaseResult>& results)
+{
+    for (const ForceReleaseResult& result : results) {
+        for (ReleaseCandidate& candidate : m_candidates) {
+            if (candidate.isMeantBy(result.target.key, result.target.place))
+                candidate.setResults({ result });
+        }
+    }
+}
+
+QList<ForceReleaseTarget> ReleaseReview::handBackTargets() const
+{
+    QList<ForceReleaseTarget> targets;
+    for (const ForceReleaseResult& result : results()) {
+        if (result.target.act != LockAct::TakeOver || result.outcome != ReleaseOutcome::Done)
+            continue;
+        ForceReleaseTarget target = result.target;
+        target.act = LockAct::HandBack;
+        target.expectedToken = result.target.newToken;
+        target.newToken = result.token;
+        target.ttlMs = result.oldTtlMs;
+        targets.append(target);
+    }
+    return targets;
+}
+
+void ReleaseReview::setAfterwards(qsizetype index, const LockInspection& seen)
+{
+    if (m_candidates.at(index).result)
+        m_candidates[index].result->afterwards = seen;
+}
+
+void ReleaseReview::beginAnew()
+{
+    for (ReleaseCandidate& candidate : m_candidates) {
+        for (const ForceReleaseResult& result : std::as_const(candidate.holderResults)) {
+            if (result.target.guard && result.outcome == ReleaseOutcome::HolderChanged)
+                candidate.guards[result.target.expectedToken].isBroken = true;
+        }
+        candidate.watch.reset(); // a WATCH can be checked only once
+        candidate.result.reset();
+        candidate.holderResults.clear();
+        candidate.impact.reset();
+        candidate.look = ReleaseCandidate::Look::Pending;
+    }
+    m_accepted = {};
+}
+
+void ReleaseReview::setFailure(const Error& error)
+{
+    for (ReleaseCandidate& candidate : m_candidates) {
+        if (!m_planner.forecast(candidate).isSent())
+            continue;
+        ForceReleaseResult result;
+        result.outcome = ReleaseOutcome::Refused;
+        result.error = error;
+        candidate.holderResults.clear();
+        for (const ForceReleaseTarget& target : m_planner.targetsOf(candidate)) {
+            result.target = target;
+            candidate.holderResults.append(result);
+        }
+        candidate.result = candidate.holderResults.constFirst();
     }
 }
 

@@ -309,7 +309,7 @@ ReleasePropertiesTest::Database ReleasePropertiesTest::database()
 ReleaseReview ReleasePropertiesTest::plan(
     LiveDeployment& deployment, const Sample& sample, const std::optional<QByteArray>& token)
 {
-    ReleaseReview review = ReleaseReview::ofKey(sample.key, token);
+    ReleaseReview review = ReleaseReview::ofKeys({ { sample.key, token } });
     Result<ReleaseImpact> impact = awaitPromptly(deployment.assess({ sample.key }));
     if (impact && impact->seen.type == "string" && impact->seen.noLock.isEmpty() && impact->seen.hasToken
         && FamilyRegistry::instance().family(sample.family).releaseTransaction(sample.key))

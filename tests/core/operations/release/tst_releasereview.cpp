@@ -157,7 +157,7 @@ void ReleaseReviewTest::allShownAreNobodyElse()
 {
     LockInspection readers = found("1");
     readers.holders = { { "1" }, { "2" } };
-    ReleaseReview review = ReleaseReview::ofKey("lock:a", std::nullopt);
+    ReleaseReview review = ReleaseReview::ofKeys({ { "lock:a", std::nullopt } });
     review.setAim(ReleaseAim::AllShown);
     review.setLook(0, readers);
     readers.holders = { { "2" }, { "3" } };
@@ -211,7 +211,7 @@ void ReleaseReviewTest::aNameAloneIsNoEvidence()
     seen.ttlMs = 60'000;
     for (const char* key : { "foo", "lock:foo" }) {
         seen.key = key;
-        ReleaseReview review = ReleaseReview::ofKey(key, std::nullopt);
+        ReleaseReview review = ReleaseReview::ofKeys({ { key, std::nullopt } });
         review.setLook(0, seen);
         QCOMPARE(review.cautions(ReleaseCaution::MayBeNoLock).isEmpty(), seen.key.startsWith("lock:"));
     }
@@ -280,12 +280,12 @@ void ReleaseReviewTest::whatCannotComeBackNeedsAYes()
 
 void ReleaseReviewTest::aKeyIsWhatTheFirstLookFinds()
 {
-    ReleaseReview any = ReleaseReview::ofKey("lock:a", std::nullopt);
+    ReleaseReview any = ReleaseReview::ofKeys({ { "lock:a", std::nullopt } });
     any.setLook(0, found("1"));
     QCOMPARE(any.targets().value(0).expectedToken, QByteArray("1"));
     any.setLook(0, found("2"));
     QCOMPARE(any.forecast(0).outcome, ReleaseOutcome::HolderChanged);
-    ReleaseReview expected = ReleaseReview::ofKey("lock:a", QByteArray("1"));
+    ReleaseReview expected = ReleaseReview::ofKeys({ { "lock:a", QByteArray("1") } });
     expected.setLook(0, found("2"));
     QCOMPARE(expected.forecast(0).outcome, ReleaseOutcome::HolderChanged);
 }

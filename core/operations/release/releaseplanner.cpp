@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "operations/release/releasereview.h"
+#include "operations/release/releaseplanner.h"
 
 #include "base/text/bytetext.h"
+#include "families/familyregistry.h"
+#include "families/model/lockholders.h"
 #include "locks/verdict.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/model/actanswer.h"
@@ -13,8 +15,6 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-
-// What ReleaseReview would send, what it refuses, and what it expects the server to reply.
 
 namespace lockscope {
 
@@ -124,9 +124,61 @@ QString doubtOf(const ReleaseCandidate& candidate)
                                                              "is treated as a lock only because you specified it");
 }
 
+/// The holders that were shown; none where nothing names them.
+QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
+{
+    QList<QByteArray> tokens = holderTokens(listedHolders(candidate.seen));
+    if (tokens.isEmpty() && candidate.seen.hasToken)
+        tokens.append(candidate.seen.token);
+    else if (tokens.isEmpty() && candidate.found.freePermits)
+        tokens.append(QByteArray::number(*candidate.found.freePermits));
+    return tokens;
+}
+
 } // namespace
 
-const ReleaseImpact* ReleaseReview::serverFacts(const ReleaseCandidate& candidate) const
+void ReleasePlanner::setAct(const ReleaseAct& act)
+{
+    m_act = act;
+    if (act.act != LockAct::Release)
+        m_aim = ReleaseAim::Shown;
+}
+
+void ReleasePlanner::confirmClient(const QList<ClientSeen>& clients)
+{
+    const auto chosen = std::find_if(
+        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
+    m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
+}
+
+void ReleasePlanner::setServerFacts(FamilyId family, ReleaseImpact impact)
+{
+    // Permissions for keys and channels differ from lock to lock.
+    for (QStringList& rights : impact.missingRights)
+        rights.removeIf([](const QString& right) { return !right.startsWith(QLatin1Char('+')); });
+    m_serverFacts.insert(int(family), impact);
+}
+
+QByteArrayList ReleasePlanner::meantTokens(const ReleaseCandidate& candidate) const
+{
+    if (candidate.chosen)
+        return *candidate.chosen;
+    if (m_aim == ReleaseAim::AllShown)
+        return shownTokens(candidate);
+    if (m_aim == ReleaseAim::Shown)
+        return { candidate.seen.token };
+    return needsNamedHolders(candidate.found) ? holderTokens(candidate.found.holders) : QByteArrayList();
+}
+
+bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
+{
+    if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
+        return false;
+    return candidate.isAgeBound
+        || actingFamily(FamilyRegistry::instance(), candidate.family()).isSharedToken(candidate.seen.token);
+}
+
+const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candidate) const
 {
     if (candidate.impact)
         return &*candidate.impact;
@@ -134,7 +186,7 @@ const ReleaseImpact* ReleaseReview::serverFacts(const ReleaseCandidate& candidat
     return facts == m_serverFacts.cend() ? nullptr : &*facts;
 }
 
-std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidate, LockAct act) const
+std::optional<Error> ReleasePlanner::obstacleFor(const ReleaseCandidate& candidate, LockAct act) const
 {
     if (const QString obstacle = actObstacle(candidate.family(), act); !obstacle.isEmpty())
         return makeError(ErrorKind::NotSupported, obstacle);
@@ -159,12 +211,12 @@ std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidat
     return {};
 }
 
-QString ReleaseReview::obstacle(LockAct act) const
+QString ReleasePlanner::obstacle(const QList<ReleaseCandidate>& candidates, LockAct act) const
 {
-    if (act == LockAct::KillConnection && count() > 1)
+    if (act == LockAct::KillConnection && candidates.size() > 1)
         return ReviewText::tr("Select a single lock.");
     QString first;
-    for (const ReleaseCandidate& candidate : m_candidates) {
+    for (const ReleaseCandidate& candidate : candidates) {
         const std::optional<Error> obstacle = obstacleFor(candidate, act);
         const bool isUnneeded
             = act == LockAct::AddTtl && candidate.look == ReleaseCandidate::Look::Same && candidate.found.ttlMs >= 0;
@@ -176,7 +228,7 @@ QString ReleaseReview::obstacle(LockAct act) const
     return first;
 }
 
-ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
+ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) const
 {
     using Look = ReleaseCandidate::Look;
     if (candidate.look == Look::Failed)
@@ -198,7 +250,7 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
     if (lacksConnection())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
-    if (candidate.look == Look::HolderChanged && (!anyToken() || candidate.chosen) && !isLeftover)
+    if (candidate.look == Look::HolderChanged && (m_aim != ReleaseAim::Whoever || candidate.chosen) && !isLeftover)
         return { ReleaseOutcome::HolderChanged, changeErrorOf(candidate) };
     if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
         return { ReleaseOutcome::Refused,
@@ -215,9 +267,8 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
     return { m_act.act == LockAct::Release ? ReleaseOutcome::Released : ReleaseOutcome::Done };
 }
 
-QString ReleaseReview::cautionAt(qsizetype index, ReleaseCaution caution) const
+QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCaution caution) const
 {
-    const ReleaseCandidate& candidate = m_candidates.at(index);
     if (!forecast(candidate).isSent())
         return {};
     if (caution == ReleaseCaution::MayBeNoLock)
@@ -228,32 +279,7 @@ QString ReleaseReview::cautionAt(qsizetype index, ReleaseCaution caution) const
     return restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
 }
 
-QStringList ReleaseReview::warningsAt(qsizetype index) const
-{
-    const ReleaseCandidate& candidate = at(index);
-    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
-    return shared.isEmpty() || !candidate.seen.hasToken || !forecast(candidate).isSent() ? QStringList()
-                                                                                         : QStringList { shared };
-}
-
-QStringList ReleaseReview::cautions(ReleaseCaution caution) const
-{
-    QStringList reasons;
-    for (qsizetype i = 0; i < count(); ++i) {
-        const QString why = cautionAt(i, caution);
-        if (!why.isEmpty() && !reasons.contains(why))
-            reasons.append(why);
-    }
-    return reasons;
-}
-
-bool ReleaseReview::lacksYes() const
-{
-    return std::any_of(releaseCautions.begin(), releaseCautions.end(),
-        [this](ReleaseCaution caution) { return !isAccepted(caution) && !cautions(caution).isEmpty(); });
-}
-
-ForceReleaseTarget ReleaseReview::commonTarget(const ReleaseCandidate& candidate) const
+ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidate) const
 {
     ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token };
     target.act = m_act.act;
@@ -278,7 +304,7 @@ ForceReleaseTarget ReleaseReview::commonTarget(const ReleaseCandidate& candidate
     return target;
 }
 
-QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candidate) const
+QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& candidate) const
 {
     ForceReleaseTarget target = commonTarget(candidate);
     QByteArrayList tokens = meantTokens(candidate);
@@ -304,32 +330,15 @@ QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candi
     return targets + otherKeyTargets(targets.constFirst(), otherKeysOf(candidate), tokens.constFirst());
 }
 
-QByteArrayList ReleaseReview::otherKeysOf(const ReleaseCandidate& candidate) const
+QByteArrayList ReleasePlanner::otherKeysOf(const ReleaseCandidate& candidate) const
 {
     const bool isIncluded
         = m_keyLimit > 0 && m_act.act == LockAct::Release && candidate.found.token == candidate.seen.token;
     return isIncluded ? candidate.found.together : QByteArrayList();
 }
 
-QList<ForceReleaseTarget> ReleaseReview::targets() const
+QList<ForceReleaseResult> ReleasePlanner::expectedOutcomes(const ReleaseCandidate& candidate) const
 {
-    QList<ForceReleaseTarget> targets;
-    for (const ReleaseCandidate& candidate : m_candidates) {
-        if (forecast(candidate).isSent())
-            targets += targetsOf(candidate);
-    }
-    return targets;
-}
-
-qsizetype ReleaseReview::targetCount() const
-{
-    return std::count_if(m_candidates.begin(), m_candidates.end(),
-        [this](const ReleaseCandidate& candidate) { return forecast(candidate).isSent(); });
-}
-
-QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) const
-{
-    const ReleaseCandidate& candidate = at(index);
     const ReleaseForecast expected = forecast(candidate);
     QList<ForceReleaseResult> outcomes;
     for (const ForceReleaseTarget& target : targetsOf(candidate).mid(0, expected.isSent() ? -1 : 1)) {
@@ -343,19 +352,6 @@ QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) con
         outcomes.append(result);
     }
     return outcomes;
-}
-
-QList<ForceReleaseResult> ReleaseReview::expectedOutcomes() const
-{
-    QList<ForceReleaseResult> outcomes;
-    for (qsizetype i = 0; i < count(); ++i)
-        outcomes += expectedOutcomesAt(i);
-    return outcomes;
-}
-
-bool ReleaseReview::isReady(const QString& reason) const
-{
-    return allLooked() && !reason.trimmed().isEmpty() && targetCount() > 0 && !lacksYes();
 }
 
 } // namespace lockscope

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/releasecandidate.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr auto oldestLook = std::chrono::seconds(2);
+
+/// Of one lock whose holders were released one by one.
+ForceReleaseResult summedUp(const QList<ForceReleaseResult>& results)
+{
+    for (const ReleaseOutcome outcome : { ReleaseOutcome::OutcomeUnknown, ReleaseOutcome::Refused,
+             ReleaseOutcome::NotSent, ReleaseOutcome::Released }) {
+        const auto found = std::find_if(results.begin(), results.end(),
+            [outcome](const ForceReleaseResult& result) { return result.outcome == outcome; });
+        if (found != results.end())
+            return *found;
+    }
+    return results.first();
+}
+
+} // namespace
+
+bool ReleaseCandidate::isStale(SteadyTime now) const
+{
+    const bool read = look != Look::Pending && look != Look::Failed;
+    return !read || now - found.at > oldestLook;
+}
+
+void ReleaseCandidate::setResults(const QList<ForceReleaseResult>& results)
+{
+    holderResults = results;
+    result = summedUp(results);
+}
+
+QList<ForceReleaseResult> ReleaseCandidate::results() const
+{
+    QList<ForceReleaseResult> all = holderResults;
+    for (ForceReleaseResult& one : all) {
+        if (result && one.target.key == result->target.key && one.target.expectedToken == result->target.expectedToken)
+            one = *result;
+    }
+    return all;
+}
+
+bool offersHolderChoice(const ReleaseCandidate& candidate)
+{
+    const std::vector<LockHolder>& holders = candidate.found.holders;
+    if (candidate.result || candidate.look == ReleaseCandidate::Look::Failed || holders.empty())
+        return false;
+    return holders.size() > 1 || (candidate.chosen && !candidate.chosen->contains(holders.front().token));
+}
+
+} // namespace lockscope

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/changes/lockdelta.h"
+#include "locks/names/keymarks.h"
+#include "operations/inspect/holderselection.h"
+#include "operations/model/lockoperation.h"
+
+#include <QHash>
+#include <QList>
+
+#include <optional>
+
+namespace lockscope {
+
+/// One lock that the operator wants to act on: what he was shown, what a look just before found, and what became of it.
+struct ReleaseCandidate {
+    enum class Look : quint8 {
+        Pending, ///< the server was asked and has not answered
+        Same, ///< still held with the token that was shown
+        HolderChanged, ///< held with another token
+        Gone, ///< no such key any more
+        Failed, ///< could not be read
+    };
+    LockRecord seen;
+    bool isNamed = false; ///< by its key alone: what the first look finds is what is shown
+    bool isTokenGiven = false; ///< the operator wrote the token himself
+    bool namesDatabase = false; ///< its name alone does not tell which lock it is
+    Look look = Look::Pending;
+    LockInspection found; ///< the newest answer; meaningful once there was one
+    std::optional<Error> error; ///< Failed
+    std::optional<ReleaseImpact> impact; ///< what else is known, where it was read
+    bool adopted = false; ///< the operator took a new holder for the one that was shown first
+    bool excluded = false; ///< the operator took it out
+    std::optional<KeyMark> mark;
+    /// The selected holders. If it is set, only these are affected, whatever the ReleaseAim is.
+    std::optional<QByteArrayList> chosen;
+    QString skipReason {}; ///< why the selection does not allow an action on this lock; empty if it does
+    bool isAgeBound = false; ///< selected by an age condition, which no later hold of the same token satisfies
+    QHash<QByteArray, HoldGuard> guards {}; ///< by token, as each selected hold was first read
+    WatchTicket watch {};
+    std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
+    QList<ForceReleaseResult> holderResults; ///< one for each target
+
+    /// Look at it again before acting: the truth is older than two seconds, or was never read.
+    [[nodiscard]] bool isStale(SteadyTime now) const;
+    /// Whether this is its lock: a name may stand in several databases.
+    [[nodiscard]] bool isMeantBy(const QByteArray& key, const LockLocation& place) const
+    {
+        return seen.key == key && seen.database == place.database;
+    }
+    /// What the look recognised; else what it was shown as.
+    [[nodiscard]] FamilyId family() const { return found.family != FamilyId::None ? found.family : seen.family; }
+    /// Stores the results of the lock's targets, at least one, and their summary.
+    void setResults(const QList<ForceReleaseResult>& results);
+    /// The results of the lock's targets, with what was added to the summary since.
+    [[nodiscard]] QList<ForceReleaseResult> results() const;
+};
+
+/// Whether the operator has holders to select from: the lock has several, or its only holder is not selected.
+[[nodiscard]] bool offersHolderChoice(const ReleaseCandidate& candidate);
+
+} // namespace lockscope
