@@ -57,7 +57,7 @@ target_precompile_headers(lockscope_core REUSE_FROM lockscope_fast)
 # The stress lab: only its window and the command "stress" need it. Its clients are measured, too; its reports are not.
 set(lab_fast_sources ${lab_sources})
 list(FILTER lab_fast_sources INCLUDE REGEX
-    "/lab/(strategies/|[a-z]+/(virtualclient[a-z]*|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
+    "/lab/(strategies/|[a-z]+/(virtualclient|sectionmeter|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
 list(REMOVE_ITEM lab_sources ${lab_fast_sources})
 add_library(lockscope_lab_fast OBJECT ${lab_fast_sources})
 add_library(lockscope_lab STATIC ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_fast>)

@@ -19,6 +19,7 @@ VirtualClient::VirtualClient(ClientHost& host, quint32 index, quint32 local)
     : m_host(host)
     , m_index(index)
     , m_local(local)
+    , m_meter(host.stats(), local, host.plan().config.rate > 0)
     , m_ttlText(QByteArray::number(host.plan().ttlNs / millisecond))
     , m_permitsText(QByteArray::number(host.plan().config.permits))
 {
@@ -32,11 +33,8 @@ int VirtualClient::random(int bound)
 void VirtualClient::start(const SectionChoice& choice, qint64 plannedAt)
 {
     m_choice = choice;
-    m_wantedAt = plannedAt;
-    m_waitingSince = m_host.plan().now();
-    m_isFirstAttempt = true;
+    m_meter.begin(choice.key, plannedAt, m_host.plan().now());
     m_givesUp = false;
-    m_host.stats().firstWant[m_local].store(true, std::memory_order_relaxed);
     renewToken();
     attempt();
 }
@@ -55,16 +53,6 @@ void VirtualClient::renewToken()
     m_token = m_host.plan().token(m_index, m_section);
 }
 
-void VirtualClient::open(LockPhase which)
-{
-    PhaseState& state = phase(which);
-    ++state.sequence;
-    state.isOpen = true;
-    state.invoked = m_host.plan().now();
-    state.section = m_section;
-    state.key = m_choice.key;
-}
-
 void VirtualClient::attempt()
 {
     setState(State::Acquiring);
@@ -74,21 +62,15 @@ void VirtualClient::attempt()
     if (m_host.plan().wantsWakeUps)
         m_wakeMark = m_host.wakeCount(m_choice.key);
     open(LockPhase::Acquire);
-    m_ownInvoked = phase(LockPhase::Acquire).invoked + m_clockOffset;
+    m_ownInvoked = m_phases[LockPhase::Acquire].invoked + m_clockOffset;
     m_host.plan().strategy->begin(LockPhase::Acquire, *this);
 }
 
 void VirtualClient::send(LockPhase which, int node, int step, std::initializer_list<QByteArrayView> arguments)
 {
-    PhaseState& state = phase(which);
     if (step != 0)
-        state.lastSent = m_host.plan().now();
-    PendingAnswer envelope;
-    envelope.phase = which;
-    envelope.step = quint8(step);
-    envelope.node = quint8(node);
-    envelope.sequence = state.sequence;
-    m_host.send(m_local, envelope, { arguments.begin(), arguments.size() });
+        m_phases[which].lastSent = m_host.plan().now();
+    m_host.send(m_local, m_phases.envelope(which, node, step), { arguments.begin(), arguments.size() });
 }
 
 void VirtualClient::sendScript(LockPhase which, int node, int step, const LuaScript& script,
@@ -98,26 +80,21 @@ void VirtualClient::sendScript(LockPhase which, int node, int step, const LuaScr
     const char count = char('0' + keyCount);
     QVarLengthArray<QByteArrayView, 12> arguments { "EVALSHA", script.sha1(), QByteArrayView(&count, 1) };
     arguments.append(keysAndArguments.begin(), qsizetype(keysAndArguments.size()));
-    PendingAnswer envelope;
-    envelope.phase = which;
-    envelope.step = quint8(step);
-    envelope.node = quint8(node);
-    envelope.sequence = phase(which).sequence;
-    m_host.send(m_local, envelope, { arguments.data(), size_t(arguments.size()) });
+    m_host.send(m_local, m_phases.envelope(which, node, step), { arguments.data(), size_t(arguments.size()) });
 }
 
 void VirtualClient::callAdapter(LockPhase which)
 {
     m_host.adapters()->call(
-        m_local, which, m_choice.key, [this, which, sequence = phase(which).sequence](const LockAnswer& answer) {
+        m_local, which, m_choice.key, [this, which, sequence = m_phases[which].sequence](const LockAnswer& answer) {
             deliver({ which, 0, 0, sequence, m_host.plan().now(), answer });
         });
 }
 
 void VirtualClient::later(LockPhase which, int step, Milliseconds delay)
 {
-    m_host.arm(m_local, TimerKind::Strategy, m_host.plan().now() + delay.count() * millisecond, phase(which).sequence,
-        quint8(which), quint8(step));
+    m_host.arm(m_local, TimerKind::Strategy, m_host.plan().now() + delay.count() * millisecond,
+        m_phases[which].sequence, quint8(which), quint8(step));
 }
 
 void VirtualClient::deliver(const PendingAnswer& letter)
@@ -130,8 +107,7 @@ void VirtualClient::deliver(const PendingAnswer& letter)
 
 void VirtualClient::handle(const PendingAnswer& letter)
 {
-    const PhaseState& state = phase(letter.phase);
-    if (!state.isOpen || state.sequence != letter.sequence)
+    if (!m_phases.isCurrent(letter.phase, letter.sequence))
         return;
     m_answeredAt = letter.at;
     const LockAnswer& answer = letter.answer;
@@ -146,11 +122,9 @@ void VirtualClient::handle(const PendingAnswer& letter)
 
 void VirtualClient::finish(LockPhase which, const LockOutcome& outcome)
 {
-    PhaseState& state = phase(which);
-    if (!state.isOpen)
+    if (!m_phases.close(which))
         return;
-    state.isOpen = false;
-    if (m_answeredAt < state.invoked)
+    if (m_answeredAt < m_phases[which].invoked)
         m_answeredAt = m_host.plan().now(); // it failed before anything was sent
     if (outcome.kind == LockOutcome::Kind::Unknown)
         m_host.stats().bump(WorkerStats::Indeterminate);
@@ -179,13 +153,13 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
         record(LockPhase::Acquire, Outcome::Refused, m_answeredAt);
         if (m_host.plan().config.recording)
             noteRefusal();
-        m_isFirstAttempt = false;
+        m_meter.noteFailedAttempt();
         m_revokeIsLogged = false;
         return outcome.mustRevoke ? revoke() : wait(outcome.holderTtl);
     case LockOutcome::Kind::Unknown:
         // It may hold the lock: take it back, by the token that nobody else has.
         record(LockPhase::Acquire, Outcome::Unknown, LockOperation::never);
-        m_isFirstAttempt = false;
+        m_meter.noteFailedAttempt();
         if (m_host.plan().usesAdapter) { // a library gives no handle to a lock that it failed to acquire
             m_host.referee().abandoned(m_choice.key, m_index, m_section, m_answeredAt);
             return wait(-1);
@@ -193,7 +167,7 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
         m_revokeIsLogged = true;
         return revoke();
     case LockOutcome::Kind::Failed:
-        m_isFirstAttempt = false;
+        m_meter.noteFailedAttempt();
         setState(State::Waiting);
         return armMain(m_host.plan().now() + pauseAfterFailure);
     }
@@ -201,7 +175,7 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
 
 void VirtualClient::noteRefusal()
 {
-    const qint64 invoked = phase(LockPhase::Acquire).invoked;
+    const qint64 invoked = m_phases[LockPhase::Acquire].invoked;
     if (!m_host.plan().usesAdapter)
         m_host.referee().refused(m_choice.key, m_index, m_section, m_answeredAt);
     else if (m_host.adapters()->wasUnclaimed(m_choice.key, invoked))
@@ -213,40 +187,29 @@ void VirtualClient::planAdapterSection(SectionStart& start)
 {
     const RunPlan& plan = m_host.plan();
     const qint64 explained = std::max(start.invoked + plan.addedRoundTripNs, plan.disruptedUntil.load());
-    m_grantDelay = std::max<qint64>(0, m_enteredAt - explained);
-    start.plannedEnd = m_enteredAt - m_grantDelay + (plan.config.renew ? 0 : m_choice.holdNs);
+    m_grantDelay = std::max<qint64>(0, m_meter.enteredAt() - explained);
+    start.plannedEnd = m_meter.enteredAt() - m_grantDelay + (plan.config.renew ? 0 : m_choice.holdNs);
     start.token = m_host.adapters()->token(m_local);
 }
 
 void VirtualClient::grant(const LockOutcome& outcome)
 {
     const RunPlan& plan = m_host.plan();
-    const PhaseState& state = phase(LockPhase::Acquire);
-    WorkerStats& stats = m_host.stats();
-    m_enteredAt = plan.now(); // later than the answer, if it was paused meanwhile
+    const ClientPhases::Phase& state = m_phases[LockPhase::Acquire];
+    m_meter.noteGrant(state.invoked, m_answeredAt, plan.now());
     m_leaseEnd = facts().takesNoLease ? LockOperation::never : state.invoked + plan.ttlNs;
     m_ownLeaseEnd = m_ownInvoked + plan.ttlNs - plan.ttlNs / 100 - 2 * millisecond;
-    const qint64 service = m_answeredAt - state.invoked;
-    stats.acquireService.record(service / 1000);
-    const bool isPlanned = m_isFirstAttempt && plan.config.rate > 0;
-    stats.acquire.record((isPlanned ? m_answeredAt - m_wantedAt : service) / 1000);
-    stats.wait.record((m_enteredAt - m_wantedAt) / 1000);
-    stats.bump(WorkerStats::Sections);
-    stats.progress.noteGrant(m_choice.key, m_enteredAt);
-    m_waitingSince = -1;
-    std::atomic<quint32>& grants = stats.grants[m_local];
-    grants.store(grants.load(std::memory_order_relaxed) + 1, std::memory_order_relaxed);
     if (plan.config.recording) {
         if (!outcome.refusalIgnored)
             record(LockPhase::Acquire, LockOperation::Outcome::Ok, m_answeredAt);
-        SectionStart start { m_index, m_section, m_choice.key, m_choice.mode, outcome.refusalIgnored, m_wantedAt,
-            state.invoked, m_enteredAt, m_leaseEnd, outcome.fence, m_fenceSeen };
+        SectionStart start { m_index, m_section, m_choice.key, m_choice.mode, outcome.refusalIgnored,
+            m_meter.wantedAt(), state.invoked, m_meter.enteredAt(), m_leaseEnd, outcome.fence, m_fenceSeen };
         if (plan.usesAdapter)
             planAdapterSection(start);
         if (const qint64 handover = m_host.referee().enter(start); handover >= 0)
-            stats.handover.record(handover / 1000);
+            m_host.stats().handover.record(handover / 1000);
     }
-    span(LaneSpan::Kind::Waiting, m_wantedAt, m_enteredAt);
+    span(LaneSpan::Kind::Waiting, m_meter.wantedAt(), m_meter.enteredAt());
     enterSection();
 }
 
@@ -273,41 +236,30 @@ void VirtualClient::armRenewal()
 void VirtualClient::scheduleEnd()
 {
     const qint64 now = m_host.plan().now();
-    qint64 end = m_host.isStopping() ? now : m_enteredAt + m_choice.holdNs;
+    qint64 end = m_host.isStopping() ? now : m_meter.enteredAt() + m_choice.holdNs;
     if (facts().heedsLease)
         end = std::min(end, now + (m_ownLeaseEnd - ownNow()));
     armMain(std::max(end, now));
-}
-
-void VirtualClient::countOverrun(qint64 now)
-{
-    if (now <= m_leaseEnd)
-        return;
-    WorkerStats& stats = m_host.stats();
-    const auto microseconds = quint64((now - m_leaseEnd) / 1000);
-    stats.bump(WorkerStats::Overruns);
-    stats.bump(WorkerStats::OverrunTotal, microseconds);
-    stats.raise(WorkerStats::OverrunWorst, microseconds);
 }
 
 void VirtualClient::leave(bool writes)
 {
     const qint64 now = m_host.plan().now();
     ++m_mainSequence; // the end of the work, if it comes early
-    countOverrun(now);
+    m_meter.noteLeave(m_leaseEnd, now);
     if (m_host.plan().config.recording)
         m_host.referee().leave(m_choice.key, m_index, m_section, now, writes);
-    span(LaneSpan::Kind::Holding, m_enteredAt, now);
+    span(LaneSpan::Kind::Holding, m_meter.enteredAt(), now);
     setState(State::Releasing);
     open(LockPhase::Release);
-    phase(LockPhase::Release).lastSent = phase(LockPhase::Release).invoked;
+    m_phases[LockPhase::Release].lastSent = m_phases[LockPhase::Release].invoked;
     m_host.plan().strategy->begin(LockPhase::Release, *this);
 }
 
 void VirtualClient::onReleased(const LockOutcome& outcome)
 {
     using Outcome = LockOperation::Outcome;
-    const PhaseState& state = phase(LockPhase::Release);
+    const ClientPhases::Phase& state = m_phases[LockPhase::Release];
     switch (outcome.kind) {
     case LockOutcome::Kind::Done:
         m_host.stats().release.record((m_answeredAt - state.invoked) / 1000);
@@ -383,7 +335,7 @@ void VirtualClient::wait(qint64 holderTtl)
             due = now + (holderTtl + 1) * millisecond;
     }
     if (plan.config.wait.count() > 0)
-        due = std::min(due, std::max(now, m_wantedAt + plan.config.wait.count() * millisecond));
+        due = std::min(due, std::max(now, m_meter.wantedAt() + plan.config.wait.count() * millisecond));
     armMain(due);
 }
 
@@ -398,11 +350,9 @@ void VirtualClient::tryAgain()
     ++m_mainSequence;
     if (m_host.isStopping())
         return giveUp();
-    if (m_host.plan().now() >= m_wantedAt + m_host.plan().config.wait.count() * millisecond) {
-        m_host.stats().bump(WorkerStats::Timeouts);
-        m_host.stats().wait.record((m_host.plan().now() - m_wantedAt) / 1000);
-        span(LaneSpan::Kind::Waiting, m_wantedAt, m_host.plan().now());
-        endWait(false);
+    if (m_host.plan().now() >= m_meter.wantedAt() + m_host.plan().config.wait.count() * millisecond) {
+        m_meter.noteTimeout(m_host.plan().now());
+        span(LaneSpan::Kind::Waiting, m_meter.wantedAt(), m_host.plan().now());
         return giveUp();
     }
     attempt();
@@ -420,7 +370,7 @@ void VirtualClient::giveUp()
 
 void VirtualClient::onRenewed(const LockOutcome& outcome)
 {
-    const PhaseState& state = phase(LockPhase::Renew);
+    const ClientPhases::Phase& state = m_phases[LockPhase::Renew];
     const bool isSame = m_state == State::Holding && state.section == m_section;
     const bool isDone = outcome.kind == LockOutcome::Kind::Done;
     if (isDone) {
@@ -445,31 +395,15 @@ void VirtualClient::onRenewed(const LockOutcome& outcome)
         if (facts().heedsLease)
             scheduleEnd();
     } else if (m_host.plan().usesAdapter) {
-        m_host.referee().prolong(m_choice.key, m_index, m_section, m_enteredAt - m_grantDelay + m_choice.holdNs);
+        m_host.referee().prolong(
+            m_choice.key, m_index, m_section, m_meter.enteredAt() - m_grantDelay + m_choice.holdNs);
     }
     armRenewal();
 }
 
-/// Accounts for a wait that ends without the lock, if there is one.
-void VirtualClient::endWait(bool isUnfinished)
-{
-    const qint64 since = std::exchange(m_waitingSince, -1);
-    if (since < 0)
-        return;
-    const qint64 now = m_host.plan().now();
-    WorkerStats& stats = m_host.stats();
-    if (isUnfinished) {
-        stats.bump(WorkerStats::UnfinishedWaits);
-        stats.raise(WorkerStats::LongestUnfinishedWait, quint64(std::max<qint64>(now - m_wantedAt, 0) / 1000));
-    }
-    // A first attempt that has only just been sent says nothing about the lock.
-    if (!m_isFirstAttempt || now - since > KeyProgress::slackNs)
-        stats.progress.noteFailedWait(m_choice.key, since, now);
-}
-
 void VirtualClient::endSection()
 {
-    endWait(true);
+    m_meter.abandonWait(m_host.plan().now());
     setState(State::Idle);
     ++m_mainSequence;
     m_host.onIdle(m_local);
@@ -493,7 +427,7 @@ void VirtualClient::record(LockPhase which, LockOperation::Outcome outcome, qint
 {
     if (!m_host.plan().config.recording)
         return;
-    const PhaseState& state = phase(which);
+    const ClientPhases::Phase& state = m_phases[which];
     m_host.log().append({ state.invoked, returned, m_index, state.section, state.key, which, outcome, m_choice.mode });
 }
 
@@ -504,9 +438,9 @@ void VirtualClient::addStretchUnderWay(std::vector<LaneSpan>& stretches) const
         stretches.push_back({ qint32(m_index), m_choice.key, kind, from, now });
     };
     if (m_state == State::Holding)
-        add(LaneSpan::Kind::Holding, m_enteredAt);
+        add(LaneSpan::Kind::Holding, m_meter.enteredAt());
     else if (m_state == State::Waiting || m_state == State::Acquiring || m_state == State::Revoking)
-        add(LaneSpan::Kind::Waiting, m_wantedAt);
+        add(LaneSpan::Kind::Waiting, m_meter.wantedAt());
     if (isPaused())
         add(LaneSpan::Kind::Paused, m_pausedAt);
 }
@@ -515,6 +449,140 @@ void VirtualClient::span(LaneSpan::Kind kind, qint64 from, qint64 until)
 {
     if (m_index < shownClients && m_host.plan().config.recording)
         m_host.addSpan({ qint32(m_index), m_choice.key, kind, from, until });
+}
+
+void VirtualClient::onTimer(const DueTimer& timer)
+{
+    if (timer.kind == TimerKind::Resume)
+        return resume();
+    if (isPaused()) {
+        m_deferredTimers.push_back(timer);
+        return;
+    }
+    if (timer.kind == TimerKind::Strategy) {
+        const auto which = LockPhase(timer.phase);
+        if (m_phases.isCurrent(which, timer.sequence))
+            m_host.plan().strategy->onTimer(which, *this, timer.step);
+        return;
+    }
+    if (timer.kind == TimerKind::Renew) {
+        if (timer.sequence != m_renewSequence || m_state != State::Holding || m_phases[LockPhase::Renew].isOpen)
+            return;
+        open(LockPhase::Renew);
+        return m_host.plan().strategy->begin(LockPhase::Renew, *this);
+    }
+    if (timer.sequence != m_mainSequence)
+        return;
+    switch (m_state) {
+    case State::Waiting:
+        return tryAgain();
+    case State::Holding:
+        return leave(true);
+    case State::Releasing:
+        open(LockPhase::Release);
+        return m_host.plan().strategy->begin(LockPhase::Release, *this);
+    case State::Lingering:
+        open(LockPhase::Renew);
+        return m_host.plan().strategy->begin(LockPhase::Renew, *this);
+    case State::Crashed:
+        if (m_host.plan().usesAdapter && !m_host.adapters()->restart(m_local))
+            return armMain(m_host.plan().now() + 20 * millisecond);
+        return endSection();
+    default:
+        return;
+    }
+}
+
+void VirtualClient::stop()
+{
+    if (isPaused())
+        resume();
+    switch (m_state) {
+    case State::Waiting:
+        return giveUp();
+    case State::Holding:
+        return leave(true);
+    case State::Lingering:
+        m_phases.close(LockPhase::Renew);
+        return endSection();
+    case State::Crashed:
+        return endSection();
+    default:
+        return; // what is in flight comes to its end
+    }
+}
+
+void VirtualClient::closeBooks()
+{
+    for (const LockPhase which : { LockPhase::Acquire, LockPhase::Release }) {
+        const bool isRevoke = which == LockPhase::Release && m_state == State::Revoking && !m_revokeIsLogged;
+        if (m_phases.close(which) && !isRevoke)
+            record(which, LockOperation::Outcome::Unknown, LockOperation::never);
+    }
+    m_deferred.clear();
+    m_meter.abandonWait(m_host.plan().now());
+    setState(State::Idle);
+}
+
+void VirtualClient::pauseInSection(qint64 lengthNs)
+{
+    if (m_state == State::Holding && !isPaused())
+        pause(lengthNs);
+    else
+        m_pausePending = lengthNs;
+}
+
+void VirtualClient::pause(qint64 lengthNs)
+{
+    m_pausedAt = m_host.plan().now();
+    const qint64 until = m_pausedAt + lengthNs;
+    m_pausedUntil = until;
+    m_host.stats().hits.push_back({ "pause-client", m_pausedAt, lengthNs });
+    if (m_host.plan().config.recording)
+        m_host.referee().paused(m_choice.key, m_index, m_section);
+    if (m_host.plan().usesAdapter) {
+        m_host.referee().prolong(m_choice.key, m_index, m_section, until - m_grantDelay);
+        m_host.adapters()->setPaused(m_local, true);
+    }
+    m_host.arm(m_local, TimerKind::Resume, until, 0, 0, 0);
+}
+
+// Everything that came meanwhile happens now, in its order.
+void VirtualClient::resume()
+{
+    if (!isPaused())
+        return;
+    span(LaneSpan::Kind::Paused, m_pausedAt, m_host.plan().now());
+    m_pausedUntil = 0;
+    if (m_host.plan().usesAdapter)
+        m_host.adapters()->setPaused(m_local, false);
+    for (const PendingAnswer& letter : std::exchange(m_deferred, {}))
+        deliver(letter);
+    for (const DueTimer& timer : std::exchange(m_deferredTimers, {}))
+        onTimer(timer);
+}
+
+void VirtualClient::crashAtGrant(qint64 downNs) { m_crashPending = downNs; }
+
+void VirtualClient::die(qint64 now)
+{
+    const qint64 down = std::exchange(m_crashPending, 0);
+    record(LockPhase::Acquire, LockOperation::Outcome::Unknown, LockOperation::never);
+    m_phases.closeAll();
+    if (m_host.plan().usesAdapter)
+        m_host.adapters()->crash(m_local);
+    m_meter.noteCrash(now, down);
+    m_host.referee().abandoned(m_choice.key, m_index, m_section, now);
+    span(LaneSpan::Kind::Crashed, now, now + down);
+    setState(State::Crashed);
+    armMain(now + down);
+}
+
+void VirtualClient::jumpClock(qint64 byNs)
+{
+    m_clockOffset += byNs;
+    if (m_state == State::Holding && facts().heedsLease && !isPaused())
+        scheduleEnd();
 }
 
 } // namespace lockscope

@@ -2,24 +2,15 @@
 #pragma once
 
 #include "lab/check/referee.h"
+#include "lab/clients/clientphases.h"
 #include "lab/clients/duetimers.h"
-#include "lab/clients/workerstats.h"
+#include "lab/clients/sectionmeter.h"
 #include "lab/model/operationlog.h"
 #include "lab/model/schedule.h"
 
 namespace lockscope {
 
 class AdapterPool;
-
-/// An answer on its way to a client, which may be paused when it comes.
-struct PendingAnswer {
-    LockPhase phase = LockPhase::Acquire;
-    quint8 step = 0;
-    quint8 node = 0;
-    quint32 sequence = 0; ///< of the phase that asked
-    qint64 at = 0; ///< when it arrived
-    LockAnswer answer;
-};
 
 /// What a client gets from the thread that it lives in.
 class ClientHost {
@@ -90,7 +81,7 @@ public:
     [[nodiscard]] int nodeCount() const override { return int(m_host.plan().routes.nodes.size()); }
     [[nodiscard]] qint64 clockMs() const override { return ownNow() / 1'000'000; }
     [[nodiscard]] qint64 acquireStartedMs() const override { return m_ownInvoked / 1'000'000; }
-    [[nodiscard]] Ballot& ballot(LockPhase phase) override { return m_phases[size_t(phase)].ballot; }
+    [[nodiscard]] Ballot& ballot(LockPhase phase) override { return m_phases[phase].ballot; }
     [[nodiscard]] int random(int bound) override;
     void send(LockPhase phase, int node, int step, std::initializer_list<QByteArrayView> arguments) override;
     void sendScript(LockPhase phase, int node, int step, const LuaScript& script,
@@ -100,22 +91,11 @@ public:
     void finish(LockPhase phase, const LockOutcome& outcome) override;
 
 private:
-    struct PhaseState {
-        quint32 sequence = 0;
-        bool isOpen = false;
-        qint64 invoked = 0;
-        qint64 lastSent = 0;
-        quint32 section = 0; ///< whose it is
-        quint32 key = 0;
-        Ballot ballot;
-    };
-
     [[nodiscard]] qint64 ownNow() const { return m_host.plan().now() + m_clockOffset; }
     [[nodiscard]] const StrategyFacts& facts() const { return m_host.plan().strategy->facts(); }
-    [[nodiscard]] PhaseState& phase(LockPhase phase) { return m_phases[size_t(phase)]; }
     [[nodiscard]] const QByteArray& named(size_t which, const char* suffix) const;
     void renewToken();
-    void open(LockPhase phase);
+    void open(LockPhase phase) { m_phases.open(phase, m_section, m_choice.key, m_host.plan().now()); }
     void handle(const PendingAnswer& letter);
     void attempt();
     void onAcquired(const LockOutcome& outcome);
@@ -130,10 +110,8 @@ private:
     void wait(qint64 holderTtl);
     void tryAgain();
     void giveUp();
-    void endWait(bool isUnfinished);
     void scheduleEnd();
     void leave(bool writes);
-    void countOverrun(qint64 now);
     void endSection();
     void die(qint64 now);
     void pause(qint64 lengthNs);
@@ -147,6 +125,7 @@ private:
     ClientHost& m_host;
     const quint32 m_index;
     const quint32 m_local;
+    SectionMeter m_meter;
     State m_state = State::Idle;
     SectionChoice m_choice;
     quint32 m_section = 0;
@@ -159,11 +138,8 @@ private:
     QByteArray m_token;
     QByteArray m_ttlText;
     QByteArray m_permitsText;
-    std::array<PhaseState, 3> m_phases;
-    qint64 m_wantedAt = 0;
-    qint64 m_waitingSince = -1; ///< the first attempt, which can be later than m_wantedAt; -1: not waiting
+    ClientPhases m_phases;
     qint64 m_ownInvoked = 0; ///< by the own clock
-    qint64 m_enteredAt = 0;
     qint64 m_grantDelay = 0; ///< adapters: the part of the acquire latency that no fault explains
     qint64 m_leaseEnd = 0;
     qint64 m_ownLeaseEnd = 0; ///< by the own clock
@@ -174,7 +150,6 @@ private:
     quint64 m_retries = 0;
     quint32 m_mainSequence = 0;
     quint32 m_renewSequence = 0;
-    bool m_isFirstAttempt = true;
     bool m_revokeIsLogged = false;
     bool m_givesUp = false;
     qint64 m_clockOffset = 0;
