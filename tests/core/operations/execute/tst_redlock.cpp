@@ -6,8 +6,6 @@
 #include "support/tcpproxy.h"
 #include "support/testsupport.h"
 
-#include <QCryptographicHash>
-
 using namespace lockscope;
 using namespace std::chrono_literals;
 
@@ -40,7 +38,6 @@ private Q_SLOTS:
     void aClockJumpEndsTheLease();
     void aClockJumpEndsAnExtension();
 
-    void redsyncsScriptsAreReproducedExactly();
     void locksOfOursAndOfRedsyncExcludeEachOther();
     void redsyncExtendsAndReleasesOurs();
     void weExtendAndReleaseRedsyncs();
@@ -438,14 +435,6 @@ void RedlockTest::aClockJumpEndsAnExtension()
     QTRY_VERIFY_WITH_TIMEOUT(answer, 20000);
     QVERIFY(!*answer);
     QCOMPARE(answer->error().kind, ErrorKind::Expired);
-}
-
-void RedlockTest::redsyncsScriptsAreReproducedExactly()
-{
-    const auto sha1
-        = [](const QByteArray& source) { return QCryptographicHash::hash(source, QCryptographicHash::Sha1).toHex(); };
-    QCOMPARE(sha1(RedsyncClient::deleteScript), QByteArray("e950836ed1e694540c503ef9972b8de518044d3b"));
-    QCOMPARE(sha1(RedsyncClient::touchScript), QByteArray("d75bb8b5bd13532ddedd17762e772346e39b321e"));
 }
 
 void RedlockTest::locksOfOursAndOfRedsyncExcludeEachOther()

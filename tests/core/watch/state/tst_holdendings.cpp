@@ -108,10 +108,17 @@ void HoldEndingsTest::watch(const ConnectionSpec& spec)
 
 void HoldEndingsTest::anExpiryIsReportedWhenAWaiterTakesOver()
 {
-    m_servers->run(0, { "SET", "lock:stock", firstLockToken(), "PX", "1500" });
-    watch(m_servers->server(0).spec());
-    if (!m_servers->lock("lock:stock"))
-        QSKIP("the machine stalled for longer than the lease");
+    // If the server says that the lease ended before the watch was ready, the setup is repeated with a longer one.
+    bool isListed = false;
+    for (int ttlMs = 1500; ttlMs < endingPatience; ttlMs *= 2) {
+        m_servers->run(0, { "SET", "lock:stock", firstLockToken(), "PX", QByteArray::number(ttlMs) });
+        watch(m_servers->server(0).spec());
+        isListed = bool(m_servers->lock("lock:stock"));
+        if (isListed || m_servers->run(0, { "EXISTS", "lock:stock" }).number == 1)
+            break;
+        init();
+    }
+    QVERIFY(isListed);
     // The event loop does not run here, so the watch never sees the key free.
     while (m_servers->run(0, { "SET", "lock:stock", secondLockToken(), "NX", "PX", "600000" }).text != "OK")
         QThread::msleep(5);
