@@ -93,12 +93,43 @@ QStringList includesAgainstTheOrder(const Sources& sources)
     return faults;
 }
 
+/// Classes of different libraries may have the same name.
+QString libraryOf(const QString& path)
+{
+    const bool isInSubfolder = path.startsWith(u"app/") || path.startsWith(u"core/lab/");
+    return path.section(u'/', 0, isInSubfolder ? 1 : 0);
+}
+
+/// `library: Class` for each class whose member functions are defined in more than one .cpp file.
+QStringList classesThatSpanFiles(const Sources& sources)
+{
+    // Only definitions start in the first column.
+    static const QRegularExpression definition(
+        uR"(^(?![\s/#}])[^={\n]*?\b([A-Z]\w*(?:::[A-Z]\w*)*)::(?:~?\w+|operator[^(\n]*)\()"_s,
+        QRegularExpression::MultilineOption);
+    QMap<QString, QString> firstFiles;
+    QStringList spanning;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        if (!file.key().endsWith(u".cpp"))
+            continue;
+        for (auto matches = definition.globalMatch(file.value()); matches.hasNext();) {
+            const QString name = libraryOf(file.key()) + u": "_s + matches.next().captured(1);
+            if (!firstFiles.contains(name))
+                firstFiles.insert(name, file.key());
+            else if (firstFiles.value(name) != file.key() && !spanning.contains(name))
+                spanning.append(name);
+        }
+    }
+    return spanning;
+}
+
 } // namespace
 
 class LayoutTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
+    void noClassSpansFiles();
     void noFolderIsCrowded();
     void partsIncludeOnlyEarlierParts();
     void fileNamesAreValidOnWindows();
@@ -111,6 +142,35 @@ void LayoutTest::initTestCase()
 {
     m_sources = projectSources();
     QVERIFY2(m_sources.size() > 100, "the sources were not found");
+}
+
+void LayoutTest::noClassSpansFiles()
+{
+    // Do not add to this list. Extract a class that owns its state instead.
+    const QStringList allowed {
+        u"app/cli: LockPage"_s,
+        u"core: ConnectionProbe"_s,
+        u"core: LockView"_s,
+        u"ui: ConnectionEditor"_s,
+        u"ui: ForceReleaseDialog"_s,
+        u"ui: LanesView"_s,
+        u"ui: LockTableModel"_s,
+        u"ui: Timeline"_s,
+    };
+    QStringList spanning = classesThatSpanFiles(m_sources);
+    spanning.removeIf([&allowed](const QString& name) { return allowed.contains(name); });
+    QCOMPARE(spanning.join(u", "_s), QString());
+
+    const Sources sample {
+        { u"app/cli/a.cpp"_s, u"void Session::open()\n"_s },
+        { u"core/a.cpp"_s,
+            u"Judge::Judge(int n)\nvoid Link::Private::send()\nvoid Clock::tick()\nvoid Row::fill()\n"_s },
+        { u"core/a.h"_s, u"inline void Clock::stop()\n"_s },
+        { u"core/b.cpp"_s, u"Clock::Time Judge::due() const\nvoid Pipe::Private::send()\n    Clock::tick();\n"_s },
+        { u"core/c.cpp"_s, u"int n = Clock::now();\nint f() { return Clock::now(); }\nbool Row::operator<(Row r)\n"_s },
+        { u"ui/a.cpp"_s, u"void Session::open()\n"_s },
+    };
+    QCOMPARE(classesThatSpanFiles(sample).join(u", "_s), u"core: Judge, core: Row"_s);
 }
 
 void LayoutTest::noFolderIsCrowded()
