@@ -21,6 +21,9 @@ LeaseEnd leaseEndOf(const KeyReading& reading, const LeaseTimes& times)
     // PTTL comes in whole milliseconds: it adds one to the uncertainty.
     if (times.ttlMs >= 0)
         result.uncertainty = std::chrono::duration_cast<std::chrono::microseconds>(halfRoundTrip) + 1ms;
+    // A TTL that is not the key's was calculated from a stored time and the server's clock.
+    if (times.ttlMs >= 0 && times.ttlMs != reading.sample.ttlMs)
+        result.uncertainty += std::chrono::microseconds(reading.serverClockErrorUs);
     return result;
 }
 

@@ -38,6 +38,8 @@ public:
     }
     /// Whether it is known to a few milliseconds; else it is worth asking again soon.
     [[nodiscard]] bool isPrecise() const { return m_known && m_known->error <= std::chrono::milliseconds(5); }
+    /// How far msAt() may be off, ±; 0 while the server has not answered.
+    [[nodiscard]] SteadyTime::duration error() const { return m_known ? m_known->error : SteadyTime::duration(); }
     /// Its time less ours; nothing while it has not told.
     [[nodiscard]] std::optional<Milliseconds> offset() const
     {

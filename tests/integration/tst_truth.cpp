@@ -41,9 +41,18 @@ std::optional<TrueLock> readLock(BlockingClient& client, const QByteArray& key)
     const auto answer = client.run(type == "string" ? QList<QByteArray> { "GET", key }
             : type == "hash"                        ? QList<QByteArray> { "HGETALL", key }
                                                     : QList<QByteArray> { "ZRANGE", key, "0", "-1", "WITHSCORES" });
-    qint64 ttl = client.run({ "PTTL", key }).number;
-    const auto time = client.run({ "TIME" }).items;
-    const SteadyTime now = steadyNow();
+    qint64 ttl = 0;
+    decltype(answer.items) time;
+    SteadyTime now;
+    // The reference must be much more precise than the tolerance, so a delayed reading is repeated.
+    for (int attempt = 0; attempt < 10; ++attempt) {
+        const SteadyTime asked = steadyNow();
+        ttl = client.run({ "PTTL", key }).number;
+        time = client.run({ "TIME" }).items;
+        now = steadyNow();
+        if (now - asked < 5ms)
+            break;
+    }
     const qint64 serverMs = time.value(0).text.toLongLong() * 1000 + time.value(1).text.toLongLong() / 1000;
     QList<QByteArray> holders;
     if (type == "string")
@@ -314,9 +323,7 @@ void TestTruth::pictureEqualsServer()
         Q_UNUSED(fixture.isWhole());
         const TrueTable truth = readTruth(fixture.client());
         Q_UNUSED(fixture.isWhole());
-        // A deadline is only as precise as the round trip that read it, and the engine waits while this thread is
-        // busy. The TTLs are spread over ten minutes, so a missed change still exceeds the tolerance.
-        wrong = difference(truth, fixture.mirror().locks(), 400ms);
+        wrong = difference(truth, fixture.mirror().locks(), 40ms);
         return wrong.isEmpty();
     };
     QElapsedTimer quiet;

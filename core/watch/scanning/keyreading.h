@@ -51,6 +51,7 @@ struct KeyReading {
     KeySample sample; ///< beside the key meaningful only where it is Present
     SteadyTime sentAt {}; ///< the round that brought the TTL
     SteadyTime receivedAt {};
+    quint32 serverClockErrorUs = 0; ///< ± of KeySample::serverMs
     Failure error;
 };
 

@@ -11,6 +11,8 @@ namespace lockscope {
 
 /// How far a notification may lag behind a reply that arrived on the other socket.
 inline constexpr Milliseconds socketSkew { 25 };
+/// A deadline that is known less precisely (±) is worth measuring again.
+inline constexpr Milliseconds preciseDeadline { 25 };
 
 /// The full length of a lease that ends at `end`; 0 without a deadline.
 [[nodiscard]] Milliseconds leaseOf(const KeyReading& reading, SteadyTime end);

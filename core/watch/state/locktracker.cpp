@@ -20,7 +20,6 @@ using std::chrono::microseconds;
 constexpr auto lateNews = 1s;
 /// MIGRATE sends what is left of a TTL, not its end: the time on the way to another node prolongs the lease.
 constexpr microseconds migrationTime = 1s;
-constexpr auto impreciseReading = 25ms;
 /// How old the consumer's idea of `verifiedAt` may get.
 constexpr auto verifiedRefresh = 10s;
 
@@ -214,7 +213,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     if (reading.isUnchanged) {
         if (slot && owns(*slot))
             confirmByTtl(*slot, reading);
-        return false;
+        return (reading.receivedAt - reading.sentAt) / 2 > preciseDeadline;
     }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
@@ -258,7 +257,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     } else {
         insert(look);
     }
-    return look.deadline.uncertainty > impreciseReading;
+    return look.deadline.uncertainty > preciseDeadline;
 }
 
 void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)

@@ -28,9 +28,13 @@ constexpr auto visibleRound = 1000ms;
 constexpr auto readAgainDelay = 500ms;
 /// Keys without a lock's name may take this part of the backlog.
 constexpr size_t unlikelyShare = 5;
-/// A reading that took so many times longer than the best one says little about the deadline.
-constexpr size_t calmBacklog = 2000; ///< keys; entries of the queue must not outnumber the locks
-constexpr int calmFactor = 4;
+/// With more keys waiting, imprecise deadlines are left to the round of known locks.
+constexpr size_t calmBacklog = 2000;
+
+bool isImprecise(const LockStore::Slot& slot)
+{
+    return std::chrono::microseconds(slot.uncertaintyUs) > preciseDeadline;
+}
 
 } // namespace
 
@@ -76,7 +80,6 @@ void LockVerifier::start()
 {
     m_queue.clear();
     m_polls.reset();
-    m_bestRoundTrip = SteadyTime::duration::max();
     m_running = true;
     const auto moved = std::exchange(m_movedEarly, {});
     for (auto entry = moved.begin(); entry != moved.end(); ++entry)
@@ -246,7 +249,6 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
     if (reading.error->kind == ErrorKind::Permission
         && (reading.outcome == KeyReading::Outcome::Hidden || !reading.hasValue))
         Q_EMIT refused(*reading.error);
-    m_bestRoundTrip = std::min(m_bestRoundTrip, reading.receivedAt - reading.sentAt);
     ChangeHints known = hints;
     known.verbsHeard = m_hearsVerbs;
     if (!m_lossCheck.defer(reading, known))
@@ -260,21 +262,27 @@ void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hi
         m_nonLocks.remove(reading.sample.key);
         if (reading.outcome == KeyReading::Outcome::Present)
             m_polls.observe(slot->record(), reading, hints);
+        if (imprecise && m_follow && isImprecise(*slot) && m_queue.backlog() < calmBacklog)
+            m_imprecise.note(slot->record().key, std::chrono::microseconds(slot->uncertaintyUs));
     } else if (reading.outcome != KeyReading::Outcome::Missing && !reading.sample.hasTellingKey) {
         m_nonLocks.add(reading.sample.key); // what another key tells of may change without an event of its own
     }
-    if (imprecise && m_follow)
-        refine(reading);
+    refineDeadlines(reading);
     armDeadlineTimer();
     Q_EMIT changed();
 }
 
-void LockVerifier::refine(const KeyReading& reading)
+/// `reading` shows how precise a measurement can be at present.
+void LockVerifier::refineDeadlines(const KeyReading& reading)
 {
-    // Where every round trip is long, or many keys wait, a second one is no better; the round of known locks comes by.
-    const bool isCalm = m_queue.backlog() < calmBacklog;
-    if (isCalm && reading.receivedAt - reading.sentAt > m_bestRoundTrip * calmFactor)
-        m_queue.request(reading.sample.key, VerifyQueue::Priority::Background, routineHints());
+    const auto achievable = (reading.receivedAt - reading.sentAt) / 2 + m_queue.serverClock().error();
+    while (const std::optional<QByteArray> key = m_imprecise.takeImprovable(achievable)) {
+        const LockStore::Slot* slot = m_tracker.find(*key);
+        // A routine read may ask only for the key's TTL, which does not measure the deadlines of holders.
+        if (slot && isImprecise(*slot))
+            m_queue.request(*key, VerifyQueue::Priority::Background,
+                mayEndBeforeKey(slot->record()) ? ChangeHints() : routineHints());
+    }
 }
 
 ChangeHints LockVerifier::routineHints() const

@@ -3,6 +3,7 @@
 
 #include "watch/holderwatch.h"
 #include "watch/pollwatch.h"
+#include "watch/state/imprecisedeadlines.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
 #include "watch/state/losscheck.h"
@@ -66,7 +67,7 @@ private:
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
     void handleTouch(const KeyEvent& event, bool heardAll);
     void readChanged(QByteArrayView key, const ChangeHints& hints);
-    void refine(const KeyReading& reading);
+    void refineDeadlines(const KeyReading& reading);
     void armDeadlineTimer();
     void pokeDueLocks();
     [[nodiscard]] ChangeHints routineHints() const;
@@ -91,7 +92,7 @@ private:
     QTimer m_turnTimer;
     std::vector<LockId> m_visible;
     std::optional<SteadyTime> m_armedFor;
-    SteadyTime::duration m_bestRoundTrip = SteadyTime::duration::max();
+    ImpreciseDeadlines m_imprecise;
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     quint64 m_deferred = 0;

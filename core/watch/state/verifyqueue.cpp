@@ -598,6 +598,7 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
     reading.isRepeat = entry.plan.isRepeat;
     reading.receivedAt = m_clock.now();
     reading.sample.serverMs = m_serverClock.msAt(reading.receivedAt);
+    reading.serverClockErrorUs = quint32(m_serverClock.error() / std::chrono::microseconds(1));
     entry.reading = KeyReading();
     entry.reading.sample.key = reading.sample.key;
     if (entry.first)

@@ -48,6 +48,7 @@ class TestLockTracker : public QObject {
 private Q_SLOTS:
     void deadlineIsMeasuredAtHalfTheRoundTrip();
     void imprecisionIsNoRenewal();
+    void aDelayedTtlCheckIsWorthRepeating();
     void slowDriftIsNoRenewal();
     void renewalIsSeenWithoutEvents();
     void smallRenewalNeedsAnEvent();
@@ -138,6 +139,15 @@ void TestLockTracker::imprecisionIsNoRenewal()
     QCOMPARE(record.renewals, 0U);
     QVERIFY(std::chrono::abs(record.deadline - (m_clock.time + 8989ms)) < 5ms);
     QCOMPARE(kinds(tracker), QList { LockEventKind::Found });
+}
+
+void TestLockTracker::aDelayedTtlCheckIsWorthRepeating()
+{
+    LockTracker tracker(m_clock, { .explicitMatch = true });
+    KeyReading delayed = reading(m_clock, "t", 9000, 300ms);
+    QVERIFY(tracker.apply(delayed, {}));
+    delayed.isUnchanged = true;
+    QVERIFY(tracker.apply(delayed, {}));
 }
 
 void TestLockTracker::slowDriftIsNoRenewal()

@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
+#include "support/structurefamilies.h"
 #include "support/testsupport.h"
+#include "support/watchfixture.h"
 #include "watch/state/lockverifier.h"
 #include "watch/watchengine.h"
 
 using namespace lockscope;
+using namespace std::chrono_literals;
 
-/// What becomes of a known lock when the server answers, but cannot tell of it.
+/// What becomes of a known lock when the server answers late, or cannot tell of it.
 class LockVerifierTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aRefusalMakesItStale_data();
     void aRefusalMakesItStale();
+    void aDelayedDeadlineIsMeasuredAgain_data();
+    void aDelayedDeadlineIsMeasuredAgain();
+    void aSlowLinkIsNotAskedInVain();
 };
 
 void LockVerifierTest::aRefusalMakesItStale_data()
@@ -62,6 +68,72 @@ void LockVerifierTest::aRefusalMakesItStale()
     verifier.verifyKeys({ "lock:a" });
     QTRY_COMPARE(state(), LockState::Held);
     QCOMPARE(server.surprises(), QList<QByteArray>());
+}
+
+void LockVerifierTest::aDelayedDeadlineIsMeasuredAgain_data()
+{
+    QTest::addColumn<QByteArray>("kind");
+    for (const char* kind : { "string", "holders", "permit", "permit, delayed TIME" })
+        QTest::newRow(kind) << QByteArray(kind);
+}
+
+void LockVerifierTest::aDelayedDeadlineIsMeasuredAgain()
+{
+    QFETCH(QByteArray, kind);
+    WatchFixture fixture;
+    const auto hold = [&](qint64 untilMs) {
+        if (kind == "string")
+            fixture.run({ "SET", "lock:a", "token" });
+        else if (kind == "holders")
+            fixture.run({ "HSET", "lock:a", "holder-1", "1", "holder-2", "1" });
+        fixture.run(kind.startsWith("permit")
+                ? QList<QByteArray> { "ZADD", "lock:a", QByteArray::number(untilMs), "holder" }
+                : QList<QByteArray> { "PEXPIREAT", "lock:a", QByteArray::number(untilMs) });
+    };
+    Connection connection(fixture.server().spec(), openGate(true));
+    connection.open();
+    QTRY_VERIFY(connection.isReady());
+    const Clock& clock = SystemClock::instance();
+    LockTracker tracker(clock, { .explicitMatch = true, .registry = &structureRegistry() });
+    LockVerifier verifier(connection, clock, tracker, WatchFixture::allKeys());
+    verifier.setHearing(ListenMode::Notifications);
+    verifier.start();
+    const auto wallMs = [&clock] { return clock.wallNow().toMSecsSinceEpoch(); };
+    hold(wallMs() + 100'000);
+    verifier.verifyKeys({ "lock:a" });
+    QTRY_VERIFY(tracker.knows("lock:a") && verifier.queue().backlog() == 0);
+
+    const qint64 untilMs = wallMs() + 200'000;
+    const auto error = [&] {
+        return std::chrono::abs(tracker.find("lock:a")->deadline - clock.now() - Milliseconds(untilMs - wallMs()));
+    };
+    hold(untilMs);
+    ServerClock& serverClock = verifier.queue().serverClock();
+    if (kind.endsWith("TIME")) {
+        serverClock.note(clock.now() - 600ms, clock.now(), wallMs());
+    } else {
+        fixture.server().suspend();
+        QTimer::singleShot(600ms, &verifier, [&fixture] { fixture.server().resume(); });
+    }
+    verifier.verifyKeys({ "lock:a" });
+    QTRY_VERIFY(error() < 10s);
+    serverClock.note(clock.now(), clock.now(), wallMs());
+    // The round of known locks would take a minute.
+    QTRY_VERIFY_WITH_TIMEOUT(error() < 40ms, 20'000);
+}
+
+void LockVerifierTest::aSlowLinkIsNotAskedInVain()
+{
+    ImpreciseDeadlines imprecise;
+    imprecise.note("stalled", 500ms);
+    for (size_t i = 0; i < 2 * ImpreciseDeadlines::mostKeys; ++i)
+        imprecise.note("usual", 60ms);
+    QCOMPARE(imprecise.takeImprovable(50ms).value_or(""), QByteArray("stalled"));
+    QVERIFY(!imprecise.takeImprovable(50ms));
+    size_t kept = 0;
+    while (imprecise.takeImprovable(1ms))
+        ++kept;
+    QCOMPARE(kept, ImpreciseDeadlines::mostKeys - 1);
 }
 
 QTEST_GUILESS_MAIN(LockVerifierTest)
