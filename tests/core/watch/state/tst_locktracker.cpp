@@ -3,6 +3,7 @@
 
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
+#include "watch/state/lockannotations.h"
 
 #include <QTimeZone>
 
@@ -497,7 +498,7 @@ void TestLockTracker::whereALockHasMovedItsHolderIsNotLookedFor()
     found.link = HolderLink::Connected;
     found.identity = "worker-7";
     LockStore::Slot& slot = *books.store->find(0, "k");
-    QVERIFY(before.setHolderLink(slot.record().id, "worker-7:99", found));
+    QVERIFY(setHolderLink(*books.store, slot.record().id, "worker-7:99", found));
     after.adopt(slot);
     QVERIFY(!slot.record().extras->doubts);
 }
@@ -505,11 +506,12 @@ void TestLockTracker::whereALockHasMovedItsHolderIsNotLookedFor()
 void TestLockTracker::eachPlaceReviewsItsOwnHolds()
 {
     const WatchedLocks books;
-    LockTracker here(m_clock, { false, true, {}, true, true }, books);
+    const auto holds = std::make_shared<HoldHistory>();
+    LockTracker here(m_clock, { .explicitMatch = true, .holds = holds }, books);
     LockTracker elsewhere(m_clock, { false, true, {}, true, true }, books);
     elsewhere.setPlace(1, 0);
     for (quint32 i = 0; i < HoldHistory::fewestHolds; ++i)
-        here.holds().note("k", 1s);
+        holds->note("k", 1s);
     here.apply(reading(m_clock, "t", 600'000), {});
     m_clock.time += 60s;
     QVERIFY(here.reviewHolds(1024));

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/holdreviewer.h"
+
+#include "support/trackedtable.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+class HoldReviewerTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void onlyLocksOfItsPlaceAreMarked();
+    void lostAndPrivateHoldsAreNotShared();
+};
+
+void HoldReviewerTest::onlyLocksOfItsPlaceAreMarked()
+{
+    TrackedTable table;
+    const auto history = std::make_shared<HoldHistory>();
+    HoldReviewer reviewer(table.clock, table.store(), history);
+    for (int i = 0; i < 100; ++i)
+        history->note(QByteArray("lock:job:" + QByteArray::number(i)), 500ms);
+    const LockStore::Slot& own = table.add("lock:job:1");
+    const LockStore::Slot& other = table.add("lock:job:2", 1);
+    QVERIFY(!reviewer.review({}, 10));
+    table.clock.advance(5min);
+    QVERIFY(reviewer.review({}, 10));
+    QVERIFY(own.record().extras->doubts && own.record().extras->doubts->usualHoldMs > 0);
+    QVERIFY(!other.record().extras->doubts);
+    QVERIFY(!reviewer.review({}, 10));
+}
+
+void HoldReviewerTest::lostAndPrivateHoldsAreNotShared()
+{
+    TrackedTable table;
+    const auto history = std::make_shared<HoldHistory>();
+    HoldReviewer reviewer(table.clock, table.store(), history);
+    const LockRecord record = table.add("lock:job:1").record();
+    const SteadyTime end = table.clock.now() + 1s;
+    reviewer.noteEnding(record, { LockEventKind::Evicted, true }, end);
+    reviewer.setLearnsAlone(true);
+    reviewer.noteEnding(record, { LockEventKind::Released, true }, end);
+    QVERIFY(!history->usual(record.key));
+    reviewer.setLearnsAlone(false);
+    reviewer.noteEnding(record, { LockEventKind::Released, true }, end);
+    QCOMPARE(history->usual(record.key).value_or(HoldHistory::Usual()).holds, 1U);
+}
+
+QTEST_GUILESS_MAIN(HoldReviewerTest)
+#include "tst_holdreviewer.moc"
