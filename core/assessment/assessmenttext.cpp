@@ -89,10 +89,7 @@ QString problemKindTitle(ProblemKind kind)
 
 QString evidenceAgeText(Milliseconds age)
 {
-    const auto seconds = std::chrono::floor<std::chrono::seconds>(std::max(age, Milliseconds(0)));
-    if (seconds >= std::chrono::minutes(1))
-        return durationText(seconds);
-    return seconds.count() == 0 ? AssessmentText::tr("less than 1 s") : AssessmentText::tr("%1 s").arg(seconds.count());
+    return age < std::chrono::seconds(1) ? AssessmentText::tr("less than 1 s") : wholeSecondsText(age);
 }
 
 QString clientNameText(const TracedClient& client)

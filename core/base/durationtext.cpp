@@ -33,6 +33,14 @@ QString durationText(Milliseconds duration)
     return twoUnits(QT_TRANSLATE_NOOP("lockscope::DurationText", "%1 d %2 h"), seconds / 86400, seconds / 3600 % 24);
 }
 
+QString wholeSecondsText(Milliseconds duration)
+{
+    if (duration >= std::chrono::minutes(1))
+        return durationText(duration);
+    return QCoreApplication::translate("lockscope::DurationText", "%1 s", "seconds with one decimal")
+        .arg(qMax<qint64>(0, duration.count()) / 1000);
+}
+
 QString wallTimeText(qint64 msSinceEpoch)
 {
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(msSinceEpoch);

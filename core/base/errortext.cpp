@@ -13,6 +13,13 @@ QString translated(const char* text) { return QCoreApplication::translate("locks
 
 } // namespace
 
+QString capitalized(QString text)
+{
+    if (!text.isEmpty())
+        text[0] = text[0].toUpper();
+    return text;
+}
+
 QString errorTitle(ErrorKind kind)
 {
     switch (kind) {

@@ -14,5 +14,7 @@ namespace lockscope {
 [[nodiscard]] QString errorHint(const Error& error);
 /// Both in one line: `MESSAGE (HINT)`.
 [[nodiscard]] QString errorNote(const Error& error);
+/// With its first letter in upper case, for a message that begins a sentence.
+[[nodiscard]] QString capitalized(QString text);
 
 } // namespace lockscope

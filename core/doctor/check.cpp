@@ -25,14 +25,9 @@ Finding& FindingList::add(Severity severity, const QString& title, const QString
 Finding& FindingList::addTrouble(Severity severity, const Error& trouble, const QString& evidence, const QString& why)
 {
     const Diagnosis diagnosis = diagnose(trouble);
-    const auto sentence = [](QString text) {
-        if (!text.isEmpty())
-            text[0] = text[0].toUpper();
-        return text;
-    };
-    Finding& finding = add(severity, sentence(diagnosis.what), evidence);
+    Finding& finding = add(severity, capitalized(diagnosis.what), evidence);
     finding.why = why;
-    finding.mend = sentence(diagnosis.next);
+    finding.mend = capitalized(diagnosis.next);
     finding.commands = diagnosis.commands;
     return finding;
 }

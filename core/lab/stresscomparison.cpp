@@ -144,8 +144,6 @@ QByteArray StressComparison::currentStrategy() const
     return m_report.plan.strategies.at(m_steps[at].strategy);
 }
 
-std::shared_ptr<const StressProgress> StressComparison::progress() const { return m_run ? m_run->progress() : nullptr; }
-
 void StressComparison::next()
 {
     m_run.reset();

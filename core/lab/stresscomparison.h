@@ -21,8 +21,6 @@ public:
     [[nodiscard]] int runsDone() const { return m_done; }
     [[nodiscard]] int runsPlanned() const { return int(m_steps.size()); }
     [[nodiscard]] QByteArray currentStrategy() const;
-    /// Of the present run; null between two.
-    [[nodiscard]] std::shared_ptr<const StressProgress> progress() const;
     [[nodiscard]] const ComparisonReport& report() const { return m_report; } ///< of the runs so far
     /// What ended it early, other than stop().
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }

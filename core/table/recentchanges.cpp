@@ -3,6 +3,8 @@
 
 #include "base/heap.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -98,6 +100,33 @@ void RecentChanges::clear()
     m_cues.clear();
     m_endings.clear();
     m_forced.clear();
+}
+
+QString lockEndText(LockEnd how)
+{
+    switch (how) {
+    case LockEnd::Released:
+        return QCoreApplication::translate("lockscope::LockColumns", "released");
+    case LockEnd::Expired:
+        return QCoreApplication::translate("lockscope::LockColumns", "expired");
+    case LockEnd::Evicted:
+        return QCoreApplication::translate("lockscope::LockColumns", "evicted");
+    case LockEnd::Forced:
+        return QCoreApplication::translate("lockscope::LockColumns", "forced");
+    case LockEnd::Lost:
+        return QCoreApplication::translate("lockscope::LockColumns", "lost");
+    case LockEnd::HandedOver:
+    case LockEnd::StillHeld:
+    case LockEnd::Unknown:
+        break;
+    }
+    return QCoreApplication::translate("lockscope::LockColumns", "ended");
+}
+
+QString lockEndText(const LockEnding& ending)
+{
+    const QString word = lockEndText(ending.how);
+    return ending.certain || ending.how == LockEnd::Unknown ? word : word + QLatin1Char('?');
 }
 
 } // namespace lockscope

@@ -58,4 +58,9 @@ private:
     QHash<std::pair<qint32, QByteArray>, SteadyTime> m_forced; // by database and key: their end was not seen yet
 };
 
+/// `released`, `expired`, `evicted`, `forced`, or `ended` where nobody said how.
+[[nodiscard]] QString lockEndText(LockEnd how);
+/// With a question mark where that is a conclusion.
+[[nodiscard]] QString lockEndText(const LockEnding& ending);
+
 } // namespace lockscope

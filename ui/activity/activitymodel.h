@@ -51,7 +51,6 @@ public:
     void setUntil(qint64 ms);
     void setPaused(bool paused);
     [[nodiscard]] bool isPaused() const { return m_paused; }
-    [[nodiscard]] int waitingCount() const { return m_paused ? int(m_waiting.size) : 0; } ///< collected while paused
 
     [[nodiscard]] const LockEvent* eventAt(int row) const; ///< null beyond the end
 

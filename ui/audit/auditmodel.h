@@ -25,7 +25,6 @@ public:
     /// Begins anew with this query; its limit and beforeId are the model's own.
     void setQuery(const AuditQuery& query);
     [[nodiscard]] const AuditQuery& query() const { return m_query; }
-    void reload() { setQuery(m_query); }
     [[nodiscard]] const AuditEntry* entryAt(int row) const;
     [[nodiscard]] int rowOf(qint64 id) const; ///< -1: not there (yet)
     [[nodiscard]] bool isLoading() const { return m_loading; }

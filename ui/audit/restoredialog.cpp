@@ -35,7 +35,7 @@ QString withoutOptions(QString reason)
 {
     static const QRegularExpression option(QStringLiteral(" \\(--[a-z-]+\\)"));
     reason.remove(option);
-    return reason.left(1).toUpper() + reason.mid(1);
+    return capitalized(reason);
 }
 
 } // namespace

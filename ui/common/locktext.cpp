@@ -208,10 +208,7 @@ QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
 QString calmDurationText(Milliseconds duration)
 {
     using namespace std::chrono_literals;
-    if (duration < 10s || duration >= 60s)
-        return durationText(duration);
-    return QCoreApplication::translate("lockscope::DurationText", "%1 s", "seconds with one decimal")
-        .arg(duration / 1s);
+    return duration < 10s ? durationText(duration) : wholeSecondsText(duration);
 }
 
 QString remainingText(const LockRecord& record, SteadyTime now)

@@ -50,8 +50,6 @@ void ArmStrip::setAccess(const WriteAccess& access)
     refresh();
 }
 
-QString ArmStrip::countdown() const { return m_countdown; }
-
 void ArmStrip::tick()
 {
     refresh();
@@ -66,7 +64,7 @@ void ArmStrip::refresh()
     const SteadyTime now = m_clock.now();
     const bool armed = m_access.isArmed(now);
     const bool ends = armed && *m_access.armedUntil != SteadyTime::max();
-    m_countdown = ends ? minutesAndSeconds(*m_access.armedUntil - now) : QString();
+    const QString countdown = ends ? minutesAndSeconds(*m_access.armedUntil - now) : QString();
     if (armed)
         m_timer->start();
     else
@@ -76,7 +74,7 @@ void ArmStrip::refresh()
     if (m_access.readOnly)
         setDetail(tr("Read-only"));
     else if (armed)
-        setDetail(tr("Writes enabled: %1 left").arg(m_countdown));
+        setDetail(tr("Writes enabled: %1 left").arg(countdown));
     else if (m_access.needsArming())
         setDetail(tr("Read-only. You can enable writes for up to 10 minutes."));
     else

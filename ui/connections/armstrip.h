@@ -20,7 +20,6 @@ public:
     ArmStrip(QAction* armAction, const Clock& clock, QWidget* parent = nullptr);
 
     void setAccess(const WriteAccess& access);
-    [[nodiscard]] QString countdown() const; ///< `9:59`; empty while nothing is armed
 
 Q_SIGNALS:
     void disarmRequested();
@@ -36,7 +35,6 @@ private:
     QTimer* m_timer;
     QToolButton* m_arm;
     QPushButton* m_disarm;
-    QString m_countdown;
     bool m_wasArmed = false;
 };
 

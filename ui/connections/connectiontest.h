@@ -20,7 +20,6 @@ public:
     void run(const QList<ConnectionSpec>& specs);
     void showNote(const QString& note); ///< above the steps; empty: none
     void stop();
-    [[nodiscard]] bool isRunning() const { return m_probe || m_preparation; }
 
 Q_SIGNALS:
     void finished(bool usable);

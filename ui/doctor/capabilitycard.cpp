@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/capabilitycard.h"
 
+#include "base/errortext.h"
 #include "common/style/theme.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/labels.h"
@@ -19,13 +20,6 @@ namespace {
 
 constexpr int radius = 6;
 
-QString sentence(QString text)
-{
-    if (!text.isEmpty())
-        text[0] = text[0].toUpper();
-    return text;
-}
-
 void addRow(QGridLayout* grid, const Capability& capability)
 {
     const int row = grid->rowCount();
@@ -41,7 +35,7 @@ void addRow(QGridLayout* grid, const Capability& capability)
     title->setFont(font);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
-    texts->addWidget(textLabel(sentence(capability.consequence)));
+    texts->addWidget(textLabel(capitalized(capability.consequence)));
     if (!capability.reason.isEmpty()) {
         QLabel* reason = textLabel(capability.reason);
         reason->setForegroundRole(QPalette::PlaceholderText);

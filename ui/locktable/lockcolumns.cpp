@@ -98,33 +98,6 @@ QString lockColumnTip(LockColumn column) { return translated(lockColumnSpec(colu
 
 QString ownHolderText() { return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "you, in this window")); }
 
-QString lockEndText(LockEnd how)
-{
-    switch (how) {
-    case LockEnd::Released:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "released"));
-    case LockEnd::Expired:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "expired"));
-    case LockEnd::Evicted:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "evicted"));
-    case LockEnd::Forced:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "forced"));
-    case LockEnd::Lost:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lost"));
-    case LockEnd::HandedOver:
-    case LockEnd::StillHeld:
-    case LockEnd::Unknown:
-        break;
-    }
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "ended"));
-}
-
-QString lockEndText(const LockEnding& ending)
-{
-    const QString word = lockEndText(ending.how);
-    return ending.certain || ending.how == LockEnd::Unknown ? word : word + QLatin1Char('?');
-}
-
 QString lockEndSentence(const LockEnding& ending, SteadyTime now)
 {
     const auto age = std::chrono::duration_cast<Milliseconds>(now - ending.at);

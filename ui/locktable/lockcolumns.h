@@ -24,10 +24,6 @@ inline constexpr int paintedTextLimit = 512;
 /// the lock's server, for the Node column.
 [[nodiscard]] QString lockCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
 [[nodiscard]] QString ownHolderText(); ///< instead of the holder, where this window holds the lock
-/// `released`, `expired`, `evicted`, `forced`, or `ended` where nobody said how.
-[[nodiscard]] QString lockEndText(LockEnd how);
-/// With a question mark where that is a conclusion.
-[[nodiscard]] QString lockEndText(const LockEnding& ending);
 /// "lock orders:1, expired 1.2 s ago, last holder abc".
 [[nodiscard]] QString lockEndSentence(const LockEnding& ending, SteadyTime now);
 [[nodiscard]] QString lockFamilyText(FamilyId family);

@@ -22,7 +22,6 @@ public:
     void keyPressed(int key);
     /// Looks whether it is over.
     void review();
-    [[nodiscard]] bool isStill() const { return m_isStill; }
 
 Q_SIGNALS:
     void changed(bool still);

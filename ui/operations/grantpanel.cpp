@@ -152,12 +152,6 @@ void GrantPanel::setLock(quint64 id)
     showLock();
 }
 
-bool GrantPanel::isHeld() const
-{
-    const HeldLock* lock = m_locks->find(m_id);
-    return lock && lock->state == HoldState::Held;
-}
-
 void GrantPanel::showLock()
 {
     const HeldLock* lock = m_locks->find(m_id);

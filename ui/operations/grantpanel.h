@@ -26,8 +26,6 @@ public:
     /// `locks` outlives it.
     explicit GrantPanel(HeldLocks* locks, QWidget* parent = nullptr);
     void setLock(quint64 id); ///< 0: none
-    [[nodiscard]] quint64 lock() const { return m_id; }
-    [[nodiscard]] bool isHeld() const;
 
 private:
     void build();

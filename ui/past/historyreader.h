@@ -21,7 +21,6 @@ public:
     void read(const HistoryQuery& query);
     /// The same for all that is recorded. Again: only what is new is read.
     void follow(HistoryFollower::Wish wish);
-    [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] Milliseconds lastTook() const { return m_took; }
 
 Q_SIGNALS:

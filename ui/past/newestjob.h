@@ -33,7 +33,6 @@ public:
         m_next.reset();
         m_isForgotten = m_isBusy;
     }
-    [[nodiscard]] bool isBusy() const { return m_isBusy; }
 
 private:
     void begin()

@@ -2,6 +2,7 @@
 #include "past/pasttext.h"
 
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "families/model/ownerhints.h"
@@ -16,11 +17,7 @@ class PastText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::PastText)
 };
 
-QString pastSentence(QString text)
-{
-    text[0] = text[0].toUpper();
-    return text + QLatin1Char('.');
-}
+QString pastSentence(const QString& text) { return capitalized(text) + QLatin1Char('.'); }
 
 } // namespace
 

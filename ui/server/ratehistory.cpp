@@ -34,10 +34,4 @@ void RateHistory::note(const WatchStatus& status, qint64 nowMs)
     m_samples.push_back(sample);
 }
 
-void RateHistory::clear()
-{
-    m_samples.clear();
-    m_roundTrip.reset();
-}
-
 } // namespace lockscope

@@ -27,7 +27,6 @@ public:
     void note(const WatchStatus& status, qint64 nowMs);
     /// A round trip was measured; goes into the next sample.
     void noteRoundTrip(double ms) { m_roundTrip = ms; }
-    void clear();
     [[nodiscard]] const std::deque<Sample>& samples() const { return m_samples; }
 
 private:

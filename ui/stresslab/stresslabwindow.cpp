@@ -39,8 +39,7 @@ constexpr int progressSteps = 1000;
 /// `hold: …` as a sentence.
 QString sentence(QString text)
 {
-    if (!text.isEmpty())
-        text[0] = text[0].toUpper();
+    text = capitalized(text);
     return text.isEmpty() || text.endsWith(QLatin1Char('.')) ? text : QString(text + QLatin1Char('.'));
 }
 

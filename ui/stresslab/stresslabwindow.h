@@ -34,8 +34,6 @@ public:
     [[nodiscard]] bool isRunning() const { return m_run != nullptr; }
     /// Of the last run; null before its end, or where it failed.
     [[nodiscard]] const std::shared_ptr<const StressReport>& report() const { return m_report; }
-    /// Of the last run, for the time line; it goes with this window. Empty: there is none.
-    [[nodiscard]] const QString& recording() const { return m_recording; }
     /// Writes it; the dialog for the file's name ends here. `.html` for people, else JSON.
     void exportTo(const QString& file);
 

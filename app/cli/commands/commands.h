@@ -11,8 +11,6 @@ using CommandPointer = std::unique_ptr<Command>;
 
 /// Every command, in the order of the help.
 [[nodiscard]] std::vector<CommandPointer> allCommands();
-/// Null if there is none of that name.
-[[nodiscard]] const Command* findCommand(const std::vector<CommandPointer>& commands, const QString& name);
 
 // One a file.
 [[nodiscard]] CommandPointer makeDiagnoseCommand();

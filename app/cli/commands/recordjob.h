@@ -31,7 +31,6 @@ public:
     void complain(const QString& text) const { m_session.complain(labeled(text)); }
     void note(const QString& text) const { m_session.note(labeled(text)); }
 
-    [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] const WatchStatus& status() const { return meter().status(); } ///< only with Plan::hasMetrics
     /// While detached, the metrics are those of a server that is down.
     void writeMetrics(MetricsWriter& writer, quint64 forcedEnds) const;

@@ -9,8 +9,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {
@@ -51,27 +49,6 @@ QString boardStateText(const LockRecord& lock)
     return votes ? QString(word + QStringLiteral(" %1/%2").arg(votes->winning).arg(votes->byNode.size())) : word;
 }
 
-QString holdEndWord(LockEnd how)
-{
-    switch (how) {
-    case LockEnd::Released:
-        return Cli::tr("released");
-    case LockEnd::Expired:
-        return Cli::tr("expired");
-    case LockEnd::Evicted:
-        return Cli::tr("evicted");
-    case LockEnd::Forced:
-        return Cli::tr("forced");
-    case LockEnd::Lost:
-        return Cli::tr("lost");
-    case LockEnd::HandedOver:
-    case LockEnd::StillHeld:
-    case LockEnd::Unknown:
-        break;
-    }
-    return Cli::tr("ended");
-}
-
 } // namespace
 
 std::vector<BoardColumn> boardColumns(int cells, const std::vector<LockColumn>& chosen, const WatchStatus& status)
@@ -105,19 +82,12 @@ QString keysText(QStringList keys, int cells)
     return keys.join(gap);
 }
 
-QString wholeSeconds(Milliseconds duration)
-{
-    if (duration >= 1min)
-        return durationText(duration);
-    return Cli::tr("%1 s").arg(std::max<qint64>(0, duration.count()) / 1000);
-}
-
 QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& status, SteadyTime now)
 {
     if (column == LockColumn::State)
         return boardStateText(lock);
     LockCellStyle style = textCellStyle();
-    style.duration = wholeSeconds;
+    style.duration = wholeSecondsText;
     style.showsTokenAsOwner = true;
     return lockCell(lock, column, style, now, status.nodeName(lock.node));
 }
@@ -128,11 +98,6 @@ QString boardColumnTitle(LockColumn column)
     return header ? Cli::tr(header) : columnTitle(column);
 }
 
-QString endingText(const LockEnding* ending)
-{
-    const LockEnd how = ending ? ending->how : LockEnd::Unknown;
-    const bool isInferred = how != LockEnd::Unknown && !ending->certain;
-    return isInferred ? QString(holdEndWord(how) + QLatin1Char('?')) : holdEndWord(how);
-}
+QString endingText(const LockEnding* ending) { return ending ? lockEndText(*ending) : lockEndText(LockEnd::Unknown); }
 
 } // namespace lockscope::cli

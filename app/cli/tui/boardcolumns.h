@@ -30,7 +30,5 @@ inline constexpr int boardColumnGap = 2;
 [[nodiscard]] QString endingText(const LockEnding* ending);
 /// As many of the keys as fit, blanks between; the last two are always there.
 [[nodiscard]] QString keysText(QStringList keys, int cells);
-/// `29 s`, `4 m 05 s`
-[[nodiscard]] QString wholeSeconds(Milliseconds duration);
 
 } // namespace lockscope::cli

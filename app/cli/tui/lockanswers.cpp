@@ -2,6 +2,7 @@
 #include "cli/tui/lockanswers.h"
 
 #include "assessment/assessmenttext.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
@@ -64,7 +65,7 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
     const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
     const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
     const bool mayBeOver = watched && watched->state == LockState::Stale;
-    const QString held = watched ? wholeSeconds(watched->heldFor(now)) + heldMark(*watched) : wholeSeconds(age);
+    const QString held = watched ? wholeSecondsText(watched->heldFor(now)) + heldMark(*watched) : wholeSecondsText(age);
     if (watched ? since != watched->acquiredAt : bound == HeldBound::AtLeast)
         return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
     if (bound == HeldBound::AtMost)
@@ -98,7 +99,7 @@ QString endsText(const LockRecord* watched, const ReleaseImpact* impact, SteadyT
     if (!hasTtl)
         return Cli::tr("never: the lock has no TTL");
     return Cli::tr("in %1, unless it is renewed")
-        .arg(wholeSeconds(watched ? watched->remaining(now) : Milliseconds(impact->seen.ttlMs)));
+        .arg(wholeSecondsText(watched ? watched->remaining(now) : Milliseconds(impact->seen.ttlMs)));
 }
 
 } // namespace

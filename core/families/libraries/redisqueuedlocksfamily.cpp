@@ -35,13 +35,6 @@ constexpr const char* redisQueuedLocksSwapHolder = "redis.call('HSET', KEYS[1], 
 
 QByteArray queueOfRedisQueuedLocks(const QByteArray& key) { return "rql:lock_queue:" + key.mid(lockPrefix.size()); }
 
-const KeyElement* findOfRedisQueuedLocks(const KeySample& sample, QByteArrayView name)
-{
-    const auto found = std::find_if(
-        sample.elements.begin(), sample.elements.end(), [&](const KeyElement& field) { return field.name == name; });
-    return found == sample.elements.end() ? nullptr : &*found;
-}
-
 class RedisQueuedLocks final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis_queued_locks"); }
@@ -60,17 +53,17 @@ public:
         if (sample.type != KeyType::Hash || !sample.key.startsWith(lockPrefix))
             return {};
         for (QByteArrayView field : { "acq_id", "ts", "ini_ttl" }) {
-            if (!findOfRedisQueuedLocks(sample, field))
+            if (!findElement(sample, field))
                 return {};
         }
         // Older versions do not write on which host it is.
-        return { 0.98F, findOfRedisQueuedLocks(sample, "hst_id") ? prefixAndFields : prefixAndOlderFields };
+        return { 0.98F, findElement(sample, "hst_id") ? prefixAndFields : prefixAndOlderFields };
     }
 
     [[nodiscard]] LockReading read(const KeySample& sample) const override
     {
-        const auto* holder = findOfRedisQueuedLocks(sample, "acq_id");
-        const auto* time = findOfRedisQueuedLocks(sample, "ts");
+        const auto* holder = findElement(sample, "acq_id");
+        const auto* time = findElement(sample, "ts");
         if (!holder || !time)
             return { .held = false };
         return { LockMode::Exclusive, { { holder->value, -1, 1, LockMode::Exclusive } }, true, std::nullopt,

@@ -95,13 +95,6 @@ bool isFieldOfGroup(const KeyElement& field)
         && !(tokenBefore(expireTime, field.name).isEmpty() && tokenBefore(lockCount, field.name).isEmpty());
 }
 
-const KeyElement* findOfRedissonMultilock(const KeySample& sample, QByteArrayView name)
-{
-    const auto found = std::find_if(
-        sample.elements.begin(), sample.elements.end(), [&](const KeyElement& field) { return field.name == name; });
-    return found == sample.elements.end() ? nullptr : &*found;
-}
-
 class RedissonMultiLock final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-multilock"); }
@@ -135,11 +128,11 @@ public:
             const qint64 left = field.value.toLongLong() - sample.serverMs;
             if (token.isEmpty() || left <= 0)
                 continue;
-            const KeyElement* holder = findOfRedissonMultilock(sample, token.first(valueHashLength));
+            const KeyElement* holder = findElement(sample, token.first(valueHashLength));
             if (holder && holder->value != token.sliced(valueHashLength + 1))
                 continue;
             const QByteArray countField = token.toByteArray() + lockCount.toByteArray();
-            const KeyElement* count = findOfRedissonMultilock(sample, countField);
+            const KeyElement* count = findElement(sample, countField);
             reading.holders.push_back(
                 { token.toByteArray(), left, count ? count->value.toLongLong() : 1, LockMode::Exclusive });
         }

@@ -51,6 +51,13 @@ bool isEntryCount(QByteArrayView bytes) { return isDigits(bytes, 10) && bytes[0]
 
 bool isEpochMs(double score) { return score >= 1e12 && score < 1e13; }
 
+const KeyElement* findElement(const KeySample& sample, QByteArrayView name)
+{
+    const auto found = std::find_if(
+        sample.elements.begin(), sample.elements.end(), [&](const KeyElement& field) { return field.name == name; });
+    return found == sample.elements.end() ? nullptr : &*found;
+}
+
 QByteArray withoutSuffix(const QByteArray& key, QByteArrayView suffix)
 {
     return key.endsWith(suffix) ? key.chopped(suffix.size()) : key;

@@ -17,6 +17,8 @@ namespace lockscope {
 [[nodiscard]] bool isEntryCount(QByteArrayView bytes);
 /// Milliseconds since 1970 that lie between 2001 and 2286.
 [[nodiscard]] bool isEpochMs(double score);
+/// Null if the sample has no element of this name.
+[[nodiscard]] const KeyElement* findElement(const KeySample& sample, QByteArrayView name);
 
 /// What stands before the suffix; all of it where it does not end so.
 [[nodiscard]] QByteArray withoutSuffix(const QByteArray& key, QByteArrayView suffix);

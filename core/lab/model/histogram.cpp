@@ -33,27 +33,6 @@ qint64 Histogram::upperEdge(size_t bucket)
     return qint64(((lower + 1) << shift) - 1);
 }
 
-void Histogram::record(qint64 microseconds)
-{
-    if (m_counts.empty())
-        m_counts.resize(bucketCount);
-    ++m_counts[bucketOf(microseconds)];
-    ++m_count;
-    m_max = std::max(m_max, microseconds);
-}
-
-void Histogram::add(const Histogram& other)
-{
-    if (other.m_count == 0)
-        return;
-    if (m_counts.empty())
-        m_counts.resize(bucketCount);
-    for (size_t i = 0; i < bucketCount; ++i)
-        m_counts[i] += other.m_counts[i];
-    m_count += other.m_count;
-    m_max = std::max(m_max, other.m_max);
-}
-
 double Histogram::mean() const
 {
     double sum = 0;

@@ -15,8 +15,6 @@ class Histogram {
 public:
     static constexpr qint64 longest = 300'000'000; ///< µs
 
-    void record(qint64 microseconds);
-    void add(const Histogram& other);
     [[nodiscard]] quint64 count() const { return m_count; }
     [[nodiscard]] qint64 max() const { return m_max; } ///< µs, exact
     [[nodiscard]] double mean() const; ///< µs

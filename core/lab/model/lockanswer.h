@@ -10,7 +10,6 @@ struct LockAnswer {
     enum class Kind : quint8 { Nil, Ok, Integer, OwnToken, OtherText, Failed };
     Kind kind = Kind::Nil;
     ErrorKind error = ErrorKind::Internal; ///< Failed
-    bool scriptMissing = false; ///< Failed with NOSCRIPT: nothing ran
     qint64 integer = 0; ///< Integer; with Ok from an adapter, the fencing token or -1
 
     /// A write that may have happened.
@@ -25,7 +24,6 @@ inline LockAnswer LockAnswer::of(const Result<ReplyView>& reply, QByteArrayView 
     if (!reply) {
         answer.kind = Kind::Failed;
         answer.error = reply.error().kind;
-        answer.scriptMissing = reply.error().serverCode == "NOSCRIPT";
         return answer;
     }
     switch (reply->kind()) {

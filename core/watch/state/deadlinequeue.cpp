@@ -47,12 +47,6 @@ void DeadlineQueue::remove(quint32 slot)
         removeAt(m_positions[slot]);
 }
 
-void DeadlineQueue::clear()
-{
-    m_heap.clear();
-    m_positions.clear();
-}
-
 std::optional<SteadyTime> DeadlineQueue::head() const
 {
     if (m_heap.empty())

@@ -25,7 +25,6 @@ public:
     /// Loads the entries of these slots into the CPU cache. Ignores slots that are not queued.
     void prefetch(std::span<const quint32> slots) const;
     void remove(quint32 slot);
-    void clear();
     [[nodiscard]] bool isEmpty() const { return m_heap.empty(); }
     [[nodiscard]] size_t size() const { return m_heap.size(); }
     /// When the first one is due.

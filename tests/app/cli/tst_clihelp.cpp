@@ -90,7 +90,8 @@ void CliHelpTest::aCommandTellsItsOwnOptions()
     QCOMPARE(help.status, 0);
     QCOMPARE(run(QStringLiteral("help ") + name).out, help.out);
     const std::vector<CommandPointer> commands = allCommands();
-    const cli::Command& command = *findCommand(commands, name);
+    const cli::Command& command
+        = **std::ranges::find_if(commands, [&name](const CommandPointer& one) { return one->name() == name; });
     for (const Option& option : command.options())
         QVERIFY2(help.out.contains(QByteArray("\n  --" + QByteArray(option.name))), option.name);
     QVERIFY(command.facts().examples.size() >= 2);

@@ -115,11 +115,10 @@ void ActivityModelTest::pauseKeepsEvents()
     model.setPaused(true);
     model.append(numbered(4, 30));
     QCOMPARE(model.rowCount(), 4);
-    QCOMPARE(model.waitingCount(), 10);
     model.setPaused(false);
     QCOMPARE(model.rowCount(), 10);
     QCOMPARE(model.eventAt(0)->atMs, 33);
-    QCOMPARE(model.waitingCount(), 0);
+    QCOMPARE(model.eventAt(9)->atMs, 24);
 }
 
 void ActivityModelTest::bytesAreEscaped()

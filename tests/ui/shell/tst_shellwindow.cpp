@@ -13,6 +13,7 @@
 #include "shell/manualwindow.h"
 #include "shell/preferencesdialog.h"
 #include "tab/pagebar.h"
+#include "ui/common/style/colorcontrast.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 

@@ -112,14 +112,13 @@ void ProductionTest::writesAreArmedThroughTheDialog()
     QCOMPARE(fixture.fake->armings().first().reason, QStringLiteral("INC-118"));
     QCOMPARE(fixture.fake->armings().first().duration, 2min);
     QTRY_VERIFY(fixture.action(ActionId::Acquire)->isEnabled());
-    QVERIFY(fixture.window.findChild<ArmStrip*>()->countdown().startsWith(QStringLiteral("2:0"))
-        || fixture.window.findChild<ArmStrip*>()->countdown().startsWith(QStringLiteral("1:5")));
-    QVERIFY(
-        fixture.window.findChild<ArmStrip*>()->detail().contains(fixture.window.findChild<ArmStrip*>()->countdown()));
+    const QString detail = fixture.window.findChild<ArmStrip*>()->detail();
+    QVERIFY2(
+        detail.startsWith(u"Writes enabled: 2:0") || detail.startsWith(u"Writes enabled: 1:5"), qPrintable(detail));
     QTest::mouseClick(
         buttonIn(*fixture.window.findChild<ArmStrip*>(), QStringLiteral("Disable writes")), Qt::LeftButton);
     QTRY_VERIFY(!fixture.action(ActionId::Acquire)->isEnabled());
-    QVERIFY(fixture.window.findChild<ArmStrip*>()->countdown().isEmpty());
+    QVERIFY(fixture.window.findChild<ArmStrip*>()->detail().startsWith(u"Read-only"));
 }
 
 void ProductionTest::enterDoesNotArm()
@@ -159,13 +158,12 @@ void ProductionTest::theCountdownEndsByItself()
     QSignalSpy expired(&strip, &ArmStrip::expired);
     WriteAccess access { Environment::Production, false, clock.now() + 90s };
     strip.setAccess(access);
-    QCOMPARE(strip.countdown(), QStringLiteral("1:30"));
+    QCOMPARE(strip.detail(), QStringLiteral("Writes enabled: 1:30 left"));
     clock.advance(29500ms);
-    QTRY_COMPARE(strip.countdown(), QStringLiteral("1:01"));
+    QTRY_COMPARE(strip.detail(), QStringLiteral("Writes enabled: 1:01 left"));
     QCOMPARE(expired.size(), 0);
     clock.advance(60500ms);
     QTRY_COMPARE(expired.size(), 1);
-    QCOMPARE(strip.countdown(), QString());
     QVERIFY(strip.detail().contains(QStringLiteral("You can enable writes")));
 }
 

@@ -6,8 +6,6 @@
 #include <QApplication>
 #include <QStyleHints>
 
-#include <cmath>
-
 namespace lockscope {
 
 namespace {
@@ -70,17 +68,6 @@ ThemeColors darkColors()
     c.warningGround = QColor(0x392d10);
     c.dangerGround = QColor(0x421c1f);
     return c;
-}
-
-double channelLuminance(double value)
-{
-    return value <= 0.03928 ? value / 12.92 : std::pow((value + 0.055) / 1.055, 2.4);
-}
-
-double luminance(const QColor& color)
-{
-    return 0.2126 * channelLuminance(color.redF()) + 0.7152 * channelLuminance(color.greenF())
-        + 0.0722 * channelLuminance(color.blueF());
 }
 
 bool systemIsDark()
@@ -203,42 +190,5 @@ void applyTheme(ThemeMode mode)
 }
 
 ThemeMode appliedTheme() { return currentMode; }
-
-double colorContrast(const QColor& first, const QColor& second)
-{
-    const double a = luminance(first);
-    const double b = luminance(second);
-    return (qMax(a, b) + 0.05) / (qMin(a, b) + 0.05);
-}
-
-QList<ColorPair> themeColorPairs(bool dark)
-{
-    const ThemeColors& c = themeColors(dark);
-    const QPalette palette = themePalette(dark);
-    QList<ColorPair> pairs = {
-        { "text on window", c.text, c.window },
-        { "text on base", c.text, c.base },
-        { "text on alternate rows", c.text, c.alternate },
-        { "muted on window", c.muted, c.window },
-        { "muted on base", c.muted, c.base },
-        { "muted on alternate rows", c.muted, c.alternate },
-        { "selected text", c.accentText, c.accent },
-        { "link on window", c.link, c.window },
-        { "link on base", c.link, c.base },
-        { "button text", palette.color(QPalette::ButtonText), palette.color(QPalette::Button) },
-        { "word of production", c.environmentText, c.production },
-        { "word of staging", c.environmentText, c.staging },
-        { "word of development", c.environmentText, c.development },
-        { "tool tip", palette.color(QPalette::ToolTipText), palette.color(QPalette::ToolTipBase) },
-    };
-    for (const Tone tone : { Tone::Info, Tone::Positive, Tone::Warning, Tone::Danger }) {
-        pairs.append({ "tone on window", c.tone(tone), c.window });
-        pairs.append({ "tone on base", c.tone(tone), c.base });
-        pairs.append({ "tone on alternate rows", c.tone(tone), c.alternate });
-        pairs.append({ "tone on its ground", c.tone(tone), c.ground(tone) });
-        pairs.append({ "text on a tone's ground", c.text, c.ground(tone) });
-    }
-    return pairs;
-}
 
 } // namespace lockscope

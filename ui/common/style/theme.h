@@ -44,14 +44,4 @@ void applyTheme(ThemeMode mode);
 /// Remembers what the desktop prefers; call once, before the first applyTheme().
 void rememberSystemTheme();
 
-/// WCAG 2 contrast of two opaque colours, 1 to 21.
-[[nodiscard]] double colorContrast(const QColor& first, const QColor& second);
-/// A text colour and the ground it stands on, as used anywhere in the interface; for the contrast test.
-struct ColorPair {
-    const char* what;
-    QColor text;
-    QColor ground;
-};
-[[nodiscard]] QList<ColorPair> themeColorPairs(bool dark);
-
 } // namespace lockscope

@@ -25,13 +25,6 @@ namespace {
 constexpr int messageIconSize = 18;
 constexpr int narrowStrip = 200;
 
-QString sentence(QString text)
-{
-    if (!text.isEmpty())
-        text[0] = text[0].toUpper();
-    return text;
-}
-
 } // namespace
 
 void growWindow(const QWidget& widget)
@@ -114,16 +107,16 @@ void MessageStrip::showMessage(Tone tone, const QString& text, const QString& de
 
 void MessageStrip::showError(const Error& error)
 {
-    showMessage(Tone::Danger, sentence(errorMessage(error)), sentence(errorHint(error)));
+    showMessage(Tone::Danger, capitalized(errorMessage(error)), capitalized(errorHint(error)));
 }
 
 void MessageStrip::showTroubles(const QList<Error>& troubles)
 {
     const Error& worst = troubles.first();
-    QStringList further { sentence(errorHint(worst)) };
+    QStringList further { capitalized(errorHint(worst)) };
     for (qsizetype i = 1; i < troubles.size(); ++i)
-        further += sentence(errorNote(troubles.at(i)));
-    showMessage(hidesLocks(troubleOf(worst)) ? Tone::Danger : Tone::Warning, sentence(errorMessage(worst)),
+        further += capitalized(errorNote(troubles.at(i)));
+    showMessage(hidesLocks(troubleOf(worst)) ? Tone::Danger : Tone::Warning, capitalized(errorMessage(worst)),
         further.join(QLatin1Char('\n')));
 }
 

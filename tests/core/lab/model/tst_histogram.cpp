@@ -10,6 +10,16 @@
 
 using namespace lockscope;
 
+static Histogram histogramOf(const std::vector<qint64>& values)
+{
+    LatencyRecorder recorder;
+    for (const qint64 value : values)
+        recorder.record(value);
+    Histogram histogram;
+    recorder.addTo(histogram);
+    return histogram;
+}
+
 class HistogramTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -37,12 +47,11 @@ void HistogramTest::quantilesAreThoseOfTheSortedValues()
 {
     const quint32 seed = testSeed();
     QRandomGenerator random(seed);
-    Histogram histogram;
     std::vector<qint64> values;
     for (int i = 0; i < 100'000; ++i) {
         values.push_back(qint64(std::pow(10.0, random.generateDouble() * 8))); // 1 µs to 100 s
-        histogram.record(values.back());
     }
+    const Histogram histogram = histogramOf(values);
     std::sort(values.begin(), values.end());
     for (const double quantile : { 0.0, 0.1, 0.5, 0.9, 0.99, 0.999, 1.0 }) {
         const auto rank = std::max<size_t>(1, size_t(std::ceil(quantile * double(values.size()))));
@@ -55,11 +64,7 @@ void HistogramTest::quantilesAreThoseOfTheSortedValues()
 
 void HistogramTest::theWholeRangeFits()
 {
-    Histogram histogram;
-    histogram.record(-5);
-    histogram.record(0);
-    histogram.record(Histogram::longest);
-    histogram.record(10 * Histogram::longest);
+    const Histogram histogram = histogramOf({ -5, 0, Histogram::longest, 10 * Histogram::longest });
     QCOMPARE(histogram.count(), quint64(4));
     QCOMPARE(histogram.max(), 10 * Histogram::longest);
     QCOMPARE(Histogram().valueAt(0.99), qint64(0));
@@ -67,13 +72,14 @@ void HistogramTest::theWholeRangeFits()
 
 void HistogramTest::recordersMergeToTheSame()
 {
-    Histogram expected;
+    std::vector<qint64> all;
     LatencyRecorder first;
     LatencyRecorder second;
     for (int i = 0; i < 10'000; ++i) {
-        expected.record(i * 7);
+        all.push_back(i * 7);
         (i % 3 == 0 ? first : second).record(i * 7);
     }
+    const Histogram expected = histogramOf(all);
     Histogram merged;
     first.addTo(merged);
     second.addTo(merged);
@@ -85,11 +91,8 @@ void HistogramTest::recordersMergeToTheSame()
 
 void HistogramTest::aDifferenceIsWhatCameSince()
 {
-    Histogram early;
-    early.record(10);
-    Histogram late = early;
-    late.record(2000);
-    late.record(3000);
+    const Histogram early = histogramOf({ 10 });
+    const Histogram late = histogramOf({ 10, 2000, 3000 });
     const Histogram fresh = late.since(early);
     QCOMPARE(fresh.count(), quint64(2));
     QCOMPARE(fresh.valueAt(0.5), qint64(2000));

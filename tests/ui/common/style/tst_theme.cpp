@@ -3,6 +3,7 @@
 
 #include "common/style/icons.h"
 #include "support/testsupport.h"
+#include "ui/common/style/colorcontrast.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -15,6 +16,43 @@
 #include <algorithm>
 
 namespace lockscope {
+
+/// A text color and its background, as used anywhere in the interface.
+struct ColorPair {
+    const char* what;
+    QColor text;
+    QColor ground;
+};
+
+static QList<ColorPair> themeColorPairs(bool dark)
+{
+    const ThemeColors& c = themeColors(dark);
+    const QPalette palette = themePalette(dark);
+    QList<ColorPair> pairs = {
+        { "text on window", c.text, c.window },
+        { "text on base", c.text, c.base },
+        { "text on alternate rows", c.text, c.alternate },
+        { "muted on window", c.muted, c.window },
+        { "muted on base", c.muted, c.base },
+        { "muted on alternate rows", c.muted, c.alternate },
+        { "selected text", c.accentText, c.accent },
+        { "link on window", c.link, c.window },
+        { "link on base", c.link, c.base },
+        { "button text", palette.color(QPalette::ButtonText), palette.color(QPalette::Button) },
+        { "word of production", c.environmentText, c.production },
+        { "word of staging", c.environmentText, c.staging },
+        { "word of development", c.environmentText, c.development },
+        { "tool tip", palette.color(QPalette::ToolTipText), palette.color(QPalette::ToolTipBase) },
+    };
+    for (const Tone tone : { Tone::Info, Tone::Positive, Tone::Warning, Tone::Danger }) {
+        pairs.append({ "tone on window", c.tone(tone), c.window });
+        pairs.append({ "tone on base", c.tone(tone), c.base });
+        pairs.append({ "tone on alternate rows", c.tone(tone), c.alternate });
+        pairs.append({ "tone on its ground", c.tone(tone), c.ground(tone) });
+        pairs.append({ "text on a tone's ground", c.text, c.ground(tone) });
+    }
+    return pairs;
+}
 
 class ThemeTest final : public QObject {
     Q_OBJECT
