@@ -122,7 +122,14 @@ Status checkOptions(const QCommandLineParser& parser, const Command& command, co
 Status checkValues(const QCommandLineParser& parser, const Command& command, const std::vector<Option>& shared)
 {
     const QStringList known = optionNames(command.options()) + optionNames(shared);
+    const auto isFlag = [](const std::vector<Option>& options, const QString& name) {
+        return std::ranges::any_of(options,
+            [&name](const Option& option) { return !option.value[0] && name == QLatin1StringView(option.name); });
+    };
     for (const QString& name : parser.optionNames()) {
+        // Newer versions of Qt print a warning when asked for the values of a flag.
+        if (isFlag(shared, name) || isFlag(command.options(), name))
+            continue;
         const bool takesBytes = name == u"key" || name == u"mark" || name.endsWith(u"token");
         for (const QString& value : takesBytes ? QStringList() : parser.values(name)) {
             if (value.startsWith(dashDash) && known.contains(value.mid(dashDash.size())))

@@ -50,7 +50,7 @@ public:
         : m_path(qgetenv("PATH"))
     {
         QFile::link(sourceDir + QStringLiteral("/tests/support/scriptedkubectl.py"), path("kubectl"));
-        qputenv("PATH", m_folder.path().toUtf8() + ':' + m_path);
+        qputenv("PATH", QByteArray(m_folder.path().toUtf8() + ':' + m_path));
         qputenv("SCRIPTED_KUBECTL", m_folder.path().toUtf8());
         set("current-context", "staging");
         setCluster({});

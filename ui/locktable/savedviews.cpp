@@ -57,7 +57,7 @@ QList<SavedView> SavedViews::all() const { return builtInViews() + own(); }
 
 QList<SavedView> SavedViews::own() const
 {
-    m_settings.sync();
+    (void)m_settings.sync(); // picks up the views of other windows; on failure, the known views remain
     return parse(m_settings.bytes(Setting::SavedViews));
 }
 

@@ -102,7 +102,7 @@ void SettingsTest::passwordsOfEarlierVersionsAreRemoved()
             QStringList({ QStringLiteral("redis://***@a:1/0 redis://ops@b:1/0"), QStringLiteral("redis://c:1/0") }));
         QCOMPARE(
             settings.environmentOf({ *parseConnectionUri(QStringLiteral("redis://a:1")) }), Environment::Production);
-        settings.sync();
+        QVERIFY(settings.sync());
     }
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
