@@ -1,4 +1,19 @@
 # One INTERFACE target carries every compile rule, so that no folder sets flags of its own.
+if(LOCKSCOPE_CONDA_ENVIRONMENT)
+    list(PREPEND CMAKE_PREFIX_PATH "${LOCKSCOPE_CONDA_ENVIRONMENT}")
+    set(CMAKE_DISABLE_FIND_PACKAGE_Qt6Keychain ON) # conda-forge has none for Qt 6, and the system's is built for another Qt
+    if(LINUX)
+        # The environment has no plain ar or ranlib, and the system may have none either.
+        set(CMAKE_AR "${CMAKE_CXX_COMPILER_AR}")
+        set(CMAKE_RANLIB "${CMAKE_CXX_COMPILER_RANLIB}")
+        # cmake/carrylibraries.cmake puts the libraries beside the installed programs.
+        set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib")
+        set(CMAKE_INSTALL_REMOVE_ENVIRONMENT_RPATH ON)
+    else()
+        set(CMAKE_INSTALL_RPATH "${LOCKSCOPE_CONDA_ENVIRONMENT}/lib")
+    endif()
+endif()
+include(LockscopeRequirements)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Sql Concurrent LinguistTools)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(hiredis REQUIRED IMPORTED_TARGET hiredis>=0.14.1)
@@ -19,6 +34,20 @@ target_compile_options(lockscope_config INTERFACE
     -Wall -Wextra -Wpedantic $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local> -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-align -Wunused
     -fno-exceptions # errors are values; the code for unwinding takes a seventh of the time to compile
     $<$<BOOL:${LOCKSCOPE_WERROR}>:-Werror>)
+if(LOCKSCOPE_GUI)
+    find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg)
+    find_package(Qt6DBus QUIET CONFIG HINTS "${Qt6_DIR}/..")
+    if(Qt6DBus_FOUND)
+        find_package(Qt6Keychain QUIET CONFIG) # its use depends on D-Bus: core/base/platform/desktop/sessionbus.h
+    else()
+        message(NOTICE "Building without Qt D-Bus: the window will show no desktop notifications.")
+        target_compile_definitions(lockscope_config INTERFACE LOCKSCOPE_NO_DBUS)
+    endif()
+    if(NOT Qt6Keychain_FOUND)
+        message(NOTICE "Building without QtKeychain: the window will store no passwords.")
+        target_compile_definitions(lockscope_config INTERFACE LOCKSCOPE_NO_KEYCHAIN)
+    endif()
+endif()
 if(LOCKSCOPE_QUICK_BUILD)
     include(LockscopeQuickBuild)
 else()

@@ -28,15 +28,7 @@ carry_fonts_and_keyboards() {
     cp /usr/share/fonts/truetype/dejavu/DejaVuSans{,-Bold,Mono,Mono-Bold}.ttf "$lib/fonts"
     cp -rL /usr/share/X11/{xkb,locale} "$lib/X11"
     for package in fonts-dejavu-core xkb-data libx11-data; do carry_licence "$1" "$package"; done
-    cat >"$lib/fonts/fonts.conf" <<'END'
-<?xml version="1.0"?>
-<!DOCTYPE fontconfig SYSTEM "urn:fontconfig:fonts.dtd">
-<fontconfig>
-    <dir>/usr/share/fonts</dir>
-    <dir prefix="relative">.</dir>
-    <cachedir prefix="xdg">fontconfig</cachedir>
-</fontconfig>
-END
+    cp cmake/fonts.conf "$lib/fonts"
 }
 
 # carry_libraries FOLDER LIBRARY…: these, and all that is loaded by what lies there, with the licences of their packages.

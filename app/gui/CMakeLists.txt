@@ -4,7 +4,6 @@ lockscope_run_moc(lockscope)
 target_include_directories(lockscope PRIVATE "${PROJECT_SOURCE_DIR}/app")
 target_link_libraries(lockscope PRIVATE lockscope_ui)
 target_compile_options(lockscope PRIVATE ${LOCKSCOPE_LIGHTLY})
-target_compile_definitions(lockscope PRIVATE QT_DBUS_LIB QT_PRINTSUPPORT_LIB) # as the headers were compiled that it reuses
 target_precompile_headers(lockscope REUSE_FROM lockscope_ui)
 lockscope_compile_in_batches(lockscope)
 lockscope_link_program(lockscope)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "connections/keychaintask.h"
 #include "connections/secretstore.h"
 
 #include <QHash>
@@ -11,6 +10,7 @@ namespace lockscope {
 /// A secret service in memory.
 class MemorySecretStore final : public SecretStore {
 public:
+    [[nodiscard]] bool isSupported() const override { return isBuiltIn; }
     void read(const QString& id, QObject* guard, UniqueFunction<void(Result<Secret>)> handler) override
     {
         const auto found = secrets.constFind(id);
@@ -32,6 +32,7 @@ public:
         answer<Status>(guard, std::move(handler), isRunning ? Status() : fail(noSecretService()));
     }
 
+    bool isBuiltIn = true;
     bool isRunning = true; ///< false: as if no secret service were there
     QHash<QString, Secret> secrets;
 

@@ -3,6 +3,7 @@
 
 #include "alerts/presentablenotice.h"
 #include "base/config/typedbytes.h"
+#include "base/platform/desktop/notificationservice.h"
 #include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
@@ -144,6 +145,13 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     layout->setSpacing(0);
     layout->addLayout(buildBar());
     layout->addWidget(m_remarks);
+    if (!NotificationService::isSupported()) {
+        QLabel* note
+            = textLabel(tr("Desktop notifications are unavailable because this build has no D-Bus support."), this);
+        note->setObjectName(QStringLiteral("noNotifications"));
+        note->setContentsMargins(m_remarks->contentsMargins());
+        layout->addWidget(note);
+    }
     layout->addWidget(m_trouble);
     layout->addWidget(m_splitter, 1);
 

@@ -102,6 +102,8 @@ ConnectionEditor::ConnectionEditor(
     , m_test(new ConnectionTest(this))
 {
     setWindowTitle(connection.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
+    if (!secrets.isSupported() && connection.id.isEmpty() && connection.passwordSource == PasswordSource::Keychain)
+        m_connection.passwordSource = PasswordSource::Ask;
     build(groups);
     buildScope();
     layOut();
@@ -133,8 +135,11 @@ void ConnectionEditor::build(const QStringList& groups)
                                                                   PasswordSource::Keychain },
         { tr("Ask when needed"), PasswordSource::Ask }, { tr("From a command"), PasswordSource::Command },
         { tr("No password"), PasswordSource::None } };
-    for (const auto& [text, value] : sources)
-        m_source->addItem(text, int(value));
+    for (const auto& [text, value] : sources) {
+        // A connection that another build has saved keeps its source.
+        if (value != PasswordSource::Keychain || m_secrets.isSupported() || m_connection.passwordSource == value)
+            m_source->addItem(text, int(value));
+    }
     m_password->setEchoMode(QLineEdit::Password);
     m_password->setObjectName(QStringLiteral("password"));
     m_password->setAccessibleName(tr("Password"));
@@ -330,8 +335,8 @@ void ConnectionEditor::takePassword(const Secret& password)
     m_masterPasswords->setPasswords(password);
     if (!hasOwnPasswords(password))
         m_password->setText(QString::fromUtf8(password.reveal()));
-    if (source() != PasswordSource::Keychain)
-        m_source->setCurrentIndex(m_source->findData(int(PasswordSource::Keychain)));
+    const PasswordSource taker = m_secrets.isSupported() ? PasswordSource::Keychain : PasswordSource::Ask;
+    m_source->setCurrentIndex(m_source->findData(int(taker)));
 }
 
 Secret ConnectionEditor::typedPassword() const
@@ -432,6 +437,11 @@ void ConnectionEditor::showPasswordRows()
             : !takesOne                                          ? m_source->currentText()
             : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
+    if (takesOne && !m_secrets.isSupported()) {
+        m_sourceNote->setText(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
+                                 "the password when you connect, or use a password command."));
+        return;
+    }
     switch (chosen) {
     case PasswordSource::Keychain:
         m_sourceNote->setText(

@@ -25,18 +25,6 @@ Error lockedService()
 
 } // namespace
 
-Error noSecretService()
-{
-    return makeError(ErrorKind::NotSupported, SecretText::tr("no keychain (Secret Service) is running"));
-}
-
-Error noSuchSecret()
-{
-    Error error = makeError(ErrorKind::Storage, SecretText::tr("the keychain has no password for this connection"));
-    error.serverCode = "NOTFOUND";
-    return error;
-}
-
 void KeychainTask::run(
     QKeychain::Job* job, const QString& id, const SecretPatience& patience, QObject* guard, Handler handler)
 {

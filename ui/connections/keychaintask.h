@@ -43,7 +43,4 @@ private:
     QTimer m_deadline;
 };
 
-[[nodiscard]] Error noSecretService();
-[[nodiscard]] Error noSuchSecret();
-
 } // namespace lockscope

@@ -11,9 +11,45 @@
 
 #include <memory>
 
+#ifndef LOCKSCOPE_NO_KEYCHAIN
 #include <qt6keychain/keychain.h>
+#endif
 
 namespace lockscope {
+
+#ifdef LOCKSCOPE_NO_KEYCHAIN
+
+namespace {
+
+template <typename Handler> void refuseWithoutKeychain(QObject* guard, Handler handler)
+{
+    QTimer::singleShot(0, guard, [kept = std::make_shared<Handler>(std::move(handler))] {
+        (*kept)(fail(ErrorKind::NotSupported,
+            QCoreApplication::translate("lockscope::SecretStore", "this build of Lockscope has no keychain support")));
+    });
+}
+
+} // namespace
+
+bool KeychainSecretStore::isSupported() const { return false; }
+
+void KeychainSecretStore::read(const QString& /*id*/, QObject* guard, UniqueFunction<void(Result<Secret>)> handler)
+{
+    refuseWithoutKeychain(guard, std::move(handler));
+}
+
+void KeychainSecretStore::write(
+    const QString& /*id*/, const Secret& /*secret*/, QObject* guard, UniqueFunction<void(Status)> handler)
+{
+    refuseWithoutKeychain(guard, std::move(handler));
+}
+
+void KeychainSecretStore::remove(const QString& /*id*/, QObject* guard, UniqueFunction<void(Status)> handler)
+{
+    refuseWithoutKeychain(guard, std::move(handler));
+}
+
+#else
 
 namespace {
 
@@ -28,6 +64,8 @@ void holdProgram(QKeychain::Job* job, std::chrono::milliseconds patience)
 }
 
 } // namespace
+
+bool KeychainSecretStore::isSupported() const { return true; }
 
 void KeychainSecretStore::read(const QString& id, QObject* guard, UniqueFunction<void(Result<Secret>)> handler)
 {
@@ -53,6 +91,22 @@ void KeychainSecretStore::remove(const QString& id, QObject* guard, UniqueFuncti
     KeychainTask::run(job, id, m_patience, guard, [handler = std::move(handler)](const Result<Secret>& done) mutable {
         handler(done.map([](const Secret&) {}));
     });
+}
+
+#endif
+
+Error noSecretService()
+{
+    return makeError(ErrorKind::NotSupported,
+        QCoreApplication::translate("lockscope::SecretStore", "no keychain (Secret Service) is running"));
+}
+
+Error noSuchSecret()
+{
+    Error error = makeError(ErrorKind::Storage,
+        QCoreApplication::translate("lockscope::SecretStore", "the keychain has no password for this connection"));
+    error.serverCode = "NOTFOUND";
+    return error;
 }
 
 void forgetSecret(SecretStore& secrets, const QString& id)

@@ -20,6 +20,8 @@ struct SavedConnection;
 class SecretStore {
 public:
     virtual ~SecretStore() = default;
+    /// False if Lockscope was built without keychain support. Every call then fails with NotSupported.
+    [[nodiscard]] virtual bool isSupported() const { return true; }
     virtual void read(const QString& id, QObject* guard, UniqueFunction<void(Result<Secret>)> handler) = 0;
     virtual void write(const QString& id, const Secret& secret, QObject* guard, UniqueFunction<void(Status)> handler)
         = 0;
@@ -41,6 +43,7 @@ public:
         : m_patience(patience)
     {
     }
+    [[nodiscard]] bool isSupported() const override;
     void read(const QString& id, QObject* guard, UniqueFunction<void(Result<Secret>)> handler) override;
     void write(const QString& id, const Secret& secret, QObject* guard, UniqueFunction<void(Status)> handler) override;
     void remove(const QString& id, QObject* guard, UniqueFunction<void(Status)> handler) override;
@@ -48,6 +51,9 @@ public:
 private:
     SecretPatience m_patience;
 };
+
+[[nodiscard]] Error noSecretService();
+[[nodiscard]] Error noSuchSecret();
 
 /// Nobody waits for it: a secret that cannot be removed is logged.
 void forgetSecret(SecretStore& secrets, const QString& id);

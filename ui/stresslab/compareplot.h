@@ -5,11 +5,9 @@
 
 #include <QWidget>
 
-class QCPErrorBars;
-class QCPGraph;
-class QCustomPlot;
-
 namespace lockscope {
+
+class PlotCanvas;
 
 /// One figure of several strategies or runs side by side: a point each, with its confidence interval.
 class ComparePlot final : public QWidget {
@@ -17,21 +15,11 @@ class ComparePlot final : public QWidget {
 public:
     explicit ComparePlot(QWidget* parent = nullptr);
     void draw(const std::vector<ComparedRow>& rows, CompareColumn column);
-    [[nodiscard]] int points() const { return m_points; }
+    [[nodiscard]] int points() const;
     [[nodiscard]] QSize sizeHint() const override { return { 420, 260 }; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
-    void applyColors();
-
-    QCustomPlot* m_plot;
-    QCPGraph* m_held; // owned by the plot
-    QCPGraph* m_violated;
-    QCPErrorBars* m_heldBars;
-    QCPErrorBars* m_violatedBars;
-    int m_points = 0;
+    PlotCanvas* m_plot;
 };
 
 } // namespace lockscope

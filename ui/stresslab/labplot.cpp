@@ -2,7 +2,7 @@
 #include "stresslab/labplot.h"
 
 #include "common/figure.h"
-#include "common/style/theme.h"
+#include "common/widgets/plotcanvas.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -10,10 +10,7 @@
 #include <QLocale>
 #include <QVBoxLayout>
 
-#include <qcustomplot.h>
-
 #include <algorithm>
-#include <cmath>
 #include <limits>
 
 namespace lockscope {
@@ -22,40 +19,62 @@ namespace {
 
 constexpr size_t mostBands = 200;
 constexpr double labHeadroom = 1.12;
-constexpr double narrowestBand = 0.004; // of the axis: a fault without a length is seen, too
 
-/// Numbers on the left axis that stay short: `120`, `45k`, `0.1`.
-class ShortTicker : public QCPAxisTicker {
-public:
-    ShortTicker() { setTickCount(4); }
-    static QString label(double tick, const QLocale& locale)
-    {
-        if (tick >= 1e6)
-            return locale.toString(tick / 1e6, 'g', 3) + QLatin1Char('M');
-        if (tick >= 10'000)
-            return locale.toString(tick / 1000, 'g', 4) + QLatin1Char('k');
-        return locale.toString(tick, 'g', 4);
+/// The first curve of a plot is solid, and the second is dashed.
+Tone curveTone(qsizetype index) { return index == 0 ? Tone::Info : Tone::Danger; }
+
+/// Numbers on an axis that stay short: `120`, `45k`, `0.1`.
+QString shortLabel(double tick)
+{
+    const QLocale locale;
+    if (tick >= 1e6)
+        return locale.toString(tick / 1e6, 'g', 3) + QLatin1Char('M');
+    if (tick >= 10'000)
+        return locale.toString(tick / 1000, 'g', 4) + QLatin1Char('k');
+    return locale.toString(tick, 'g', 4);
+}
+
+PlotAxis labAxis(const PlotScale& scale, int ticks)
+{
+    PlotAxis axis { scale };
+    axis.addTicks(scale.ticks(ticks), shortLabel);
+    return axis;
+}
+
+double highestOf(const LabPlot::Curve& curve)
+{
+    double most = 0;
+    for (const double value : curve.values)
+        most = value > most ? value : most; // not of holes
+    return most;
+}
+
+PlotAxis linearAxis(const LabPlot::Curve& curve)
+{
+    return labAxis({ 0, std::max(1.0, highestOf(curve) * labHeadroom) }, 4);
+}
+
+PlotAxis logarithmicAxis(const std::vector<LabPlot::Curve>& curves)
+{
+    double most = 0;
+    double least = std::numeric_limits<double>::max();
+    for (const LabPlot::Curve& curve : curves) {
+        most = std::max(most, highestOf(curve));
+        for (const double value : curve.values)
+            least = value > 0 ? std::min(least, value) : least;
     }
-
-protected:
-    QString getTickLabel(double tick, const QLocale& locale, QChar, int) override { return label(tick, locale); }
-};
-
-class DecadeTicker final : public QCPAxisTickerLog {
-protected:
-    QString getTickLabel(double tick, const QLocale& locale, QChar, int) override
-    {
-        return ShortTicker::label(tick, locale);
-    }
-};
+    const double bottom = decadeBelow(most > 0 ? least : 0.1);
+    return labAxis({ bottom, std::max({ bottom * 10, decadeAbove(most), 0.1 }), true }, 5);
+}
 
 } // namespace
 
 LabPlot::LabPlot(const QString& title, const QString& tip, Scale scale, const QStringList& curves, QWidget* parent)
     : QWidget(parent)
     , m_scale(scale)
+    , m_curves(curves)
     , m_value(new QLabel(this))
-    , m_plot(new QCustomPlot(this))
+    , m_plot(new PlotCanvas({ 48, 6, scale == Scale::TwoLinear ? 48 : 12, 22 }, this))
 {
     auto* heading = new QLabel(title, this);
     QFont bold = font();
@@ -69,201 +88,68 @@ LabPlot::LabPlot(const QString& title, const QString& tip, Scale scale, const QS
     auto* top = new QHBoxLayout;
     top->setSpacing(10);
     top->addWidget(heading);
-    for (qsizetype i = 0; i < curves.size(); ++i) {
-        m_plot->addGraph(m_plot->xAxis, i == 1 && scale == Scale::TwoLinear ? m_plot->yAxis2 : m_plot->yAxis);
-        if (curves.size() < 2)
-            break;
-        m_legend.append(new QLabel(curves[i], this));
+    for (qsizetype i = 0; curves.size() > 1 && i < curves.size(); ++i) {
+        m_legend.append(new QLabel(this));
         top->addWidget(m_legend.back());
     }
     top->addStretch();
     top->addWidget(m_value);
-    buildAxes(scale);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
     layout->addLayout(top);
     layout->addWidget(m_plot, 1);
-    applyColors();
+    showLegend();
     clear();
 }
 
-void LabPlot::buildAxes(Scale scale)
+void LabPlot::showLegend()
 {
-    m_plot->setInteractions({});
-    m_plot->setFocusPolicy(Qt::NoFocus);
-    m_plot->setMinimumHeight(96);
-    m_plot->xAxis->setSubTicks(false);
-    m_plot->yAxis->setSubTicks(false);
-    m_plot->xAxis->grid()->setVisible(false);
-    const QSharedPointer<QCPAxisTicker> seconds(new ShortTicker);
-    seconds->setTickCount(5);
-    m_plot->xAxis->setTicker(seconds);
-    if (scale == Scale::Logarithmic) {
-        m_plot->yAxis->setScaleType(QCPAxis::stLogarithmic);
-        m_plot->yAxis->setTicker(QSharedPointer<QCPAxisTicker>(new DecadeTicker));
-    } else {
-        m_plot->yAxis->setTicker(QSharedPointer<QCPAxisTicker>(new ShortTicker));
-    }
-    m_plot->yAxis2->setVisible(scale == Scale::TwoLinear);
-    m_plot->yAxis2->setSubTicks(false);
-    m_plot->yAxis2->setTicker(QSharedPointer<QCPAxisTicker>(new ShortTicker));
-    m_plot->axisRect()->setMinimumMargins(QMargins(48, 6, scale == Scale::TwoLinear ? 48 : 12, 22));
-    // Bands lie behind the grid and the curves.
-    m_plot->addLayer(QStringLiteral("bands"), m_plot->layer(QStringLiteral("grid")), QCustomPlot::limBelow);
-}
-
-void LabPlot::applyColors()
-{
-    const ThemeColors& colors = currentColors();
-    m_plot->setBackground(colors.base);
-    m_plot->axisRect()->setBackground(colors.base);
-    QFont small = font();
-    small.setPointSizeF(small.pointSizeF() * 0.85);
-    for (QCPAxis* axis : { m_plot->xAxis, m_plot->yAxis, m_plot->yAxis2 }) {
-        axis->setBasePen(QPen(colors.border));
-        axis->setTickPen(QPen(colors.border));
-        axis->setTickLabelColor(colors.muted);
-        axis->setTickLabelFont(small);
-    }
-    m_plot->yAxis->grid()->setPen(QPen(colors.border, 1, Qt::DotLine));
-    m_plot->yAxis->grid()->setZeroLinePen(QPen(colors.border));
-    const QColor lines[] = { colors.info, colors.danger };
-    if (m_scale == Scale::TwoLinear) {
-        m_plot->yAxis->setTickLabelColor(lines[0]);
-        m_plot->yAxis2->setTickLabelColor(lines[1]);
-    }
-    for (int i = 0; i < m_plot->graphCount(); ++i) {
-        const QColor line = lines[i % 2];
-        m_plot->graph(i)->setPen(QPen(line, 1.6, i == 0 ? Qt::SolidLine : Qt::DashLine));
-        QColor ground = line;
-        ground.setAlphaF(0.14F);
-        m_plot->graph(i)->setBrush(m_scale != Scale::Logarithmic && i == 0 ? QBrush(ground) : QBrush(Qt::NoBrush));
-        if (i < m_legend.size())
-            m_legend[i]->setText(QStringLiteral("<span style=\"color:%1\">%2</span> %3")
-                                     .arg(line.name(), i == 0 ? QStringLiteral("━━") : QStringLiteral("╍╍"),
-                                         m_legend[i]->text().section(QLatin1Char(' '), -1)));
-    }
-    for (QCPItemRect* rect : m_bands) {
-        rect->setBrush(colors.warningGround);
-        rect->setPen(QPen(colors.warning, 1, Qt::DotLine));
-    }
-    for (QCPItemText* name : m_names) {
-        name->setColor(colors.warning);
-        name->setFont(small);
-    }
-}
-
-QCPItemRect* LabPlot::band(size_t index)
-{
-    while (m_bands.size() <= index) {
-        auto* rect = new QCPItemRect(m_plot);
-        rect->setLayer(QStringLiteral("bands"));
-        rect->setClipToAxisRect(true);
-        for (QCPItemPosition* corner : { rect->topLeft, rect->bottomRight }) {
-            corner->setTypeX(QCPItemPosition::ptPlotCoords);
-            corner->setTypeY(QCPItemPosition::ptAxisRectRatio);
-        }
-        rect->setBrush(currentColors().warningGround);
-        rect->setPen(QPen(currentColors().warning, 1, Qt::DotLine));
-        m_bands.push_back(rect);
-    }
-    return m_bands[index];
-}
-
-QCPItemText* LabPlot::bandName(size_t index)
-{
-    while (m_names.size() <= index) {
-        auto* name = new QCPItemText(m_plot);
-        name->position->setTypeX(QCPItemPosition::ptPlotCoords);
-        name->position->setTypeY(QCPItemPosition::ptAxisRectRatio);
-        name->setPositionAlignment(Qt::AlignLeft | Qt::AlignTop);
-        name->setPadding(QMargins(3, 1, 0, 0));
-        QFont small = font();
-        small.setPointSizeF(small.pointSizeF() * 0.85);
-        name->setFont(small);
-        name->setColor(currentColors().warning);
-        m_names.push_back(name);
-    }
-    return m_names[index];
-}
-
-void LabPlot::drawBands(const std::vector<FaultMark>& faults, double seconds)
-{
-    for (QCPItemRect* rect : m_bands)
-        rect->setVisible(false);
-    for (QCPItemText* name : m_names)
-        name->setVisible(false);
-    m_shownBands = 0;
-    size_t named = 0;
-    double nameFrom = -1;
-    const double characterWidth = fontMetrics().averageCharWidth() * 0.9 * seconds / std::max(1, m_plot->width() - 60);
-    const size_t first = faults.size() > mostBands ? faults.size() - mostBands : 0;
-    for (size_t i = first; i < faults.size(); ++i) {
-        const FaultMark& fault = faults[i];
-        const double from = double(fault.from) / 1e9;
-        const double until = fault.until < 0 ? seconds : double(fault.until) / 1e9;
-        QCPItemRect* const rect = band(size_t(m_shownBands++));
-        rect->topLeft->setCoords(from, 0);
-        rect->bottomRight->setCoords(std::max(until, from + narrowestBand * seconds), 1);
-        rect->setVisible(true);
-        if (from < nameFrom)
-            continue; // names would lie upon each other
-        QCPItemText* const name = bandName(named++);
-        name->position->setCoords(from, 0);
-        name->setText(QString::fromUtf8(fault.name));
-        name->setVisible(true);
-        nameFrom = from + characterWidth * double(fault.name.size() + 2);
-    }
-}
-
-double LabPlot::highest(const Curve& curve)
-{
-    double most = 0;
-    for (const double value : curve.values)
-        most = value > most ? value : most; // not of holes
-    return most;
-}
-
-void LabPlot::setRanges(const std::vector<Curve>& curves, double seconds)
-{
-    m_plot->xAxis->setRange(0, std::max(seconds, 1.0));
-    if (m_scale != Scale::Logarithmic) {
-        m_plot->yAxis->setRange(0, std::max(1.0, highest(curves.front()) * labHeadroom));
-        return m_plot->yAxis2->setRange(0, std::max(1.0, highest(curves.back()) * labHeadroom));
-    }
-    double most = 0;
-    double least = std::numeric_limits<double>::max();
-    for (const Curve& curve : curves) {
-        most = std::max(most, highest(curve));
-        for (const double value : curve.values)
-            least = value > 0 ? std::min(least, value) : least;
-    }
-    least = std::min(least, most > 0 ? most : 0.1);
-    const double bottom = std::pow(10, std::floor(std::log10(std::max(least, 1e-3))));
-    m_plot->yAxis->setRange(bottom, std::max(bottom * 10, std::pow(10, std::ceil(std::log10(std::max(most, 0.1))))));
+    for (qsizetype i = 0; i < m_legend.size(); ++i)
+        m_legend[i]->setText(QStringLiteral("<span style=\"color:%1\">%2</span> %3")
+                                 .arg(currentColors().tone(curveTone(i)).name(),
+                                     i == 0 ? QStringLiteral("━━") : QStringLiteral("╍╍"), m_curves[i]));
 }
 
 void LabPlot::draw(
     const std::vector<Curve>& curves, const std::vector<FaultMark>& faults, double seconds, const QString& value)
 {
-    for (int i = 0; i < m_plot->graphCount() && i < int(curves.size()); ++i)
-        m_plot->graph(i)->setData(curves[size_t(i)].times, curves[size_t(i)].values, true);
-    setRanges(curves, seconds);
-    drawBands(faults, std::max(seconds, 1.0));
+    const bool isLogarithmic = m_scale == Scale::Logarithmic;
+    PlotContent plot;
+    plot.bottom = labAxis({ 0, std::max(seconds, 1.0) }, 5);
+    plot.left = isLogarithmic ? logarithmicAxis(curves) : linearAxis(curves.front());
+    if (m_scale == Scale::TwoLinear) {
+        plot.right = linearAxis(curves.back());
+        plot.left.tone = curveTone(0);
+        plot.right->tone = curveTone(1);
+    }
+    for (const Curve& curve : curves) {
+        const bool isFirst = plot.curves.empty();
+        plot.curves.push_back({ .times = curve.times,
+            .values = curve.values,
+            .tone = curveTone(isFirst ? 0 : 1),
+            .isDashed = !isFirst,
+            .isFilled = isFirst && !isLogarithmic,
+            .usesRightAxis = !isFirst });
+    }
+    for (size_t i = faults.size() > mostBands ? faults.size() - mostBands : 0; i < faults.size(); ++i) {
+        const FaultMark& fault = faults[i];
+        const double until = fault.until < 0 ? plot.bottom.scale.to : double(fault.until) / 1e9;
+        plot.bands.push_back({ double(fault.from) / 1e9, until, QString::fromUtf8(fault.name) });
+    }
+    m_plot->setContent(std::move(plot));
     m_value->setText(value);
-    m_plot->replot(QCustomPlot::rpQueuedReplot);
 }
 
-void LabPlot::clear() { draw(std::vector<Curve>(size_t(m_plot->graphCount())), {}, 10, unknownFigure()); }
+void LabPlot::clear() { draw({ Curve() }, {}, 10, unknownFigure()); }
+
+int LabPlot::shownBands() const { return int(m_plot->content().bands.size()); }
 
 void LabPlot::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
-        applyColors();
-        m_plot->replot(QCustomPlot::rpQueuedReplot);
-    }
+    if (event->type() == QEvent::PaletteChange)
+        showLegend();
 }
 
 } // namespace lockscope

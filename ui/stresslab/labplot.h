@@ -6,12 +6,11 @@
 #include <QStringList>
 #include <QWidget>
 
-class QCPItemRect;
-class QCPItemText;
-class QCustomPlot;
 class QLabel;
 
 namespace lockscope {
+
+class PlotCanvas;
 
 /// One figure of a run over its time: a title, the present value, one or two curves, and the faults as shaded bands.
 class LabPlot final : public QWidget {
@@ -35,29 +34,20 @@ public:
     void draw(
         const std::vector<Curve>& curves, const std::vector<FaultMark>& faults, double seconds, const QString& value);
     void clear();
-    [[nodiscard]] int shownBands() const { return m_shownBands; }
-    [[nodiscard]] QCustomPlot* plot() const { return m_plot; }
+    [[nodiscard]] int shownBands() const;
     [[nodiscard]] QSize sizeHint() const override { return { 300, 176 }; }
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void applyColors();
-    void buildAxes(Scale scale);
-    void drawBands(const std::vector<FaultMark>& faults, double seconds);
-    [[nodiscard]] static double highest(const Curve& curve);
-    void setRanges(const std::vector<Curve>& curves, double seconds);
-    [[nodiscard]] QCPItemRect* band(size_t index);
-    [[nodiscard]] QCPItemText* bandName(size_t index);
+    void showLegend();
 
     const Scale m_scale;
+    const QStringList m_curves;
     QLabel* m_value;
     QList<QLabel*> m_legend;
-    QCustomPlot* m_plot;
-    std::vector<QCPItemRect*> m_bands; // owned by the plot, used again
-    std::vector<QCPItemText*> m_names;
-    int m_shownBands = 0;
+    PlotCanvas* m_plot;
 };
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stressplots.h"
 
+#include "base/plotscale.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
@@ -34,23 +35,14 @@ class Plot {
 public:
     Plot(double height, double xFrom, double xTo, double yFrom, double yTo, bool logarithmic)
         : m_height(height)
-        , m_xFrom(xFrom)
-        , m_xTo(std::max(xTo, xFrom + 1e-9))
-        , m_yFrom(yFrom)
-        , m_yTo(std::max(yTo, yFrom + 1e-9))
-        , m_logarithmic(logarithmic)
+        , m_x { xFrom, xTo }
+        , m_y { yFrom, yTo, logarithmic }
     {
     }
-    [[nodiscard]] double x(double value) const
-    {
-        return left + (std::clamp(value, m_xFrom, m_xTo) - m_xFrom) / (m_xTo - m_xFrom) * (width - left - right);
-    }
+    [[nodiscard]] double x(double value) const { return left + m_x.fraction(value) * (width - left - right); }
     [[nodiscard]] double y(double value) const
     {
-        const auto scale = [this](double v) { return m_logarithmic ? std::log10(std::max(v, m_yFrom)) : v; };
-        const double part
-            = (scale(std::clamp(value, m_yFrom, m_yTo)) - scale(m_yFrom)) / (scale(m_yTo) - scale(m_yFrom));
-        return m_height - bottom - part * (m_height - top - bottom);
+        return m_height - bottom - m_y.fraction(value) * (m_height - top - bottom);
     }
     void axes(const QString& xTitle, const QString& yTitle);
     void line(const std::vector<std::pair<double, double>>& points, const char* style);
@@ -66,11 +58,8 @@ private:
     void grid(double at, const QString& label);
 
     const double m_height;
-    const double m_xFrom;
-    const double m_xTo;
-    const double m_yFrom;
-    const double m_yTo;
-    const bool m_logarithmic;
+    const PlotScale m_x;
+    const PlotScale m_y;
     QString m_body;
 };
 
@@ -96,12 +85,12 @@ void Plot::grid(double at, const QString& label)
 
 void Plot::axes(const QString& xTitle, const QString& yTitle)
 {
-    if (m_logarithmic) {
-        for (double decade = m_yFrom; decade <= m_yTo * 1.001; decade *= 10)
+    if (m_y.isLogarithmic) {
+        for (double decade = m_y.from; decade <= m_y.to * 1.001; decade *= 10)
             grid(y(decade), tickText(decade));
     } else {
         for (int i = 0; i <= 4; ++i)
-            grid(y(m_yFrom + (m_yTo - m_yFrom) * i / 4), tickText(m_yFrom + (m_yTo - m_yFrom) * i / 4));
+            grid(y(m_y.from + (m_y.to - m_y.from) * i / 4), tickText(m_y.from + (m_y.to - m_y.from) * i / 4));
     }
     text(width - right, m_height - 4, "end", xTitle);
     text(left, m_height - 4, "start", yTitle);
@@ -148,9 +137,6 @@ QString Plot::svg(const QString& title) const
                           "<figcaption>%3</figcaption></figure>\n")
         .arg(number(width), number(m_height), title.toHtmlEscaped(), m_body);
 }
-
-double decadeBelow(double value) { return std::pow(10, std::floor(std::log10(std::max(value, 1e-3)))); }
-double decadeAbove(double value) { return std::pow(10, std::ceil(std::log10(std::max(value, 1e-2)))); }
 
 /// A round number not below the value: 1, 2 or 5 times a power of ten.
 double roundUp(double value)

@@ -7,7 +7,9 @@
 #include "deployment/recordingplace.h"
 #include "locktable/filterbar.h"
 #include "support/secretservicefixture.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
+#include "ui/alerts/optionaldbus.h"
 #include "ui/exporting.h"
 #include "ui/windowfixture.h"
 
@@ -21,7 +23,6 @@
 #include <QTemporaryDir>
 #include <QToolButton>
 #include <QTreeWidget>
-#include <QtDBus/QDBusConnection>
 
 namespace lockscope {
 
@@ -50,7 +51,11 @@ Q_SIGNALS:
 class AlertsPanelTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_bus = std::make_unique<SecretServiceFixture>(); }
+    void initTestCase()
+    {
+        if (!QStandardPaths::findExecutable(QStringLiteral("dbus-daemon")).isEmpty())
+            m_bus = std::make_unique<SecretServiceFixture>();
+    }
     void init();
     void cleanup();
     void aLockInTroubleIsToldQuietly();
@@ -338,6 +343,11 @@ void AlertsPanelTest::aSilenceOfAnotherProgramCounts()
 
 void AlertsPanelTest::theDesktopsMessageOpensTheLock()
 {
+    QCOMPARE(part<QLabel>("noNotifications") == nullptr, NotificationService::isSupported());
+#ifdef LOCKSCOPE_NO_DBUS
+    QSKIP("Qt D-Bus is not installed");
+#else
+    SKIP_WITHOUT(QStringLiteral("dbus-daemon"));
     MessageService service;
     QDBusConnection connection = QDBusConnection::connectToBus(
         QString::fromLocal8Bit(qgetenv("DBUS_SESSION_BUS_ADDRESS")), QStringLiteral("messages"));
@@ -361,6 +371,7 @@ void AlertsPanelTest::theDesktopsMessageOpensTheLock()
     notifier.tell(notice);
     QTRY_COMPARE(service.closed, QList<uint>({ 1 }));
     QDBusConnection::disconnectFromBus(QStringLiteral("messages"));
+#endif
 }
 
 } // namespace lockscope

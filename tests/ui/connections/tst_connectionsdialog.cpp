@@ -49,6 +49,7 @@ private Q_SLOTS:
     void aChangeWaitsForAnotherProgramButNotTheWindow();
     void groupsMoveAndSearch();
     void noSecretServiceIsSaid();
+    void aBuildWithoutKeychainStoresNoPassword();
     void testSaysEachStep();
     void testSaysWhatIsWrong();
     void adviceIsShownWhole();
@@ -317,6 +318,40 @@ void ConnectionsDialogTest::noSecretServiceIsSaid()
     };
     QTRY_VERIFY(isSaid());
     QCOMPARE(saved.size(), 0);
+}
+
+void ConnectionsDialogTest::aBuildWithoutKeychainStoresNoPassword()
+{
+    DialogFixture fixture;
+    fixture.secrets.isBuiltIn = false;
+    KeychainSecretStore real;
+    ConnectionsDialog dialog(fixture.file, real.isSupported() ? static_cast<SecretStore&>(fixture.secrets) : real);
+    dialog.show();
+    click(&dialog, QStringLiteral("New"));
+    ConnectionEditor* editor = dialog.editor();
+    paste(editor->findChild<QLineEdit*>(QStringLiteral("uri")),
+        QStringLiteral("redis://ops:%1@127.0.0.1:1/0").arg(secretWord));
+    QCOMPARE(editor->findChild<QLineEdit*>(QStringLiteral("password"))->text(), secretWord);
+    const auto saysSo = [](const QLabel* label) {
+        return label->isVisible() && label->text().contains(u"no keychain support, so it stores no passwords");
+    };
+    QVERIFY(std::ranges::any_of(editor->findChildren<QLabel*>(), saysSo));
+    for (const QComboBox* box : editor->findChildren<QComboBox*>())
+        QCOMPARE(box->findText(QStringLiteral("keychain"), Qt::MatchContains), -1);
+    if (const QString folder = qEnvironmentVariable("LOCKSCOPE_SCREENS_DIR"); !folder.isEmpty())
+        QVERIFY(editor->grab().save(folder + QStringLiteral("/editor-no-keychain.png")));
+    editor->findChild<QLineEdit*>(QStringLiteral("name"))->setText(QStringLiteral("orders"));
+    click(editor, QStringLiteral("Save"));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.book().connections.size(), 1, 30000);
+    QCOMPARE(fixture.book().connections.first().passwordSource, PasswordSource::Ask);
+    QVERIFY(fixture.secrets.secrets.isEmpty());
+    QVERIFY(!folderHolds(fixture.folder.path(), secretWord.toUtf8()));
+#ifdef LOCKSCOPE_NO_KEYCHAIN
+    std::optional<Status> written;
+    real.write(QStringLiteral("x"), Secret("word"), this, [&written](const Status& status) { written = status; });
+    QTRY_VERIFY(written);
+    QVERIFY(!*written && written->error().kind == ErrorKind::NotSupported);
+#endif
 }
 
 void ConnectionsDialogTest::testSaysEachStep()

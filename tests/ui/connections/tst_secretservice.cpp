@@ -8,6 +8,7 @@
 #include "support/blockingclient.h"
 #include "support/secretsearch.h"
 #include "support/secretservicefixture.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 #include "support/typedprogram.h"
 #include "ui/connections/connectionsfixture.h"
@@ -162,6 +163,10 @@ bool SecretServiceTest::isAlone(const QProcessEnvironment& further)
 
 void SecretServiceTest::initTestCase()
 {
+    if (!KeychainSecretStore().isSupported())
+        QSKIP("QtKeychain is not installed");
+    SKIP_WITHOUT(QStringLiteral("dbus-daemon"));
+    SKIP_WITHOUT(QStringLiteral("gnome-keyring-daemon"));
     qunsetenv("DISPLAY"); // nobody must start a bus for us
     m_service = std::make_unique<SecretServiceFixture>();
 }

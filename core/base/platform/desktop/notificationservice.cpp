@@ -1,6 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/platform/desktop/notificationservice.h"
 
+#ifdef LOCKSCOPE_NO_DBUS
+
+namespace lockscope {
+
+bool NotificationService::isSupported() { return false; }
+
+void NotificationService::show(const DesktopMessage& /*message*/, std::function<void(uint id)> /*shown*/) { }
+
+void NotificationService::close(uint /*id*/) { }
+
+} // namespace lockscope
+
+#else
+
 #include <QDBusConnection>
 #include <QDBusMessage>
 #include <QDBusPendingCallWatcher>
@@ -19,6 +33,8 @@ QDBusMessage notificationCall(const QString& method)
 }
 
 } // namespace
+
+bool NotificationService::isSupported() { return true; }
 
 void NotificationService::listen()
 {
@@ -61,3 +77,5 @@ void NotificationService::close(uint id)
 }
 
 } // namespace lockscope
+
+#endif

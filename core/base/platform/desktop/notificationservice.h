@@ -25,6 +25,8 @@ class NotificationService final : public QObject {
 public:
     using QObject::QObject;
 
+    /// False if Lockscope was built without Qt D-Bus.
+    [[nodiscard]] static bool isSupported();
     /// `shown` receives the ID of the message, unless the service fails or this object is destroyed first.
     void show(const DesktopMessage& message, std::function<void(uint id)> shown);
     void close(uint id);
