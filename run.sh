@@ -1,15 +1,21 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# run.sh [--no-install] [options of lockscope]: installs what is missing, builds, and starts Lockscope.
+# run.sh [--no-install] [--conda] [options of lockscope]: installs what is missing, builds, and starts Lockscope.
 set -euo pipefail
-root=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+script=${BASH_SOURCE[0]}
+while [[ -L $script ]]; do
+    target=$(readlink "$script")
+    [[ $target == /* ]] && script=$target || script=$(dirname "$script")/$target
+done
+root=$(CDPATH='' cd -P "$(dirname "$script")" && pwd)
 source "$root/scripts/packages.sh"
 
-install=yes opens=sandbox shows=window
+install=yes from=auto opens=sandbox shows=window
 options=()
 for argument in "$@"; do
     case $argument in
     --no-install) install=no && continue ;;
+    --conda) from=conda && continue ;;
     --sandbox) continue ;; # added again below, once
     --uri | --uri=* | --connection | --connection=*) opens=named ;;
     --screenshot | --screenshot=*) shows=picture ;;
@@ -20,7 +26,8 @@ for argument in "$@"; do
 done
 
 if [[ $shows == help ]]; then
-    echo "run.sh [--no-install] [options of lockscope]: installs missing packages, builds, and starts lockscope; --no-install only lists them."
+    echo "run.sh [--no-install] [--conda] [options of lockscope]: installs missing packages, builds, and starts lockscope; --no-install only lists them."
+    echo "Where Debian's packages cannot be used, or with --conda, it builds from a conda-forge environment in build/conda-env, without root."
     echo "Without --uri or --connection it opens the sandbox, a private server with a demo workload; without a display it watches in the terminal."
 fi
 
@@ -28,7 +35,9 @@ packages=("${packages_build[@]}" "${packages_run[@]}")
 if has_display; then
     packages+=("${packages_desktop[@]}")
 fi
-ensure_packages "$install" "${packages[@]}"
+users_path=$PATH
+ensure_dependencies "$root" "$install" "$from" "${packages[@]}"
+built=$root/build/$preset
 starts=lockscope
 if ! has_display && [[ -z ${QT_QPA_PLATFORM:-} ]]; then
     if [[ $shows == window ]]; then
@@ -39,17 +48,23 @@ if ! has_display && [[ -z ${QT_QPA_PLATFORM:-} ]]; then
 fi
 all=(lockscope lockscope-cli manual)
 if [[ $shows == window ]]; then
-    build_preset "$root" release --target "$starts"
+    build_preset "$root" "$preset" --target "$starts"
     # Nobody waits for the other programs: they are compiled behind the first.
-    (renice -n 19 "$BASHPID" && build_preset "$root" release --target "${all[@]}") >"$root/build/release/others.log" 2>&1 </dev/null &
+    niceness=19 build_preset "$root" "$preset" --target "${all[@]}" >"$built/others.log" 2>&1 </dev/null &
 else
-    build_preset "$root" release --target "${all[@]}"
+    build_preset "$root" "$preset" --target "${all[@]}"
 fi
 
+# The environment supplies redis-server, but must not replace the user's own ssh or python3.
+[[ $preset != conda ]] || PATH=$users_path:$root/build/conda-env/bin
 if [[ $starts == lockscope-cli ]]; then
-    say "no display found (neither DISPLAY nor WAYLAND_DISPLAY is set): watching in the terminal instead"
+    say "no display found: watching in the terminal instead"
     [[ $opens == named ]] || options+=(--uri "sandbox:?workload=demo")
-    exec "$root/build/release/app/cli/lockscope-cli" "${options[@]}" watch
+    exec "$built/app/cli/lockscope-cli" "${options[@]}" watch
 fi
 [[ $opens == named ]] || options+=(--sandbox)
-exec "$root/build/release/app/gui/lockscope" "${options[@]}"
+window=$built/app/gui/lockscope
+for bundled in "$built"/app/gui/*.app/Contents/MacOS/*; do
+    [[ ! -x $bundled ]] || window=$bundled
+done
+exec "$window" "${options[@]}"

@@ -1,45 +1,51 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# test.sh [--no-install] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
+# test.sh [--no-install] [--conda] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
 set -euo pipefail
-root=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+script=${BASH_SOURCE[0]}
+while [[ -L $script ]]; do
+    target=$(readlink "$script")
+    [[ $target == /* ]] && script=$target || script=$(dirname "$script")/$target
+done
+root=$(CDPATH='' cd -P "$(dirname "$script")" && pwd)
 source "$root/scripts/packages.sh"
 
-install=yes chosen=no
-options=()
+install=yes from=auto chosen=no
+options=(--output-on-failure) # bash 3.2 treats an empty array as unset
 for argument in "$@"; do
     case $argument in
     --no-install) install=no && continue ;;
+    --conda) from=conda && continue ;;
     -R* | -E* | -L* | -I* | -N | --tests-* | --label-* | --exclude-* | --show-only* | --rerun-failed) chosen=yes ;;
     esac
     options+=("$argument")
 done
 
-ensure_packages "$install" "${packages_build[@]}" "${packages_run[@]}" "${packages_test[@]}"
+ensure_dependencies "$root" "$install" "$from" "${packages_build[@]}" "${packages_run[@]}" "${packages_test[@]}"
 cd "$root"
-quiet=()
-[[ -t 1 ]] || quiet=(-- --quiet)
+quiet=(--)
+[[ -t 1 ]] || quiet+=(--quiet)
 # An option -j given to test.sh comes later and wins.
-tests=(ctest --preset release --parallel 8)
+tests=(ctest --preset "$preset" --parallel 8)
 
 if [[ $chosen == yes ]]; then
-    say "building everything (build/release)"
-    build_preset "$root" release "${quiet[@]}"
+    say "building everything (build/$preset)"
+    build_preset "$root" "$preset" "${quiet[@]}"
     exec "${tests[@]}" "${options[@]}"
 fi
 
 # Tests mostly wait: while those of one group do, the next group is compiled. First the one that is soon compiled and takes long.
-say "building and running the tests, one group after the other (build/release)"
+say "building and running the tests, one group after the other (build/$preset)"
 status=0 tested=0
 while read -r group; do
     say "running the tests of $group"
     "${tests[@]}" --label-regex "$group" --label-exclude alone "${options[@]}" </dev/null || status=$?
     tested=$((tested + 1))
 done < <(
-    renice -n 10 "$BASHPID" >/dev/null
-    build_preset "$root" release --target tests_of_app "${quiet[@]}" >&2 && echo app &&
-        build_preset "$root" release --target tests_of_core "${quiet[@]}" >&2 && echo core &&
-        build_preset "$root" release "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
+    niceness=10
+    build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
+        build_preset "$root" "$preset" --target tests_of_core "${quiet[@]}" >&2 && echo core &&
+        build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
 ((tested == 3)) || exit 1 # the compiler has said why
 say "running the tests that need an idle machine"

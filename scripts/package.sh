@@ -51,9 +51,7 @@ build_packages
 [[ $wanted != --portable && $wanted != --all ]] || pack_portable "$made" "$version" lockscope-cli
 [[ $wanted != --portable-window && $wanted != --all ]] || pack_portable "$made" "$version" lockscope lockscope-cli
 if [[ $wanted == --install ]]; then
-    as_root=()
-    ((EUID == 0)) || as_root=(sudo)
-    run_quietly "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --reinstall -o Dpkg::Use-Pty=0 "$made"/*.deb
+    run_quietly as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --reinstall -o Dpkg::Use-Pty=0 "$made"/*.deb
     say "installed version $version$suffix"
 else
     (cd "$made" && ls -sh1 -- *)

@@ -2,14 +2,13 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034 # the lists are read by the scripts that source this one
 # Sourced by run.sh and test.sh: the one list of distribution packages, and how they get here. The names are the same in
-# Debian 12 and Debian 13.
+# Debian 12 and Debian 13. Other systems use environment.yml. These three scripts must also work on macOS, with bash 3.2 and BSD tools.
 
 packages_build=(
     cmake ninja-build g++ pkg-config
     qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
     libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev
     qtkeychain-qt6-dev
-    libqcustomplot-dev # its Qt 6 library comes with it
 )
 packages_run=(
     libqt6sql6-sqlite qt6-qpa-plugins qt6-translations-l10n
@@ -40,7 +39,16 @@ packages_sanitize=(clang libclang-rt-dev llvm) # llvm-symbolizer names the funct
 say() { printf '%s: %s\n' "${0##*/}" "$*"; }
 complain() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
 
-has_display() { [[ -n ${DISPLAY:-} || -n ${WAYLAND_DISPLAY:-} ]]; }
+has_program() { command -v "$1" >/dev/null; }
+
+# macOS has a display unless the user has logged in through SSH.
+has_display() {
+    if [[ $(uname) == Darwin ]]; then
+        [[ -z ${SSH_CONNECTION:-} ]]
+    else
+        [[ -n ${DISPLAY:-} || -n ${WAYLAND_DISPLAY:-} ]]
+    fi
+}
 
 # Prints those of the named packages that are not installed. One dpkg-query, no question to apt.
 missing_packages() {
@@ -51,32 +59,98 @@ missing_packages() {
     done
 }
 
-# ensure_packages yes|no PACKAGE…: installs what is missing, or (no) lists it and exits with status 2.
-ensure_packages() {
-    local may_install=$1 as_root=()
+# Prints the first package whose installed version, or else the version that apt offers, is too old. cmake/LockscopeRequirements.cmake
+# has the same limits.
+outdated_package() {
+    local limit package version
+    for limit in cmake=3.25 g++=4:12 qt6-base-dev=6.4; do
+        package=${limit%=*}
+        if [[ -z $(missing_packages "$package") ]]; then
+            version=$(dpkg-query --show --showformat '${Version}\n' "$package" | sed -n 1p)
+        else
+            version=$(LC_ALL=C apt-cache policy "$package" 2>/dev/null | sed -n '2,3s/^ *Candidate: \([0-9]\)/\1/p')
+        fi
+        if [[ -n $version ]] && dpkg --compare-versions "$version" lt "${limit#*=}"; then
+            echo "this system has $package ${version#*:}, but Lockscope needs ${limit##*[=:]} or later"
+            return
+        fi
+    done
+}
+
+as_root() {
+    if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
+}
+
+# try_packages yes|no PACKAGE…: installs what is missing, unless the first argument is no. On failure, $obstacle is the reason.
+try_packages() {
+    local may_install=$1 missing
     shift
-    if ! command -v dpkg-query >/dev/null; then
-        complain "this is no Debian system; install the counterparts of: $*"
-        return 0
-    fi
-    local missing
-    mapfile -t missing < <(missing_packages "$@")
-    ((${#missing[@]})) || return 0
-    if [[ $may_install == no ]]; then
-        complain "missing packages: ${missing[*]}"
+    obstacle="this system does not use Debian packages"
+    has_program dpkg-query || return 1
+    obstacle=$(outdated_package)
+    [[ -z $obstacle ]] || return 1
+    read -r -d '' -a missing < <(missing_packages "$@") || true
+    [[ -n ${missing[*]:-} ]] || return 0
+    obstacle="missing packages: ${missing[*]}"
+    [[ $may_install == yes ]] || return 1
+    obstacle="root access is needed to install the missing packages: ${missing[*]}"
+    as_root true 2>/dev/null || return 1
+    run_quietly as_root apt-get update -q || complain "apt-get update failed; trying with the lists that are here"
+    obstacle=$(outdated_package) # apt may have had no package lists until now
+    [[ -z $obstacle ]] || return 1
+    say "installing ${#missing[@]} distribution packages: ${missing[*]}"
+    obstacle="apt-get could not install the missing packages"
+    run_quietly as_root env DEBIAN_FRONTEND=noninteractive \
+        apt-get install -q -y --no-install-recommends -o Dpkg::Use-Pty=0 "${missing[@]}"
+}
+
+# ensure_packages yes|no PACKAGE…: for scripts that need Debian. Exits with status 2 unless the packages are installed afterwards.
+ensure_packages() {
+    try_packages "$@" || { complain "$obstacle" && exit 2; }
+}
+
+# ensure_conda_environment ROOT yes|no: creates build/conda-env unless it is up to date, or exits with status 2. $obstacle says why
+# Debian's packages are not used.
+ensure_conda_environment() {
+    local folder=$1/build/conda-env wanted tool
+    wanted=$(echo "$folder" && cat "$1/environment.yml") # an environment cannot be moved
+    [[ $(cat "$folder/.created" 2>/dev/null) != "$wanted" ]] || return 0
+    for tool in micromamba mamba conda ""; do
+        ! has_program "$tool" || break
+    done
+    if [[ -z $tool ]]; then
+        complain "$obstacle"
+        complain "to build without root from conda-forge, install micromamba, mamba or conda on the PATH and run ${0##*/} again"
+        exit 2
+    elif [[ $2 == no ]]; then
+        complain "$obstacle"
+        complain "the environment of environment.yml is missing or outdated; run ${0##*/} without --no-install to create it"
+        exit 2
+    elif [[ $folder == *[[:space:]]* ]]; then
+        complain "conda-forge's compilers do not work in a path that contains spaces; move the checkout out of $1"
         exit 2
     fi
-    if ((EUID != 0)); then
-        if ! command -v sudo >/dev/null; then
-            complain "missing packages: ${missing[*]} (install them as root; there is no sudo here)"
-            exit 2
-        fi
-        as_root=(sudo)
+    say "$obstacle"
+    say "creating build/conda-env from conda-forge with $tool"
+    rm -rf "$folder" "$1/build/conda"
+    run_quietly env CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$tool" env create --prefix "$folder" --file "$1/environment.yml" ||
+        { complain "$tool could not create the environment" && exit 2; }
+    echo "$wanted" >"$folder/.created"
+}
+
+# ensure_dependencies ROOT yes|no auto|conda PACKAGE…: provides Debian's packages if possible, and otherwise the conda-forge environment,
+# whose programs then come first on the PATH. Sets $preset to the CMake preset to build.
+ensure_dependencies() {
+    local root=$1 may_install=$2 may_use_apt=$2 source=$3
+    shift 3
+    preset=release obstacle="--conda was specified"
+    [[ ! -f $root/build/conda-env/.created ]] || may_use_apt=no # do not ask for a sudo password on every run
+    if [[ $source == auto ]] && try_packages "$may_use_apt" "$@"; then
+        return
     fi
-    say "installing ${#missing[@]} distribution packages: ${missing[*]}"
-    run_quietly "${as_root[@]}" apt-get update -q || complain "apt-get update failed; trying with the lists that are here"
-    run_quietly "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -q -y --no-install-recommends -o Dpkg::Use-Pty=0 "${missing[@]}"
+    ensure_conda_environment "$root" "$may_install"
+    preset=conda
+    export PATH=$root/build/conda-env/bin:$PATH
 }
 
 # On a terminal as it is; elsewhere (CI) its output is shown only where it fails.
@@ -93,18 +167,30 @@ run_quietly() {
     return "$status"
 }
 
+# lock_build_folder wait|try: locks file descriptor 9 until it is closed. macOS has no flock program, but it has Perl.
+lock_build_folder() {
+    if ! has_program flock; then
+        perl -MFcntl=:flock -e 'exit !flock(STDIN, LOCK_EX | ($ARGV[0] eq "try" ? LOCK_NB : 0))' "$1" <&9
+    elif [[ $1 == try ]]; then
+        flock -n 9
+    else
+        flock 9
+    fi
+}
+
 # build_preset ROOT PRESET [options of cmake --build]: configures once, and again when the presets have changed; ninja itself sees to everything else.
-# One at a time in a folder: run.sh goes on building behind the window.
+# One at a time in a folder: run.sh goes on building behind the window. $niceness lowers the priority of the build.
 build_preset() (
     cd "$1" || exit
-    folder=build/$2
+    name=$2 folder=build/$2
+    shift 2
     mkdir -p "$folder"
-    exec {lock}>"$folder/.lock"
-    flock --nonblock "$lock" || { say "waiting for the build that is under way in $folder" && flock "$lock"; }
+    exec 9>"$folder/.lock"
+    lock_build_folder try || { say "waiting for the build that is under way in $folder" && lock_build_folder wait; }
     if [[ ! -f $folder/build.ninja || ! $folder/.configured -nt CMakePresets.json ]]; then
         say "configuring $folder"
-        cmake --preset "$2" --log-level=NOTICE
+        cmake --preset "$name" --log-level=NOTICE || exit
         touch "$folder/.configured"
     fi
-    cmake --build --preset "$2" "${@:3}"
+    nice -n "${niceness:-0}" cmake --build --preset "$name" "$@"
 )

@@ -1,22 +1,25 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# try-fresh.sh [--again] [--packages] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
+# try-fresh.sh [--again] [--packages | --conda] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
 # minimal Debian (bookworm, trixie): a debootstrap root, entered by chroot in namespaces of its own. Fails on any warning
 # of the compiler, too. --again goes on in the root of the last time, with its packages and its build. Needs root and
 # debootstrap; the mirror is that of this machine's own apt. ../packages is a copy of build/packages. Roots: $LOCKSCOPE_ROOTS, by default
 # /var/tmp/lockscope-roots.
 # --packages builds the packages instead, installs them in a second fresh root that has neither a checkout nor a compiler, and
 # runs try-installed.sh there. DEB_BUILD_OPTIONS and DEB_BUILD_PROFILES are passed on.
+# --conda runs the two commands as a user without root who has only git and this machine's micromamba. Use it with bullseye, which stands
+# for any older distribution. The package cache of micromamba is kept between runs.
 set -euo pipefail
 source_root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 roots=${LOCKSCOPE_ROOTS:-/var/tmp/lockscope-roots}
 
-usage="usage: try-fresh.sh [--again] [--packages] SUITE [COMMAND…]"
-again=no packages=no
+usage="usage: try-fresh.sh [--again] [--packages | --conda] SUITE [COMMAND…]"
+again=no packages=no conda=no
 while [[ ${1:-} == -* ]]; do
     case $1 in
     --again) again=yes ;;
     --packages) packages=yes ;;
+    --conda) conda=yes ;;
     *) echo "$usage" >&2 && exit 2 ;;
     esac
     shift
@@ -54,19 +57,30 @@ copy_pristine() {
 
 [[ -d $pristine ]] || make_pristine
 [[ $again == yes ]] || copy_pristine "$fresh"
-rm -rf "$fresh/root/bundle" && git -C "$source_root" bundle create -q "$fresh/root/bundle" HEAD
+home=/root as_user=()
+if [[ $conda == yes ]]; then
+    home=/home/tester
+    grep -q '^tester:' "$fresh/etc/passwd" || chroot "$fresh" useradd --create-home --shell /bin/bash --password '*' tester
+    install "$(command -v micromamba)" "$fresh/usr/local/bin/micromamba"
+    # The root shares this machine's network, so it must trust the same certificate authorities.
+    cp /etc/ssl/certs/ca-certificates.crt "$fresh/etc/ssl/certs"
+    [[ ! -d $roots/conda-cache || $again == yes ]] || cp -al "$roots/conda-cache" "$fresh$home/cache"
+    as_user=(HOME="$home" USER=tester CONDA_PKGS_DIRS="$home/cache" setpriv --reuid tester --regid tester --init-groups --pdeathsig keep)
+fi
+rm -rf "$fresh$home/bundle" && git -C "$source_root" bundle create -q "$fresh$home/bundle" HEAD
 
 # A name that is no regular expression: the build takes folders apart by some.
-mkdir -p "$fresh/root/c++" && rm -rf "$fresh/root/c++/packages"
-[[ ! -d $source_root/build/packages ]] || cp -r "$source_root/build/packages" "$fresh/root/c++"
+mkdir -p "$fresh$home/c++" && rm -rf "$fresh$home/c++/packages"
+[[ ! -d $source_root/build/packages ]] || cp -r "$source_root/build/packages" "$fresh$home/c++"
+chown --reference "$fresh$home" "$fresh$home"/{bundle,c++}
 
-cat >"$fresh/root/two-commands" <<'END'
+cat >"$fresh$home/two-commands" <<'END'
 set -euo pipefail
-cd /root/c++
+cd ~/c++
 if [[ -d lockscope ]]; then
-    git -C lockscope fetch -q /root/bundle HEAD && git -C lockscope reset -q --hard FETCH_HEAD
+    git -C lockscope fetch -q ~/bundle HEAD && git -C lockscope reset -q --hard FETCH_HEAD
 else
-    git -c init.defaultBranch=main -c advice.detachedHead=false clone -q /root/bundle lockscope
+    git -c init.defaultBranch=main -c advice.detachedHead=false clone -q ~/bundle lockscope
 fi
 cd lockscope
 if (($#)); then
@@ -74,7 +88,7 @@ if (($#)); then
     exit
 fi
 echo "== ./run.sh --screenshot"
-time ./run.sh --screenshot /root/lockscope.png
+time ./run.sh --screenshot ~/lockscope.png
 echo "== ./run.sh, in the terminal, ended after 10 s"
 status=0
 time timeout --foreground --signal=INT 10 ./run.sh | head -c 4000 || status=$?
@@ -96,7 +110,8 @@ enter() {
 
 log=$roots/$suite-run.log
 status=0
-enter "$fresh" bash /root/two-commands "$@" | tee "$log" || status=$?
+enter "$fresh" "${as_user[@]}" bash "$home/two-commands" "$@" | tee "$log" || status=$?
+[[ $conda == no || ! -d $fresh$home/cache || -d $roots/conda-cache ]] || cp -al "$fresh$home/cache" "$roots/conda-cache"
 if grep -q 'warning:' "$log"; then
     echo "try-fresh.sh: there are warnings (see above)" >&2
     exit 1

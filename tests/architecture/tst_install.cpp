@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/version.h"
+#include "support/testprograms.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -19,6 +20,7 @@ private Q_SLOTS:
     void everyFileIsThere_data();
     void everyFileIsThere();
     void nothingNeedsTheCheckout();
+    void noLibraryComesFromTheCheckout();
     void thePackagesAgreeWithTheBuild();
     void programsAreFoundUnderAnyFolder_data();
     void programsAreFoundUnderAnyFolder();
@@ -86,6 +88,9 @@ void InstallTest::nothingNeedsTheCheckout()
     int files = 0;
     for (QDirIterator installed(m_prefix.path(), QDir::Files, QDirIterator::Subdirectories); installed.hasNext();) {
         QFile file(installed.next());
+        // Conda writes the path of its environment into libraries; noLibraryComesFromTheCheckout() covers these.
+        if (file.fileName().contains(u"/lib/lockscope/") && !installed.fileName().startsWith(u"lockscope"))
+            continue;
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray bytes = file.readAll();
         for (const char* folder : { LOCKSCOPE_SOURCE_DIR "/", LOCKSCOPE_BINARY_DIR "/" })
@@ -93,6 +98,23 @@ void InstallTest::nothingNeedsTheCheckout()
         ++files;
     }
     QVERIFY(files >= 5);
+}
+
+void InstallTest::noLibraryComesFromTheCheckout()
+{
+    QStringList arguments { QStringLiteral("LD_DEBUG=files"), QStringLiteral("PATH=/usr/bin:/bin") };
+#ifdef LOCKSCOPE_GUI_PROGRAM
+    arguments << installed("bin/lockscope") << QStringLiteral("--screenshot") << installed("loaded.png")
+              << QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec");
+#else
+    arguments << installed("bin/lockscope-cli") << QStringLiteral("--version");
+#endif
+    const Ended started = run(QStringLiteral("env"), arguments);
+    QVERIFY2(started.status == 0, qPrintable(started.output.right(2000)));
+    const QStringList loaded = started.output.split(u'\n').filter(QStringLiteral("calling init:"));
+    if (loaded.isEmpty())
+        QSKIP("the dynamic linker of glibc is not installed");
+    QCOMPARE(loaded.filter(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/")), QStringList());
 }
 
 void InstallTest::everyFileIsThere_data()
@@ -243,6 +265,7 @@ void InstallTest::recordingsAreRecognised()
 
 void InstallTest::theDesktopFileIsValid()
 {
+    SKIP_WITHOUT(QStringLiteral("desktop-file-validate"));
     const Ended validation = run(
         QStringLiteral("desktop-file-validate"), { installed("share/applications/org.lockscope.Lockscope.desktop") });
     QVERIFY2(validation.status == 0 && validation.output.isEmpty(), qPrintable(validation.output));
@@ -250,6 +273,7 @@ void InstallTest::theDesktopFileIsValid()
 
 void InstallTest::theMetainfoIsValid()
 {
+    SKIP_WITHOUT(QStringLiteral("appstreamcli"));
     const Ended validation = run(QStringLiteral("appstreamcli"),
         { QStringLiteral("validate"), QStringLiteral("--no-net"), QStringLiteral("--no-color"),
             installed("share/metainfo/org.lockscope.Lockscope.metainfo.xml") });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QDateTime>
@@ -137,6 +138,8 @@ void RecipesTest::workAsTheyStand()
 {
     QFETCH(const QString, job);
     QFETCH(const QStringList, lines);
+    if (lines.join(u' ').contains(u"jq "))
+        SKIP_WITHOUT(QStringLiteral("jq"));
     prepare(job);
     // Nobody has to sit through half a minute of watching here.
     static const QRegularExpression watching(QStringLiteral("--duration \\d+s"));

@@ -5,6 +5,7 @@
 #include "support/clifixture.h"
 #include "support/groupfixture.h"
 #include "support/tcpproxy.h"
+#include "support/testprograms.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
@@ -23,7 +24,6 @@ constexpr int historyPatience = 60000;
 constexpr qint64 lateMs = 3000;
 /// How late a stalled worker may date its acquisition.
 constexpr qint64 earlyMs = 500;
-QString workerPython() { return QStringLiteral("/usr/bin/python3"); } // the one that knows the distribution's packages
 
 struct LoggedHold {
     QString key;
@@ -186,7 +186,7 @@ void HistoryTruthTest::initTestCase_data()
 
 void HistoryTruthTest::init()
 {
-    if (QProcess::execute(workerPython(), { QStringLiteral("-c"), QStringLiteral("import redis") }) != 0)
+    if (QProcess::execute(testPython(), { QStringLiteral("-c"), QStringLiteral("import redis") }) != 0)
         QSKIP("the package python3-redis is not installed");
     QFETCH_GLOBAL(bool, notifications);
     SandboxServer::Options options;
@@ -255,7 +255,7 @@ void HistoryTruthTest::start(const QString& uri)
     awaitRecorded("lock:first", 0);
     awaitRecorded("lock:second", 0);
     m_workers = std::make_unique<QProcess>();
-    m_workers->start(workerPython(),
+    m_workers->start(testPython(),
         { QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/loggingworkers.py"),
             m_cli->path(QStringLiteral("master.sock")), QString::number(testSeed()) });
 }

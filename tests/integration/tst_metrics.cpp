@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
 #include "support/httpvisit.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -17,7 +18,7 @@ using namespace lockscope;
 namespace {
 
 // The distribution's own: another one in the path does not know the distribution's packages.
-const QString systemPython = QStringLiteral("/usr/bin/python3");
+const QString systemPython = lockscope::testPython();
 constexpr int patienceMs = 60000;
 
 QByteArray sourceText(const QString& path)

@@ -7,6 +7,7 @@
 #include "redis/sandboxserver.h"
 #include "support/await.h"
 #include "support/lockprogram.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QProcess>
@@ -86,7 +87,7 @@ void TestRealLocks::releaseLetsTheWaiterIn_data()
     QTest::newRow("Symfony Lock") << QStringLiteral("/usr/bin/php") << QStringLiteral("-r")
                                   << QString::fromLatin1(symfonyScript) << QString::fromLatin1(symfonyProbe)
                                   << QByteArray("invoices") << QByteArray("symfony") << QByteArray();
-    QTest::newRow("dogpile.cache") << QStringLiteral("/usr/bin/python3") << QStringLiteral("-c")
+    QTest::newRow("dogpile.cache") << lockscope::testPython() << QStringLiteral("-c")
                                    << QString::fromLatin1(dogpileScript)
                                    << QStringLiteral("import dogpile.cache, redis") << QByteArray("_lockreport")
                                    << QByteArray("dogpile") << QByteArray("created_at");
@@ -102,7 +103,7 @@ void TestRealLocks::releaseLetsTheWaiterIn()
     QFETCH(QByteArray, family);
     QFETCH(QByteArray, hint);
     if (QProcess::execute(interpreter, { option, probe }) != 0)
-        QSKIP("the library is not installed");
+        QSKIP(qPrintable(QStringLiteral("%1 is not installed").arg(QLatin1StringView(QTest::currentDataTag()))));
     LockProgram holder(interpreter, { option, script, m_server->socketPath() });
     QVERIFY2(holder.says("held"), holder.faults().constData());
     LockProgram waiter(interpreter, { option, script, m_server->socketPath() });

@@ -5,6 +5,7 @@
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/lockprogram.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QElapsedTimer>
@@ -45,7 +46,7 @@ except LockError:
 )";
 
 // The distribution's own: another one in the path does not know the distribution's packages.
-const QString python = QStringLiteral("/usr/bin/python3");
+const QString python = lockscope::testPython();
 
 /// How often somebody has tried to take a lock since the counters began.
 int triesSeen(BlockingClient& client)

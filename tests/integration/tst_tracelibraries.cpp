@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/lockprogram.h"
+#include "support/testprograms.h"
 #include "support/tracefixture.h"
 
 using namespace lockscope;
@@ -69,7 +70,7 @@ void TraceLibrariesTest::findsDeadlockAndOverlap_data()
                                   << QStringList { QStringLiteral("-r"), QString::fromLatin1(symfonyWorker) }
                                   << QStringLiteral(
                                          "require '/usr/share/php/Symfony/Component/Lock/autoload.php'; new Redis();");
-    QTest::newRow("redis-py") << QStringLiteral("/usr/bin/python3")
+    QTest::newRow("redis-py") << lockscope::testPython()
                               << QStringList { QStringLiteral("-c"), QString::fromLatin1(redisPyWorker) }
                               << QStringLiteral("import redis");
 }
@@ -80,7 +81,7 @@ void TraceLibrariesTest::findsDeadlockAndOverlap()
     QFETCH(QStringList, script);
     QFETCH(QString, probe);
     if (QProcess::execute(interpreter, { script.first(), probe }) != 0)
-        QSKIP("the library is not installed");
+        QSKIP(qPrintable(QStringLiteral("%1 is not installed").arg(QLatin1StringView(QTest::currentDataTag()))));
     TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
     const auto arguments = [&](const char* line) {
         return script + QStringList(QString::number(fixture.server->port())) + QString::fromLatin1(line).split(u' ');

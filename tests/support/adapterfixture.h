@@ -3,6 +3,7 @@
 
 #include "support/clifixture.h"
 #include "support/testfiles.h"
+#include "support/testprograms.h"
 
 #include <algorithm>
 
@@ -21,13 +22,12 @@ public:
     /// The command of the scripted adapter. A shell stays its parent, so that signals must reach the whole group.
     [[nodiscard]] QStringList scripted(const QString& quirk) const
     {
-        return { QStringLiteral("/bin/sh"), QStringLiteral("-c"),
-            QStringLiteral(R"(/usr/bin/python3 -S "$@"; exit $?)"), QStringLiteral("sh"),
-            m_sources + QStringLiteral("/tests/support/scriptedadapter.py"), quirk, journal() };
+        return { QStringLiteral("/bin/sh"), QStringLiteral("-c"), QStringLiteral(R"("$0" -S "$@"; exit $?)"),
+            testPython(), m_sources + QStringLiteral("/tests/support/scriptedadapter.py"), quirk, journal() };
     }
     [[nodiscard]] QStringList shipped(const QString& file) const
     {
-        return { file.endsWith(u".py") ? QStringLiteral("/usr/bin/python3") : QStringLiteral("php"),
+        return { file.endsWith(u".py") ? testPython() : QStringLiteral("php"),
             m_sources + QStringLiteral("/resources/adapters/") + file };
     }
     /// `options` are separated by spaces. The timeout suits a loaded machine, unless they set another.

@@ -20,8 +20,8 @@ namespace {
 
 QString serverProgram()
 {
-    return QStandardPaths::findExecutable(
-        QStringLiteral("sshd"), { QStringLiteral("/usr/sbin"), QStringLiteral("/usr/bin") });
+    const QString onPath = QStandardPaths::findExecutable(QStringLiteral("sshd"));
+    return onPath.isEmpty() ? QStandardPaths::findExecutable(QStringLiteral("/usr/sbin/sshd")) : onPath;
 }
 
 QByteArray userName()

@@ -2,6 +2,7 @@
 #include "base/files/savefile.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
+#include "support/testprograms.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -79,6 +80,7 @@ void CliCompletionTest::keysStayText()
     QFETCH(const QByteArray, load);
     QStringList options = command.split(u' ');
     const QString shell = options.takeFirst();
+    SKIP_WITHOUT(shell);
     QVERIFY(saveFile(m_cli.path(shell), m_cli.run({ QStringLiteral("manual"), shell }).out));
     PseudoTerminal terminal(200, 30);
     const auto process = terminal.start(shell, options, shellEnvironment());

@@ -3,6 +3,7 @@
 #include "connections/savedconnections.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
+#include "support/testprograms.h"
 
 #include <QStandardPaths>
 #include <QTest>
@@ -161,8 +162,7 @@ void CliManualTest::aShellCompletesAKey()
     QFETCH(const QStringList, options);
     QFETCH(const QString, load);
     QFETCH(const QByteArray, typed);
-    if (QStandardPaths::findExecutable(shell).isEmpty())
-        QSKIP("this shell is not installed");
+    SKIP_WITHOUT(shell);
     m_cli.ask({ "SET", "lock:orders:42", "worker-3:4242", "PX", "600000" });
     m_cli.ask({ "SET", "lock:with blank", "worker-3:4242", "PX", "600000" });
     const QString script = m_cli.path(shell);

@@ -3,6 +3,7 @@
 #include "stresslab/comparemodel.h"
 #include "stresslab/labverdict.h"
 #include "stresslab/stresslabwindow.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QLabel>
@@ -18,6 +19,7 @@ using namespace lockscope;
 class LabAdapterTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase() { SKIP_WITHOUT(testPython()); }
     void theCommandIsRequiredAndRemembered();
     void aBrokenAdapterIsCaught();
     void aFailureShowsTheAdaptersLog();
@@ -65,7 +67,7 @@ void LabAdapterTest::aBrokenAdapterIsCaught()
 {
     Settings settings = Settings::inMemory();
     StressLabWindow window(settings);
-    run(window, QStringLiteral("/usr/bin/python3 \"" LOCKSCOPE_SOURCE_DIR "/resources/adapters/broken.py\""));
+    run(window, testPython() + QStringLiteral(" \"" LOCKSCOPE_SOURCE_DIR "/resources/adapters/broken.py\""));
     QVERIFY(window.report());
     QCOMPARE(window.report()->verdict(), StressVerdict::Violated);
     QVERIFY(!window.report()->habits.isEmpty());
@@ -76,7 +78,7 @@ void LabAdapterTest::aFailureShowsTheAdaptersLog()
 {
     Settings settings = Settings::inMemory();
     StressLabWindow window(settings);
-    run(window, QStringLiteral("/usr/bin/python3 -c \"import no_such_library\""));
+    run(window, testPython() + QStringLiteral(" -c \"import no_such_library\""));
     QVERIFY(!window.report());
     QVERIFY(shows(window, QStringLiteral("ModuleNotFoundError")));
     QVERIFY(window.startButton()->isEnabled());

@@ -12,6 +12,7 @@ class CliAdapterErrorsTest : public QObject {
 private Q_SLOTS:
     void init()
     {
+        SKIP_WITHOUT(testPython());
         m_cli = std::make_unique<AdapterFixture>(QStringLiteral(LOCKSCOPE_CLI), QStringLiteral(LOCKSCOPE_SOURCE_DIR));
     }
     void cleanup() { QTRY_VERIFY_WITH_TIMEOUT(!m_cli->hasLiveProcess(), 30'000); }
@@ -108,6 +109,9 @@ void CliAdapterErrorsTest::theCheckJudgesEachStep()
     QFETCH(const QString, adapter);
     QFETCH(const int, status);
     QFETCH(const QString, remarks);
+    if (adapter.endsWith(u".php")
+        && !QFile::exists(QStringLiteral("/usr/share/php/Symfony/Component/Lock/autoload.php")))
+        QSKIP("php-symfony-lock and php-illuminate-cache are not installed");
     const CliResult result = m_cli->stress(QStringLiteral("--check-adapter --renew --json"),
         adapter.contains(u'.') ? m_cli->shipped(adapter) : m_cli->scripted(adapter));
     QVERIFY2(result.status == status, QByteArray(result.err + result.out).constData());

@@ -14,6 +14,7 @@ class CliAdapterFaultsTest : public QObject {
 private Q_SLOTS:
     void init()
     {
+        SKIP_WITHOUT(testPython());
         m_cli = std::make_unique<AdapterFixture>(QStringLiteral(LOCKSCOPE_CLI), QStringLiteral(LOCKSCOPE_SOURCE_DIR));
     }
     void cleanup() { QTRY_VERIFY_WITH_TIMEOUT(!m_cli->hasLiveProcess(), 30'000); }

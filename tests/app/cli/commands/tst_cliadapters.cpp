@@ -12,6 +12,7 @@ class CliAdaptersTest : public QObject {
 private Q_SLOTS:
     void init()
     {
+        SKIP_WITHOUT(testPython());
         m_cli = std::make_unique<AdapterFixture>(QStringLiteral(LOCKSCOPE_CLI), QStringLiteral(LOCKSCOPE_SOURCE_DIR));
     }
     void realLibrariesHold_data();
@@ -41,6 +42,9 @@ void CliAdaptersTest::realLibrariesHold_data()
 void CliAdaptersTest::realLibrariesHold()
 {
     QFETCH(const QString, file);
+    SKIP_WITHOUT(m_cli->shipped(file).first());
+    if (file.endsWith(u".php") && !QFile::exists(QStringLiteral("/usr/share/php/Symfony/Component/Lock/autoload.php")))
+        QSKIP("php-symfony-lock and php-illuminate-cache are not installed");
     QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "lab", "on", ">p@ss/w\"rd", "~lockscope-lab:*", "+@all" }), "OK");
     m_cli->ask({ "ACL", "SETUSER", "default", "resetpass", ">other" });
     const QString uri = QStringLiteral("unix://lab:p%40ss%2Fw%22rd@") + m_cli->server().socketPath();

@@ -4,6 +4,7 @@
 #include "support/kubefixture.h"
 #include "support/secretsearch.h"
 #include "support/sentinelfixture.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -52,6 +53,7 @@ private:
 
 void CliKubeTest::init()
 {
+    SKIP_WITHOUT(u"python3"_s);
     m_kube = std::make_unique<KubeFixture>(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
     m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
     m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
@@ -228,8 +230,7 @@ void CliKubeTest::anOutsideServerIsRelayed()
     QFETCH(const QStringList, programs);
     QVERIFY(QDir().mkpath(m_kube->path("bin")));
     for (const QString& program : programs) {
-        if (QStandardPaths::findExecutable(program).isEmpty())
-            QSKIP("the relay program is not installed");
+        SKIP_WITHOUT(program);
         QVERIFY(QFile::link(QStandardPaths::findExecutable(program), m_kube->path("bin") + u'/' + program));
     }
     m_kube->set("pod-path", m_kube->path("bin").toUtf8());

@@ -2,6 +2,7 @@
 #include "base/platform/processtree.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
+#include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <csignal>
@@ -196,7 +197,7 @@ void CliLockedChildTest::eachIsAskedToEndOnce()
         = QStringLiteral("import signal, time; signal.signal(15, lambda *_: print('asked', flush=True)); "
                          "print(1, flush=True); time.sleep(2)");
     const auto process
-        = startShell(QStringLiteral("/usr/bin/python3 -c \"%1\"; true").arg(script), QStringLiteral("1500"));
+        = startShell(QStringLiteral("'%1' -c \"%2\"; true").arg(testPython(), script), QStringLiteral("1500"));
     QCOMPARE(firstNumber(*process), 1);
     m_cli->ask({ "DEL", "lock:a" });
     QCOMPARE(CliFixture::finish(*process).out, QByteArray("asked\n"));

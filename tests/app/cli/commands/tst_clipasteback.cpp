@@ -10,6 +10,7 @@
 #include "support/awkwardbytes.h"
 #include "support/familyfixture.h"
 #include "support/realshell.h"
+#include "support/testprograms.h"
 #include "support/testseed.h"
 #include "table/filterterms.h"
 
@@ -36,7 +37,11 @@ private:
     {
         return runInShell(m_cli, QStringLiteral(LOCKSCOPE_CLI), name.isEmpty() ? randomShell() : name, script);
     }
-    QString randomShell() { return m_shells[m_random.bounded(int(m_shells.size()))]; }
+    QString randomShell()
+    {
+        const QString name = m_shells[m_random.bounded(int(m_shells.size()))];
+        return QStandardPaths::findExecutable(name).isEmpty() ? m_shells.first() : name;
+    }
     /// The command, with each `{}` replaced by the next word in quotes.
     [[nodiscard]] static QString line(const char* command, const QByteArrayList& words);
     /// Runs the case with awkward bytes in the lock's name, if its family allows that. Returns the lock's key.
@@ -71,11 +76,13 @@ void CliPasteBackTest::quotedWordsSurviveEveryShell()
     QString script = QStringLiteral("printf '%s\\n'");
     for (const QByteArray& word : std::as_const(words))
         script += u' ' + shellWord(word);
-    for (const QString& name : m_shells)
-        QCOMPARE(shell(script, name).out.chopped(1).split('\n'), words);
     for (int i = 0; i < 2000; ++i) {
         const QByteArray bytes = awkwardBytes(m_random);
         QCOMPARE(bytesOfEscaped(escapedText(bytes).toUtf8()), bytes);
+    }
+    for (const QString& name : m_shells) {
+        SKIP_WITHOUT(name);
+        QCOMPARE(shell(script, name).out.chopped(1).split('\n'), words);
     }
 }
 

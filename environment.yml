@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The environment that run.sh and test.sh create in build/conda-env where Debian's packages cannot be used (docs/installing.md).
+name: lockscope
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Build
+  - c-compiler
+  - cxx-compiler
+  - cmake >=3.25
+  - ninja
+  - pkg-config
+  - qt6-main >=6.4
+  - libhiredis
+  - cpp-expected
+  - zlib
+  - zstd
+  - ncurses
+  # The sandbox
+  - redis-server
+  # Tests
+  - openssl
+  - openssh
+  - jq
+  - zsh
+  - fish
+  - python
+  - redis-py
+  - dogpile.cache
+  - prometheus_client

@@ -1,0 +1,349 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/testfiles.h"
+#include "support/testprograms.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+
+#include <memory>
+
+using namespace Qt::StringLiterals;
+
+namespace lockscope {
+
+namespace {
+
+struct ScriptResult {
+    int status = -1;
+    QByteArray errors;
+    QByteArray calls; ///< one line for each call of a stub
+};
+
+/// A copy of the scripts on a simulated system. Its PATH has a few POSIX tools, and stubs that only log their calls.
+class StubSystem {
+public:
+    /// `traits`: the words that addTrait() knows, separated by spaces.
+    explicit StubSystem(const QByteArray& traits)
+    {
+        for (const char* file : { "run.sh", "test.sh", "scripts/packages.sh", "environment.yml", "CMakePresets.json" })
+            write("checkout/"_ba + file,
+                fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QLatin1StringView(file)));
+        stub("uname", "echo Linux");
+        stub("id", "echo 1000");
+        stub("ctest", "");
+        stub("cmake",
+            R"([ "$1" = --preset ] || exit 0
+            mkdir -p build/$2/app/gui build/$2/app/cli && touch build/$2/build.ninja
+            ln -sf "$SYSTEM/program" build/$2/app/gui/lockscope
+            ln -sf "$SYSTEM/program" build/$2/app/cli/lockscope-cli)");
+        write("program", "#!/bin/sh\necho \"started ${0##*/build/} $* with $PATH\" >>\"$SYSTEM/calls\"\n");
+        for (const char* tool :
+            { "cat", "dirname", "env", "ln", "mkdir", "mktemp", "nice", "readlink", "rm", "sed", "touch" })
+            link(tool);
+        link(QStandardPaths::findExecutable(u"perl"_s).isEmpty() ? "flock" : "perl");
+        for (const QByteArray& trait : traits.split(' '))
+            addTrait(trait);
+    }
+
+    [[nodiscard]] QString path(const QByteArray& name) const { return m_folder.filePath(QString::fromUtf8(name)); }
+
+    void write(const QByteArray& name, const QByteArray& text) const
+    {
+        QDir().mkpath(QFileInfo(path(name)).path());
+        QFile file(path(name));
+        if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0
+            || !file.setPermissions(file.permissions() | QFile::ExeOwner))
+            qFatal("cannot write %s", name.constData());
+    }
+
+    void stub(const QByteArray& name, const QByteArray& body) const
+    {
+        write("bin/" + name, "#!/bin/sh\necho \"" + name + " $*\" >>\"$SYSTEM/calls\"\n" + body + '\n');
+    }
+
+    /// Starts a script of the checkout. $LOCKSCOPE_TEST_BASH can name another bash, such as version 3.2.
+    [[nodiscard]] std::unique_ptr<QProcess> start(const QByteArray& line) const
+    {
+        QProcessEnvironment environment;
+        environment.insert(u"PATH"_s, path("bin"));
+        environment.insert(u"SYSTEM"_s, m_folder.path());
+        auto process = std::make_unique<QProcess>();
+        process->setProcessEnvironment(environment);
+        process->setWorkingDirectory(m_folder.path());
+        process->start(qEnvironmentVariable("LOCKSCOPE_TEST_BASH", u"bash"_s),
+            QString::fromUtf8(QByteArray("checkout/" + line)).split(u' '), QIODevice::ReadOnly);
+        return process;
+    }
+
+    [[nodiscard]] ScriptResult run(const QByteArray& line) const
+    {
+        QFile::remove(path("calls"));
+        const std::unique_ptr<QProcess> process = start(line);
+        if (!process->waitForFinished(60'000))
+            return {};
+        return { process->exitCode(), process->readAllStandardError(), fileContents(path("calls")) };
+    }
+
+private:
+    void link(const QByteArray& tool) const
+    {
+        QFile::link(QStandardPaths::findExecutable(QString::fromUtf8(tool)), path("bin/" + tool));
+    }
+
+    /// `cmake`: its version; all other packages are new enough.
+    void addDebian(const QByteArray& cmake, bool isInstalled) const
+    {
+        link("dpkg");
+        const QByteArray version = "case $* in *cmake) version=" + cmake + " ;; *g++) version=4:12.2.0-3 ;; "
+            + "*) version=6.4.2+dfsg-10 ;; esac\n";
+        stub("apt-cache", version + R"(printf '%s:\n  Installed: (none)\n  Candidate: %s\n' $2 $version)");
+        stub("apt-get", "");
+        stub("dpkg-query",
+            isInstalled ? QByteArray(
+                version + R"(case $3 in *Version*) echo $version ;; *) shift 3; printf 'installed:%s ' "$@" ;; esac)")
+                        : "exit 1"_ba);
+    }
+
+    void addTrait(const QByteArray& trait) const
+    {
+        if (trait.endsWith("debian"))
+            addDebian(trait.contains("old") ? "3.18.4-2" : "3.25.1-1", trait.contains("installed"));
+        else if (trait == "macos")
+            stub("uname", "echo Darwin");
+        else if (trait == "root")
+            stub("id", "echo 0");
+        else if (trait == "sudo")
+            stub("sudo", "exec \"$@\"");
+        else if (trait == "refusing-sudo")
+            stub("sudo", "exit 1");
+        else if (trait == "failing-apt")
+            stub("apt-get", "exit 100");
+        else if (trait == "no-lists")
+            stub("apt-cache", R"(case $(cat "$SYSTEM/calls") in *update*) printf 'x:\n\n  Candidate: 3.18\n' ;; esac)");
+        else if (trait == "failing-conda")
+            stub("conda", "mkdir -p \"$4\"; exit 1");
+        else
+            stub(trait, "mkdir -p \"$4\""); // a conda tool
+        link("true");
+    }
+
+    QTemporaryDir m_folder;
+};
+
+} // namespace
+
+/// How run.sh, test.sh and CMake choose and check their dependencies.
+class ScriptsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void choosesTheDependencies_data();
+    void choosesTheDependencies();
+    void saysWhatIsMissing_data();
+    void saysWhatIsMissing();
+    void theEnvironmentIsCreatedOnce();
+    void theWindowNeedsNoDisplayVariableOnMacos();
+    void oneBuildRunsAtATime();
+    void theScriptsAvoidNewerShellFeatures();
+    void anOldToolGivesOneMessage_data();
+    void anOldToolGivesOneMessage();
+};
+
+void ScriptsTest::choosesTheDependencies_data()
+{
+    QTest::addColumn<QByteArray>("traits");
+    QTest::addColumn<QByteArray>("option");
+    QTest::addColumn<QByteArray>("installer"); // empty: nothing is installed
+    const auto row = [](const QByteArray& traits, const QByteArray& installer, const QByteArray& option = {}) {
+        QTest::newRow(QByteArray(traits + option).constData()) << traits << option << installer;
+    };
+    row("installed-debian micromamba", "");
+    row("installed-debian", "", " --no-install");
+    row("debian root micromamba", "apt-get");
+    row("debian sudo micromamba", "apt-get");
+    row("debian micromamba", "micromamba");
+    row("debian refusing-sudo mamba conda", "mamba");
+    row("old-debian root conda", "conda");
+    row("installed-old-debian root micromamba mamba conda", "micromamba");
+    row("debian no-lists root micromamba", "micromamba");
+    row("installed-debian root micromamba", "micromamba", " --conda");
+    row("root micromamba", "micromamba");
+    row("macos conda", "conda");
+}
+
+void ScriptsTest::choosesTheDependencies()
+{
+    QFETCH(const QByteArray, traits);
+    QFETCH(const QByteArray, option);
+    QFETCH(const QByteArray, installer);
+    if (traits.contains("debian"))
+        SKIP_WITHOUT(u"dpkg"_s);
+    const bool usesConda = !installer.isEmpty() && installer != "apt-get";
+    const QByteArray preset = usesConda ? "conda" : "release";
+    for (const QByteArray& script : { "run.sh --screenshot a.png"_ba, "test.sh"_ba, "test.sh -R name"_ba }) {
+        const StubSystem system(traits);
+        const ScriptResult result = system.run(script + option);
+        QVERIFY2(result.status == 0 && result.errors.isEmpty(), result.errors.constData());
+        QCOMPARE(result.calls.contains("apt-get install"), installer == "apt-get");
+        QCOMPARE(result.calls.count(" env create "), usesConda ? 1 : 0);
+        QCOMPARE(result.calls.contains(QByteArray('\n' + installer + " env create ")), usesConda);
+        const QByteArray last = script.startsWith("run")
+            ? QByteArray("started " + preset + "/app/gui/lockscope --screenshot a.png --sandbox with ")
+            : QByteArray("ctest --preset " + preset);
+        QVERIFY2(result.calls.contains(last), result.calls.constData());
+        QVERIFY(!result.calls.contains("--conda") && !result.calls.contains("--no-install "));
+    }
+}
+
+void ScriptsTest::saysWhatIsMissing_data()
+{
+    QTest::addColumn<QByteArray>("traits");
+    QTest::addColumn<QByteArray>("option");
+    QTest::addColumn<QByteArray>("reason");
+    QTest::addColumn<QByteArray>("advice");
+    const auto row = [](const QByteArray& traits, const QByteArray& option, const QByteArray& reason,
+                         const QByteArray& advice = "install micromamba, mamba or conda") {
+        QTest::newRow(QByteArray(traits + option).constData()) << traits << option << reason << advice;
+    };
+    row("macos", "", "does not use Debian packages");
+    row("debian", "", "root access is needed to install the missing packages: cmake ninja-build");
+    row("old-debian root", "", "has cmake 3.18.4-2, but Lockscope needs 3.25 or later");
+    row("installed-debian", " --conda", "--conda was specified");
+    row("debian root micromamba", " --no-install", "missing packages: cmake", "without --no-install");
+    row("debian failing-apt root", "", "apt-get update failed");
+}
+
+void ScriptsTest::saysWhatIsMissing()
+{
+    QFETCH(const QByteArray, traits);
+    QFETCH(const QByteArray, option);
+    QFETCH(const QByteArray, reason);
+    QFETCH(const QByteArray, advice);
+    if (traits.contains("debian"))
+        SKIP_WITHOUT(u"dpkg"_s);
+    const bool triesApt = traits.contains("failing-apt");
+    for (const QByteArray& script : { "run.sh"_ba, "test.sh"_ba }) {
+        const ScriptResult result = StubSystem(traits).run(script + option);
+        QCOMPARE(result.status, 2);
+        const QByteArrayList lines = result.errors.trimmed().split('\n');
+        QVERIFY2(lines.size() == (triesApt ? 3 : 2) && lines.first().contains(reason) && lines.last().contains(advice),
+            result.errors.constData());
+        QCOMPARE(result.calls.contains("apt-get"), triesApt);
+        QVERIFY(!result.calls.contains("env create") && !result.calls.contains("--preset"));
+    }
+}
+
+void ScriptsTest::theEnvironmentIsCreatedOnce()
+{
+    const StubSystem system("failing-conda");
+    QCOMPARE(system.run("run.sh --version").status, 2);
+    system.stub("conda", "mkdir -p \"$4\"");
+    QVERIFY(system.run("run.sh --version").calls.contains("conda env create"));
+
+    const ScriptResult again = system.run("run.sh --version --no-install");
+    QCOMPARE(again.status, 0);
+    QVERIFY(!again.calls.contains("env create"));
+    // The user's own programs come first.
+    const QString path
+        = system.path("bin") + u':' + QFileInfo(system.path("checkout/build/conda-env")).canonicalFilePath();
+    QVERIFY2(again.calls.endsWith(QByteArray(" with " + path.toUtf8() + "/bin\n")), again.calls.constData());
+
+    system.write("checkout/environment.yml", "dependencies: [cmake]\n");
+    const ScriptResult changed = system.run("run.sh --version");
+    QVERIFY(changed.calls.contains("conda env create") && changed.calls.contains("cmake --preset conda"));
+}
+
+void ScriptsTest::theWindowNeedsNoDisplayVariableOnMacos()
+{
+    for (const auto& [traits, program] : { std::pair("macos conda", "gui/lockscope --sandbox"),
+             std::pair("conda", "cli/lockscope-cli --uri sandbox:?workload=demo watch") }) {
+        const StubSystem system(traits);
+        system.write("checkout/link/.keep", {});
+        QVERIFY(QFile::link(u"../run.sh"_s, system.path("checkout/link/start")));
+        const ScriptResult result = system.run("link/start");
+        QVERIFY2(result.calls.contains(QByteArray("started conda/app/"_ba + program)),
+            QByteArray(result.errors + result.calls).constData());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            fileContents(system.path("calls")).contains("--target lockscope lockscope-cli manual"), 60'000);
+    }
+}
+
+void ScriptsTest::oneBuildRunsAtATime()
+{
+    const StubSystem system("conda");
+    QCOMPARE(system.run("test.sh -N").status, 0);
+    system.stub("cmake",
+        R"(while [ -d "$SYSTEM" ] && [ ! -e "$SYSTEM/finish" ]; do ')"
+            + QStandardPaths::findExecutable(u"sleep"_s).toUtf8() + "' 0.05; done");
+    const auto builds = [&system] { return fileContents(system.path("calls")).count("cmake --build"); };
+    const std::unique_ptr<QProcess> first = system.start("test.sh -N");
+    QTRY_COMPARE_WITH_TIMEOUT(builds(), 2, 60'000);
+    const std::unique_ptr<QProcess> second = system.start("test.sh -N");
+    QTRY_VERIFY_WITH_TIMEOUT(second->peek(1000).contains("waiting for the build"), 60'000);
+    QCOMPARE(builds(), 2);
+    system.write("finish", {});
+    QTRY_VERIFY_WITH_TIMEOUT(first->state() == QProcess::NotRunning && second->state() == QProcess::NotRunning, 60'000);
+    QCOMPARE(builds(), 3);
+    QCOMPARE(second->exitCode(), 0);
+}
+
+/// The stubs show which programs the scripts need, but not what bash 3.2 or a BSD tool would reject.
+void ScriptsTest::theScriptsAvoidNewerShellFeatures()
+{
+    static const QRegularExpression newer(
+        uR"(mapfile|readarray|BASHPID|coproc|readlink -f|realpath|sed -[iEr]|(declare|local) -[Agn]|exec \{|&>>|\|&|;;&|\[\[ -v |\$\{\w+(,,|\^\^|@\w)|\[-1\])"_s);
+    for (const char* file : { "run.sh", "test.sh", "scripts/packages.sh" }) {
+        const QString text
+            = QString::fromUtf8(fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QLatin1StringView(file)));
+        QVERIFY(!text.isEmpty());
+        QCOMPARE(newer.match(text).captured(), QString());
+    }
+}
+
+void ScriptsTest::anOldToolGivesOneMessage_data()
+{
+    QTest::addColumn<QByteArray>("compiler");
+    QTest::addColumn<QByteArray>("qt");
+    QTest::addColumn<QByteArray>("message");
+    const auto row = [](const QByteArray& compiler, const QByteArray& qt, const QByteArray& message) {
+        QTest::newRow(QByteArray(compiler + ", Qt " + qt).constData()) << compiler << qt << message;
+    };
+    row("GNU 10.2.1", "6.2.4", "needs GCC 12 or later, but this system has 10.2.1.");
+    row("Clang 11.0.1", "6.4.2", "needs Clang 14 or later, but this system has 11.0.1.");
+    row("GNU 12.2.0", "6.2.4", "needs Qt 6.4 or later, but this system has 6.2.4.");
+    row("GNU 12.2.0", "", "needs Qt 6.4 or later, but none was found.");
+    row("GNU 12.2.0", "6.4.2", "");
+}
+
+void ScriptsTest::anOldToolGivesOneMessage()
+{
+    QFETCH(const QByteArray, compiler);
+    QFETCH(const QByteArray, qt);
+    QFETCH(const QByteArray, message);
+    const StubSystem system("root");
+    const QByteArrayList words = compiler.split(' ');
+    system.write("check.cmake",
+        "cmake_minimum_required(VERSION 3.25)\nset(CMAKE_CXX_COMPILER_ID " + words[0]
+            + ")\nset(CMAKE_CXX_COMPILER_VERSION " + words[1]
+            + ")\nset(CMAKE_PREFIX_PATH ${CMAKE_CURRENT_LIST_DIR}/qt)\n"
+            + "set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)\nset(CMAKE_FIND_USE_CMAKE_ENVIRONMENT_PATH OFF)\n"
+            + "include([[" LOCKSCOPE_SOURCE_DIR "/cmake/LockscopeRequirements.cmake]])\n");
+    if (!qt.isEmpty()) {
+        system.write("qt/Qt6Config.cmake", {});
+        system.write("qt/Qt6ConfigVersion.cmake",
+            "set(PACKAGE_VERSION " + qt + ")\nif(NOT PACKAGE_VERSION VERSION_LESS PACKAGE_FIND_VERSION)\n"
+                + "set(PACKAGE_VERSION_COMPATIBLE TRUE)\nendif()\n");
+    }
+    QProcess cmake;
+    cmake.start(QStringLiteral(LOCKSCOPE_CMAKE), { u"-P"_s, system.path("check.cmake") });
+    QVERIFY(cmake.waitForFinished(60'000));
+    const QByteArray errors = cmake.readAllStandardError();
+    QVERIFY2(errors.contains(message) && errors.count("CMake ") == (message.isEmpty() ? 0 : 1), errors.constData());
+    QCOMPARE(cmake.exitCode() == 0, message.isEmpty());
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::ScriptsTest)
+#include "tst_scripts.moc"
