@@ -134,6 +134,12 @@ void Connection::Private::write(const Command& command, ReplyHandler handler, Mi
     if (link.options().keepsIdleTimes) {
         awaitsHello = awaitsHello || (isHelloQueued && !traits && command.name() == "HELLO");
         switchNoTouchFor(command.name());
+        // A proxy that closes the connection at the switch is recognized only if the switch is sent alone.
+        if (!pending.empty() && pending.back().name == "CLIENT NO-TOUCH"
+            && closedCommands.isSuspect("CLIENT NO-TOUCH")) {
+            heldBack.push_front({ command, std::move(handler), timeout });
+            return;
+        }
     }
     if (link.options().asking)
         sendAside({ "ASKING" });
@@ -225,8 +231,11 @@ void Connection::Private::tryClosedAside(const QByteArray& name)
 
 bool Connection::Private::mustWait(const QByteArray& name) const
 {
-    return awaitsHello
-        || (!pending.empty() && (closedCommands.isSuspect(name) || closedCommands.isSuspect(pending.back().name)));
+    if (awaitsHello || pending.empty() || !closedCommands.hasSuspects())
+        return awaitsHello;
+    const bool maySwitch = noTouch.isSupported() && NoTouchMode::isTouchingRead(name);
+    return closedCommands.isSuspect(name) || closedCommands.isSuspect(pending.back().name)
+        || (maySwitch && closedCommands.isSuspect("CLIENT NO-TOUCH"));
 }
 
 void Connection::Private::writeHeldBack()
