@@ -280,8 +280,8 @@ void StressDirector::sample()
     const StressCounters counts = counters();
     if (counts.sections > m_lastCounters.sections && m_timeline)
         m_timeline->noteGrant(now);
-    m_recent.emplace_back(now, counts.sections);
-    while (m_recent.size() > 2 && now - m_recent.front().first > second)
+    m_recent.push_back({ now, counts.sections });
+    while (m_recent.size() > 2 && now - m_recent.front().at > second)
         m_recent.pop_front();
     collectLanes(now);
     if (++m_ticks % m_sampleStride == 0) {
@@ -373,9 +373,9 @@ void StressDirector::publish(StressProgress::Stage stage)
         progress->acquire = LatencySummary::of(acquire);
         progress->wait = LatencySummary::of(wait);
         progress->release = LatencySummary::of(release);
-        if (m_recent.size() > 1 && m_recent.back().first > m_recent.front().first)
-            progress->sectionsPerSecond = double(m_recent.back().second - m_recent.front().second) * 1e9
-                / double(m_recent.back().first - m_recent.front().first);
+        if (m_recent.size() > 1 && m_recent.back().at > m_recent.front().at)
+            progress->sectionsPerSecond = double(m_recent.back().sections - m_recent.front().sections) * 1e9
+                / double(m_recent.back().at - m_recent.front().at);
         progress->samples = m_report.samples;
         progress->lanes = m_lanes.last(lanesInProgress);
         progress->lanesSeen = m_lanes.seen();

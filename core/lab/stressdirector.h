@@ -84,7 +84,11 @@ private:
     StressReport m_report;
     Histogram m_lastWait;
     StressCounters m_lastCounters;
-    std::deque<std::pair<qint64, quint64>> m_recent; ///< when and how many sections: for the rate of the last second
+    struct SectionCount {
+        qint64 at = 0;
+        quint64 sections = 0;
+    };
+    std::deque<SectionCount> m_recent; ///< for the rate of the last second
     LaneHistory m_lanes;
     std::vector<LaneSpan> m_goingOn;
     Histogram m_lastAcquire;

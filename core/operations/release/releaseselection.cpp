@@ -197,7 +197,7 @@ AgeDoubt ReleaseSelection::ageDoubtOf(const LockRecord& hold) const
     return hold.ageDoubt;
 }
 
-std::pair<Milliseconds, Milliseconds> ReleaseSelection::provenAgeRange(const LockRecord& hold) const
+ReleaseSelection::AgeRange ReleaseSelection::provenAgeRange(const LockRecord& hold) const
 {
     if (m_rules.acceptsUnprovenAges)
         return { hold.heldFor(m_now), hold.heldFor(m_now) };
@@ -222,15 +222,15 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     bool mayMatch = false;
     for (const LockRecord& hold : holdsOfLock(lock)) {
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
-        const std::pair<Milliseconds, Milliseconds> range = provenAgeRange(hold);
-        if (matchesAt(range.first) && matchesAt(range.second)) {
+        const AgeRange range = provenAgeRange(hold);
+        if (matchesAt(range.least) && matchesAt(range.greatest)) {
             proven.append(hold.token);
             m_usesIdleTime = m_usesIdleTime || (hold.idleSeconds() > 0 && !matchesAt(Milliseconds(0)));
         } else if (filter.accepts(hold, m_now)) {
             doubt = ageDoubtOf(hold);
         } else {
             const auto matchesNear
-                = [&](Milliseconds age) { return matchesAt(std::max(range.first, std::min(age, range.second))); };
+                = [&](Milliseconds age) { return matchesAt(std::max(range.least, std::min(age, range.greatest))); };
             mayMatch = mayMatch || std::ranges::any_of(filter.ageThresholds(), [&](Milliseconds age) {
                 return matchesNear(age - Milliseconds(1)) || matchesNear(age) || matchesNear(age + Milliseconds(1));
             });

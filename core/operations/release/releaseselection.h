@@ -61,9 +61,14 @@ private:
         QString skipReason {};
     };
 
+    struct AgeRange {
+        Milliseconds least;
+        Milliseconds greatest;
+    };
+
     ReleaseSelection(const WatchStatus& status, const Rules& rules, SteadyTime now);
     [[nodiscard]] bool matches(const LockRecord& lock) const;
-    [[nodiscard]] std::pair<Milliseconds, Milliseconds> provenAgeRange(const LockRecord& hold) const;
+    [[nodiscard]] AgeRange provenAgeRange(const LockRecord& hold) const;
     [[nodiscard]] AgeDoubt ageDoubtOf(const LockRecord& hold) const;
     void add(const LockRecord& lock);
     void addByAge(const LockRecord& lock, bool isPicked);

@@ -13,8 +13,13 @@ namespace {
 // The header is followed by the TTL, a line break and the token.
 constexpr QByteArrayView savedTtlHeader = "lockscope-ttl 1\n";
 
+struct TtlRange {
+    qint64 leastMs = 0;
+    qint64 mostMs = 0;
+};
+
 /// The range of the remaining TTL if nobody has changed it. The server set it between the intent and the outcome.
-std::pair<qint64, qint64> expectedTtlRange(const AuditEntry& entry, const SavedTtl& saved)
+TtlRange expectedTtlRange(const AuditEntry& entry, const SavedTtl& saved)
 {
     constexpr qint64 latencyMs = 1000; // from now until the server reads the TTL
     constexpr qint64 roundingMs = 5;
@@ -64,7 +69,7 @@ void checkTtlRestore(
             }
             const qint64 ttlMs = describeHolder(*seen, token).ttlMs;
             const bool isSame
-                = seen->exists && isHeldWith(*seen, token) && ttlMs >= range.first && ttlMs <= range.second;
+                = seen->exists && isHeldWith(*seen, token) && ttlMs >= range.leastMs && ttlMs <= range.mostMs;
             handler(isSame ? RestoreOutcome::Possible : RestoreOutcome::KeyExists, std::nullopt);
         });
 }
@@ -73,9 +78,10 @@ void sendTtlRestore(
     Connection& connection, const AuditEntry& entry, const SavedTtl& saved, qint64 ttlMs, HolderRestoreHandler handler)
 {
     const FamilyRegistry& registry = FamilyRegistry::instance();
-    const auto [least, most] = expectedTtlRange(entry, saved);
+    const TtlRange range = expectedTtlRange(entry, saved);
     const ActCall call = actCall(actingFamily(registry, registry.byName(entry.family.toUtf8())), LockAct::Shorten,
-        { entry.key, saved.token, false, ttlMs, QByteArray::number(least) + ':' + QByteArray::number(most) });
+        { entry.key, saved.token, false, ttlMs,
+            QByteArray::number(range.leastMs) + ':' + QByteArray::number(range.mostMs) });
     const auto script = std::make_shared<const LuaScript>(ttlUndoScript(call.source));
     runScript(connection, *script, call.keys, call.arguments,
         [script, handler = std::move(handler)](const Result<ReplyView>& reply) mutable {

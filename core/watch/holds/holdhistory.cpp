@@ -134,12 +134,6 @@ std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
         isLeftToExpire, pattern.name };
 }
 
-size_t HoldHistory::patternCount() const
-{
-    const std::lock_guard guard(m_mutex);
-    return m_patterns.size();
-}
-
 quint64 HoldHistory::changes() const
 {
     const std::lock_guard guard(m_mutex);

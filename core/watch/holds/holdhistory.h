@@ -61,7 +61,6 @@ public:
     void noteExpiry(QByteArrayView key);
     /// Nothing if no hold of such a key has ended yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
-    [[nodiscard]] size_t patternCount() const;
 
     /// Grows with everything that is learned.
     [[nodiscard]] quint64 changes() const;

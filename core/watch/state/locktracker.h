@@ -144,7 +144,6 @@ public:
     /// The server cannot tell of this key at present: what we know is as old as the last reading.
     void markStale(QByteArrayView key);
 
-    [[nodiscard]] bool hasEvents() const { return !m_watched.events->isEmpty(); }
     void takeEvents(LockDelta& delta) { m_watched.events->takeInto(delta); }
 
 private:

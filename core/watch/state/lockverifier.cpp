@@ -83,7 +83,7 @@ void LockVerifier::start()
     m_running = true;
     const auto moved = std::exchange(m_movedEarly, {});
     for (auto entry = moved.begin(); entry != moved.end(); ++entry)
-        verifyMoved(entry.key(), entry->first, entry->second);
+        verifyMoved(entry.key(), entry->hints, entry->asking);
     if (!m_follow)
         return;
     m_lossCheck.start();

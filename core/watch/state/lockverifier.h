@@ -96,7 +96,11 @@ private:
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     quint64 m_deferred = 0;
-    QHash<QByteArray, std::pair<ChangeHints, bool>> m_movedEarly; ///< arguments of verifyMoved() before start()
+    struct MovedKey {
+        ChangeHints hints;
+        bool asking = false;
+    };
+    QHash<QByteArray, MovedKey> m_movedEarly; ///< arguments of verifyMoved() before start()
     bool m_running = false;
     bool m_hearsVerbs = false; ///< notifications tell how each lock ends
 };

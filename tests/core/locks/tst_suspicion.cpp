@@ -226,7 +226,10 @@ void TestSuspicion::memoryOfHoldsIsBounded()
         history.note(QByteArray("one:" + letters(i) + ":x"), 1s);
         QVERIFY(history.usual("kept:2")); // asked for, hence kept
     }
-    QCOMPARE(history.patternCount(), HoldHistory::maximumPatterns);
+    size_t patterns = 1; // kept:*
+    for (int i = 0; i < 5000; ++i)
+        patterns += history.usual(QByteArray("one:" + letters(i) + ":x")) ? 1 : 0;
+    QCOMPARE(patterns, HoldHistory::maximumPatterns);
 }
 
 void TestSuspicion::clientsAreFoundInTokens_data()
