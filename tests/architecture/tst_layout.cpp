@@ -148,14 +148,9 @@ void LayoutTest::noClassSpansFiles()
 {
     // Do not add to this list. Extract a class that owns its state instead.
     const QStringList allowed {
-        u"app/cli: LockPage"_s,
         u"core: ConnectionProbe"_s,
-        u"core: LockView"_s,
         u"ui: ConnectionEditor"_s,
         u"ui: ForceReleaseDialog"_s,
-        u"ui: LanesView"_s,
-        u"ui: LockTableModel"_s,
-        u"ui: Timeline"_s,
     };
     QStringList spanning = classesThatSpanFiles(m_sources);
     spanning.removeIf([&allowed](const QString& name) { return allowed.contains(name); });
