@@ -17,7 +17,7 @@ struct DemoRole {
 
     QByteArray key;
     Token token = Token::Uuid;
-    QByteArray worker; ///< name in the tokens that carry one
+    QByteArray worker; ///< names the connection, and the tokens that carry a name
     Milliseconds ttl { 30000 }; ///< 0: takes the lock without any
     Milliseconds hold { 1000 }; ///< varied by half of it
     Milliseconds pause { 1000 }; ///< between two holds, varied by half of it

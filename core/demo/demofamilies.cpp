@@ -76,9 +76,9 @@ void DemoFamilies::addReentrant()
                  send({ "ZADD", deadlines, epochMs(5min), waiter });
              }
          } });
-    for (int i = 0; i < 5; ++i)
-        steps.push_back({ 10s, [=, this] { send({ "PEXPIRE", key, "30000" }); } });
-    steps.push_back({ 6s, [=, this] { send({ "DEL", key, queue, deadlines }); } });
+    steps.push_back({ 10s, [=, this] { send({ "PEXPIRE", key, "30000" }); } });
+    // A longer hold would count as blocking, and distract from the incident.
+    steps.push_back({ 2s, [=, this] { send({ "DEL", key, queue, deadlines }); } });
     add(std::move(steps));
 }
 

@@ -50,51 +50,25 @@ QByteArray abandonedToken(qint64 atMs, const QByteArray& process)
 
 } // namespace
 
-DemoIncident::DemoIncident(
-    const QList<ConnectionSpec>& specs, const std::shared_ptr<CommandGate>& gate, QObject* parent)
+DemoIncident::DemoIncident(const std::function<QList<Connection*>(const QByteArray&)>& addClient, QObject* parent)
     : QObject(parent)
-    , m_serverCount(size_t(specs.size()))
     , m_transferTokens { deadlockToken(":41"), deadlockToken(":57") }
 {
-    const auto noteReady = [this] {
-        if (++m_ready == m_connections.size())
-            begin();
-    };
-    for (const char* name : incidentClients) {
-        for (const ConnectionSpec& spec : specs) {
-            m_connections.push_back(std::make_unique<Connection>(spec, gate, ConnectionOptions { .clientName = name }));
-            connect(m_connections.back().get(), &Connection::ready, this, noteReady, Qt::SingleShotConnection);
-        }
-    }
+    for (const char* name : incidentClients)
+        m_servers.push_back(addClient(name));
     connect(&m_poll, &QTimer::timeout, this, &DemoIncident::stepDeadlock);
 }
 
-DemoIncident::~DemoIncident() = default;
-
 void DemoIncident::start()
-{
-    for (const auto& connection : m_connections)
-        connection->open();
-}
-
-QList<Connection*> DemoIncident::serversOf(size_t client) const
-{
-    QList<Connection*> servers;
-    for (size_t i = 0; i < m_serverCount; ++i)
-        servers += m_connections[client * m_serverCount + i].get();
-    return servers;
-}
-
-void DemoIncident::begin()
 {
     abandonLocks();
     stepDeadlock();
     m_poll.start(deadlockPollInterval);
     const QByteArray key = "lock:billing:run";
-    auto* hung = new DemoClient(serversOf(hungWorker), { key, DemoRole::Token::Hex, {}, 9s, 48h, 48h, true }, this);
+    auto* hung = new DemoClient(m_servers[hungWorker], { key, DemoRole::Token::Hex, {}, 9s, 48h, 48h, true }, this);
     const auto startWaiters = [this, key] {
         for (size_t i = hungWorker + 1; i < incidentClients.size(); ++i)
-            (new DemoClient(serversOf(i), { key, DemoRole::Token::Hex, {}, 9s, 1s, 6s }, this))->start();
+            (new DemoClient(m_servers[i], { key, DemoRole::Token::Hex, {}, 9s, 1s, 6s }, this))->start();
         Q_EMIT staged();
     };
     connect(hung, &DemoClient::answered, this, startWaiters, Qt::SingleShotConnection);
@@ -106,7 +80,7 @@ void DemoIncident::abandonLocks()
     const qint64 crashMs = QDateTime::currentMSecsSinceEpoch() - Milliseconds(abandonedAge).count();
     const quint64 variant = quint64(2) << 62U;
     const QByteArray process = QByteArray::number(QRandomGenerator::global()->generate64() >> 2U | variant, 16);
-    for (const QList<Connection*> servers = serversOf(hungWorker); Connection * server : servers) {
+    for (Connection* server : std::as_const(m_servers[hungWorker])) {
         for (int chunk = 1; chunk <= abandonedChunks; ++chunk) {
             const QByteArray key = "lock:import:chunk:" + QByteArray::number(chunk);
             server->send({ "EVAL", abandonScript, "1", key, abandonedToken(crashMs - 1000 - chunk, process),
@@ -119,7 +93,7 @@ void DemoIncident::abandonLocks()
 void DemoIncident::stepDeadlock()
 {
     const auto request = [this](size_t account, size_t client) {
-        for (const QList<Connection*> servers = serversOf(client); Connection * server : servers) {
+        for (Connection* server : std::as_const(m_servers[client])) {
             server->send(
                 { "EVAL", deadlockScript, "1", deadlockedAccounts[account], m_transferTokens[qsizetype(client)] },
                 [](const Result<ReplyView>&) {});

@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include <memory>
+#include <functional>
 #include <vector>
 
 namespace lockscope {
@@ -17,23 +17,18 @@ namespace lockscope {
 class DemoIncident final : public QObject {
     Q_OBJECT
 public:
-    /// Each client gets a named connection to each of `specs`.
-    DemoIncident(const QList<ConnectionSpec>& specs, const std::shared_ptr<CommandGate>& gate, QObject* parent);
-    ~DemoIncident() override;
-    void start();
+    /// `addClient` returns a named connection to each server. The connections outlive the incident's traffic.
+    DemoIncident(const std::function<QList<Connection*>(const QByteArray&)>& addClient, QObject* parent);
+    void start(); ///< once the connections are ready
 
 Q_SIGNALS:
     void staged(); ///< once, when all its locks exist
 
 private:
-    [[nodiscard]] QList<Connection*> serversOf(size_t client) const;
-    void begin();
     void abandonLocks();
     void stepDeadlock();
 
-    const size_t m_serverCount;
-    std::vector<std::unique_ptr<Connection>> m_connections; // by client, and then by server
-    size_t m_ready = 0;
+    std::vector<QList<Connection*>> m_servers; // by client
     const QByteArrayList m_transferTokens;
     QTimer m_poll;
     int m_steps = 0;

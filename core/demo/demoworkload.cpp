@@ -30,7 +30,8 @@ void addOrders(Roles& roles)
 void addFastOnes(Roles& roles)
 {
     for (int i = 0; i < 8; ++i)
-        roles.push_back({ numbered("lock:stock:sku-", 100 + i), Token::Hex, {}, 2s, 250ms, 250ms });
+        roles.push_back(
+            { numbered("lock:stock:sku-", 100 + i), Token::Hex, numbered("stock-", 1 + i), 2s, 250ms, 250ms });
 }
 
 void addRenewing(Roles& roles)
@@ -56,7 +57,8 @@ void addContended(Roles& roles)
 void addLongHeld(Roles& roles)
 {
     for (int i = 0; i < 8; ++i)
-        roles.push_back({ numbered("lock:tenant:", 31 + i) + ":migration", Token::Uuid, {}, 10min, 5min, 10s });
+        roles.push_back({ numbered("lock:tenant:", 31 + i) + ":migration", Token::Uuid, numbered("migrator-", 1 + i),
+            10min, 5min, 10s });
 }
 
 void addTroubled(Roles& roles)
@@ -64,8 +66,8 @@ void addTroubled(Roles& roles)
     // One that will never expire by itself, and some whose holder crashes: nobody releases, the TTL ends it.
     roles.push_back({ "lock:deploy:production", Token::HostAndPid, "ci-runner-2", 0s, 30min, 20s });
     for (int i = 0; i < 5; ++i) {
-        roles.push_back(
-            { numbered("lock:session-cleanup:", i), Token::Base64, {}, 12s, 11s, 4s, false, DemoRole::End::Expire });
+        roles.push_back({ numbered("lock:session-cleanup:", i), Token::Base64, numbered("cleanup-", 1 + i), 12s, 11s,
+            4s, false, DemoRole::End::Expire });
     }
 }
 
@@ -81,27 +83,53 @@ Roles allRoles()
     return roles;
 }
 
+void addOrdinaryKeys(Connection& connection)
+{
+    // What every real server is full of, so that finding the locks means something.
+    const auto ignore = [](const Result<ReplyView>&) {};
+    for (int i = 0; i < 400; ++i) {
+        connection.send({ "SET", numbered("cache:product:", i), QByteArray(200, 'x'), "EX", "86400" }, ignore);
+        connection.send({ "HSET", numbered("session:", i), "user", QByteArray::number(i), "theme", "dark" }, ignore);
+        connection.send({ "SET", numbered("counter:visits:", i), QByteArray::number(i * 37) }, ignore);
+    }
+    connection.send({ "RPUSH", "queue:mail", "a", "b", "c" }, ignore);
+}
+
+/// Suggested commands reach the demo through its socket, without a password. Redis 6 cannot close a port, so it keeps
+/// the password.
+void closeDemoPort(Connection& connection)
+{
+    connection.send({ "CONFIG", "SET", "port", "0" }, [&connection](const Result<ReplyView>& reply) {
+        if (reply && reply->kind() == ReplyKind::Status)
+            connection.send({ "CONFIG", "SET", "requirepass", "" }, [](const Result<ReplyView>&) {});
+    });
+}
+
 } // namespace
 
-DemoWorkload::DemoWorkload(const QList<ConnectionSpec>& specs, QObject* parent)
+DemoWorkload::DemoWorkload(const QList<ConnectionSpec>& ports, const ConnectionSpec& socket, QObject* parent)
     : QObject(parent)
 {
-    // A gate of its own: watching read-only must not stop the traffic that is watched.
-    const auto gate = std::make_shared<CommandGate>();
+    m_backend = addClient("shop-backend", ports);
+    for (const DemoRole& role : allRoles())
+        m_clients.push_back(new DemoClient(addClient(role.worker, ports), role, this));
+    m_families = new DemoFamilies(*m_backend.first(), socket, this);
+    m_incident = new DemoIncident([this, &ports](const QByteArray& name) { return addClient(name, ports); }, this);
+}
+
+QList<Connection*> DemoWorkload::addClient(const QByteArray& name, const QList<ConnectionSpec>& ports)
+{
+    const auto noteReady = [this] {
+        if (++m_ready == m_connections.size())
+            begin();
+    };
     QList<Connection*> servers;
-    for (const ConnectionSpec& spec : specs) {
-        m_connections.push_back(
-            std::make_unique<Connection>(spec, gate, ConnectionOptions { .clientName = "lockscope-demo" }));
-        Connection* server = m_connections.back().get();
-        servers.append(server);
-        // Once only: what comes back after a restart is empty, as a restarted server is.
-        connect(
-            server, &Connection::ready, this, [this, server] { populate(*server); }, Qt::SingleShotConnection);
+    for (const ConnectionSpec& port : ports) {
+        m_connections.push_back(std::make_unique<Connection>(port, m_gate, ConnectionOptions { .clientName = name }));
+        servers += m_connections.back().get();
+        connect(servers.constLast(), &Connection::ready, this, noteReady, Qt::SingleShotConnection);
     }
-    for (DemoRole& role : allRoles())
-        m_clients.push_back(new DemoClient(servers, std::move(role), this));
-    m_families = new DemoFamilies(*servers.first(), specs.first(), this);
-    m_incident = new DemoIncident(specs, gate, this);
+    return servers;
 }
 
 DemoWorkload::~DemoWorkload() = default;
@@ -112,23 +140,13 @@ void DemoWorkload::start()
         connection->open();
 }
 
-void DemoWorkload::populate(Connection& connection)
-{
-    // What every real server is full of, so that finding the locks means something.
-    const auto ignore = [](const Result<ReplyView>&) {};
-    for (int i = 0; i < 400; ++i) {
-        connection.send({ "SET", numbered("cache:product:", i), QByteArray(200, 'x'), "EX", "86400" }, ignore);
-        connection.send({ "HSET", numbered("session:", i), "user", QByteArray::number(i), "theme", "dark" }, ignore);
-        connection.send({ "SET", numbered("counter:visits:", i), QByteArray::number(i * 37) }, ignore);
-    }
-    connection.send({ "RPUSH", "queue:mail", "a", "b", "c" }, ignore);
-    if (++m_populated == qsizetype(m_connections.size()))
-        begin();
-}
-
 void DemoWorkload::begin()
 {
-    if (m_connections.size() > 1)
+    for (Connection* server : std::as_const(m_backend)) {
+        closeDemoPort(*server);
+        addOrdinaryKeys(*server);
+    }
+    if (m_backend.size() > 1)
         leaveTraces();
     for (DemoClient* client : m_clients) {
         connect(client, &DemoClient::answered, this, &DemoWorkload::noteArrival, Qt::SingleShotConnection);
@@ -149,8 +167,8 @@ void DemoWorkload::noteArrival()
 /// Of clients that died between two masters.
 void DemoWorkload::leaveTraces()
 {
-    const auto set = [this](size_t server, const char* key, const char* token, const char* ttlMs) {
-        m_connections[server]->send({ "SET", key, token, "PX", ttlMs }, [](const Result<ReplyView>&) {});
+    const auto set = [this](qsizetype server, const char* key, const char* token, const char* ttlMs) {
+        m_backend.at(server)->send({ "SET", key, token, "PX", ttlMs }, [](const Result<ReplyView>&) {});
     };
     set(0, "lock:ledger:close-day", "worker-4:2207:1764063000123", "540000");
     set(0, "lock:warehouse:dock-9", "api-2:911:1764063011771", "420000");

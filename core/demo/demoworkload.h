@@ -14,15 +14,18 @@ class DemoClient;
 class DemoFamilies;
 class DemoIncident;
 
-/// Live traffic for the sandbox: some sixty clients on one connection that take, renew, contend for, release and lose
-/// locks like the services of a shop, 50 to 100 keyspace events a second, among keys that are no locks. Over several
-/// servers they are Redlock clients, and what some have left behind shows what has no quorum. Lives in the engine
-/// thread.
+/// Live traffic for the sandbox: some sixty clients that acquire, renew, contend for, release and lose locks like the
+/// services of a shop, 50 to 100 keyspace events a second, among keys that are not locks. Over several servers they are
+/// Redlock clients, and some have left keys without a quorum. Lives in the engine thread.
+///
+/// Each client has its own named TCP connection, because MONITOR cannot tell the clients of a Unix socket apart. Once
+/// all are connected, the workload closes the servers' ports and removes their passwords.
 class DemoWorkload final : public QObject {
     Q_OBJECT
 public:
-    /// One server, or the masters of a quorum group.
-    explicit DemoWorkload(const QList<ConnectionSpec>& specs, QObject* parent = nullptr);
+    /// `ports` are the TCP addresses of one server, or of the masters of a quorum group. `socket` is the Unix socket of
+    /// the first server, for clients that connect later.
+    DemoWorkload(const QList<ConnectionSpec>& ports, const ConnectionSpec& socket, QObject* parent = nullptr);
     ~DemoWorkload() override;
     void start();
 
@@ -30,16 +33,19 @@ Q_SIGNALS:
     void inFullSwing(); ///< everybody has come: from now on there is something to be seen
 
 private:
-    void populate(Connection& connection);
+    [[nodiscard]] QList<Connection*> addClient(const QByteArray& name, const QList<ConnectionSpec>& ports);
     void begin();
     void leaveTraces();
     void noteArrival();
 
+    /// Separate from the watch's gate: a read-only watch must not stop the traffic.
+    const std::shared_ptr<CommandGate> m_gate = std::make_shared<CommandGate>();
     std::vector<std::unique_ptr<Connection>> m_connections;
+    QList<Connection*> m_backend; // one for each server, for everything that is not a client of its own
     std::vector<DemoClient*> m_clients; // children
     DemoFamilies* m_families; // child
     DemoIncident* m_incident; // child
-    qsizetype m_populated = 0; // servers
+    size_t m_ready = 0; // connections
     size_t m_arrived = 0; // clients, the families as one, and the incident as one
 };
 

@@ -88,15 +88,19 @@ Status EngineWorker::startSandbox()
 {
     const SandboxOptions wanted = m_specs.first().sandbox;
     m_specs.clear();
+    SandboxServer::Options options;
+    options.tcp = options.hasPassword = wanted.demoWorkload;
+    QList<ConnectionSpec> ports;
     for (int i = 0; i < wanted.masters; ++i) {
-        Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start();
+        Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start(options);
         if (!server)
             return fail(server.error());
         m_specs.append((*server)->spec());
+        ports.append((*server)->tcpSpec());
         m_sandbox.push_back(std::move(*server));
     }
     if (wanted.demoWorkload) {
-        m_demo = std::make_unique<DemoWorkload>(m_specs);
+        m_demo = std::make_unique<DemoWorkload>(ports, m_specs.first());
         m_demo->start();
     }
     return {};

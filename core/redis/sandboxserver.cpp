@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/sandboxserver.h"
 
+#include "base/files/savefile.h"
 #include "base/platform/descriptors.h"
 #include "base/platform/serverprocess.h"
+#include "base/randomtoken.h"
 
 #include <QDir>
 #include <QFile>
@@ -103,16 +105,20 @@ public:
     }
 
     [[nodiscard]] Status prepare();
+    [[nodiscard]] Status writePassword();
     [[nodiscard]] Status launch();
     [[nodiscard]] Status launchOnce();
     [[nodiscard]] Status waitUntilReady();
     [[nodiscard]] QStringList commandLine() const;
     [[nodiscard]] QByteArray logText() const;
+    [[nodiscard]] ConnectionSpec specOf(LinkKind link, const Endpoint& endpoint) const;
 
     Options options;
     QString executable;
     std::unique_ptr<QTemporaryDir> folder;
     QString socketPath;
+    QString configFile; ///< keeps the password out of the process list; empty without a password
+    Secret password;
     quint16 port = 0;
     ServerProcess process; // after the folder, so that it is killed before the folder is removed
     bool debugCommandKnown = true; ///< servers before 7.0 refuse the option that allows DEBUG
@@ -129,10 +135,29 @@ Status SandboxServer::Private::prepare()
         folder = std::make_unique<QTemporaryDir>(base + QStringLiteral("/lockscope-XXXXXX"));
         socketPath = folder->filePath(QStringLiteral("redis.sock"));
         if (folder->isValid() && QFile::encodeName(socketPath).size() <= longestSocketPath)
-            return {};
+            return options.hasPassword ? writePassword() : Status();
     }
     return fail(ErrorKind::Storage,
         QStringLiteral("cannot create a temporary folder for the sandbox: ") + folder->errorString());
+}
+
+Status SandboxServer::Private::writePassword()
+{
+    password = Secret(randomToken());
+    configFile = folder->filePath(QStringLiteral("redis.conf"));
+    return saveFile(configFile, "requirepass " + password.reveal() + '\n');
+}
+
+ConnectionSpec SandboxServer::Private::specOf(LinkKind link, const Endpoint& endpoint) const
+{
+    ConnectionSpec spec;
+    spec.link = link;
+    spec.endpoints = { endpoint };
+    spec.password = password;
+    // With a user name, AUTH still succeeds after the password has been removed.
+    if (!password.isEmpty())
+        spec.user = QStringLiteral("default");
+    return spec;
 }
 
 QStringList SandboxServer::Private::commandLine() const
@@ -142,6 +167,8 @@ QStringList SandboxServer::Private::commandLine() const
         QStringLiteral("700"), QStringLiteral("--save"), QString(), QStringLiteral("--appendonly"),
         QStringLiteral("no"), QStringLiteral("--dir"), folder->path(), QStringLiteral("--daemonize"),
         QStringLiteral("no"), QStringLiteral("--notify-keyspace-events"), QString::fromLatin1(options.notifyFlags) };
+    if (!configFile.isEmpty())
+        line.prepend(configFile);
     if (debugCommandKnown)
         line += { QStringLiteral("--enable-debug-command"), QStringLiteral("yes") };
     return line + options.arguments;
@@ -219,19 +246,11 @@ quint16 SandboxServer::port() const { return d->port; }
 
 qint64 SandboxServer::processId() const { return d->process.processId(); }
 
-ConnectionSpec SandboxServer::spec() const
-{
-    ConnectionSpec spec;
-    spec.link = LinkKind::Unix;
-    spec.endpoints = { Endpoint { {}, 0, d->socketPath } };
-    return spec;
-}
+ConnectionSpec SandboxServer::spec() const { return d->specOf(LinkKind::Unix, { {}, 0, d->socketPath }); }
 
 ConnectionSpec SandboxServer::tcpSpec() const
 {
-    ConnectionSpec spec;
-    spec.endpoints = { Endpoint { QStringLiteral("127.0.0.1"), d->port, {} } };
-    return spec;
+    return d->specOf(LinkKind::Tcp, { QStringLiteral("127.0.0.1"), d->port, {} });
 }
 
 void SandboxServer::kill() { d->process.kill(); }

@@ -23,6 +23,7 @@ public:
         QStringList arguments; ///< further options of redis-server
         QString program = QStringLiteral("redis-server");
         Milliseconds startTimeout { 10000 };
+        bool hasPassword = false; ///< a random one, which spec() and tcpSpec() contain; any local user can reach a port
     };
     /// Starts the server and waits until it answers. Errors: NotSupported (no redis-server on this machine, naming the
     /// package), Timeout, Storage.
