@@ -118,8 +118,10 @@ void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
         m_coverage.add(unreachableNodeSpot(node.tracer->load().node));
         return true;
     });
-    for (Node& node : m_nodes)
+    for (Node& node : m_nodes) {
         node.trace = &m_analysis.addNode(node.tracer->load().node);
+        node.trace->setKnowsOtherLocks(!m_setting.hasScannedOneKey);
+    }
     if (!preflight->isLoadUnknown || m_request.force)
         return writeIntent();
     const QString detail

@@ -20,6 +20,7 @@ struct TraceSetting {
     QStringList notes {}; ///< for the report
     Coverage coverage = Coverage::complete(); ///< of the scan that found the seeds
     bool leadsOn = false; ///< see WatchOptions
+    bool hasScannedOneKey = false; ///< the watch is limited to the traced key, so `seeds` omits all other locks
 };
 
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is

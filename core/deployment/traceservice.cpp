@@ -4,6 +4,7 @@
 #include "deployment/evidencekeeper.h"
 #include "deployment/tracerun.h"
 #include "redis/topology/servertopology.h"
+#include "watch/discovery/keytemplate.h"
 
 #include <QCoreApplication>
 
@@ -85,6 +86,8 @@ TraceSetting TraceService::setting(const TraceRequest& request) const
     TraceSetting setting { m_topology.map(), m_gate, m_options.timeout, m_options.auditFile,
         m_options.watch.registry ? m_options.watch.registry : &FamilyRegistry::instance() };
     setting.leadsOn = m_options.watch.leadsOn;
+    setting.hasScannedOneKey
+        = m_watch && request.scope.key && m_options.watch.matches == QByteArrayList { globEscaped(*request.scope.key) };
     if (!m_knownLocks)
         return setting;
     if (!request.scope.key)

@@ -143,7 +143,9 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
 {
     std::vector<TracedLockSummary> summaries;
     for (const auto& [id, key] : m_node.settledKeys()) {
-        const bool isIdleAndFree = key.trace.state() == TracedLock::State::Free && key.touchedUs == 0;
+        // A hold that expired in silence stays in the report, because its holder may still return to it.
+        const bool isIdleAndFree
+            = key.trace.state() == TracedLock::State::Free && key.touchedUs == 0 && key.trace.counts().expiries == 0;
         if (isIdleAndFree && !key.isPinned)
             continue;
         const bool mayBeGuessed = (key.wasWritten || !key.trace.holds().empty()) && !key.wasReadHeld;
@@ -164,7 +166,9 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         if (summary.lock.holders.isEmpty() && summary.soleHold() && summary.soleHold()->isCertain)
             guessHolder(summary);
     }
-    guessIdleHolders(summaries);
+    // An idle connection may just as well hold a lock that the trace does not know.
+    if (m_node.knowsOtherLocks())
+        guessIdleHolders(summaries);
     return summaries;
 }
 

@@ -78,6 +78,9 @@ public:
     [[nodiscard]] const TracedKeys& keys() const { return m_keys; }
     [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] bool isLive() const { return !m_name.isEmpty(); }
+    /// False if locks that nobody accesses are unknown, except for the traced key. Initially true.
+    [[nodiscard]] bool knowsOtherLocks() const { return m_knowsOtherLocks; }
+    void setKnowsOtherLocks(bool knows) { m_knowsOtherLocks = knows; }
     [[nodiscard]] const PeerTable& peers() const { return m_peers; }
     [[nodiscard]] const std::optional<std::vector<ListedClient>>& clients() const { return m_clients; }
     /// Null if CLIENT LIST is unavailable or does not contain the address.
@@ -133,6 +136,7 @@ private:
     qint64 m_gaps = 0;
     bool m_isAtGap = false;
     bool m_hasLongKeys = false;
+    bool m_knowsOtherLocks = true;
 };
 
 } // namespace lockscope

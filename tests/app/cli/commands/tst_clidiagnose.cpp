@@ -45,6 +45,8 @@ private Q_SLOTS:
     void continuesWithoutMonitor_data();
     void continuesWithoutMonitor();
     void findsAShortLeaseWithoutMonitor();
+    void waitsForTheHolderOfASilentlyExpiredLock();
+    void guessesNoHolderWithoutKnowingTheOtherLocks();
     void asksOnATerminal();
     void reportsKeepTextAsText();
     void admitsClientsThatWereAlreadyBlocked();
@@ -189,6 +191,29 @@ void CliDiagnoseTest::findsAShortLeaseWithoutMonitor()
     });
     QVERIFY2(firstProblem(result)[u"kind"].toString() == u"lease_too_short", result.out.constData());
     QCOMPARE(firstProblem(result)[u"certainty"].toString(), u"probable");
+}
+
+void CliDiagnoseTest::waitsForTheHolderOfASilentlyExpiredLock()
+{
+    TraceFixture fixture(program);
+    TracedApplication holder(fixture.server->port());
+    holder.run({ "SET", "lock:invoice", ContendedLock::token, "NX", "PX", "6000" });
+    // The lock expires before the shortest diagnosis ends, so only the duration shows that Lockscope waited.
+    const CliResult result = fixture.cli.run(words("diagnose --yes --force --duration 12s --json"));
+    QVERIFY2(result.json()[u"duration_ms"].toInt() >= 11'000, result.out.constData());
+}
+
+void CliDiagnoseTest::guessesNoHolderWithoutKnowingTheOtherLocks()
+{
+    TraceFixture fixture(program);
+    TracedApplication bystander(fixture.server->port());
+    TracedApplication(fixture.server->port()).tryLock("lock:billing", timeToken(15min)); // and is killed
+    bystander.tryLock("lock:other", ContendedLock::token);
+    TracedApplication waiter(fixture.server->port());
+    const auto process = fixture.cli.start(words("diagnose lock:billing --yes --force --duration 8s --json"));
+    const CliResult result = finishWhile(*process, [&] { waiter.tryLock("lock:billing", ContendedLock::waiterToken); });
+    QVERIFY2(firstProblem(result)[u"kind"].toString() == u"blocking", result.out.constData());
+    QVERIFY2(!result.out.contains(bystander.address().toUtf8()), result.out.constData());
 }
 
 void CliDiagnoseTest::asksOnATerminal()
