@@ -11,20 +11,22 @@
 #include "connections/connectionfields.h"
 #include "connections/connectiontest.h"
 #include "connections/dialogspacing.h"
+#include "connections/formsecrets.h"
 #include "connections/keypatterntext.h"
 #include "connections/masterpasswords.h"
 #include "connections/passwordwait.h"
-#include "connections/secretstore.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
 #include <QDialogButtonBox>
 #include <QFormLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -53,32 +55,13 @@ QComboBox* editableComboBox(QWidget* parent)
     return box;
 }
 
-/// One column of labels for all parts; a row without a label begins where the others' fields do.
-void alignLabels(const QList<QFormLayout*>& forms, QWidget* parent)
-{
-    QList<QWidget*> labels;
-    int widest = 0;
-    for (QFormLayout* form : forms) {
-        for (int i = 0; i < form->rowCount(); ++i) {
-            if (!form->itemAt(i, QFormLayout::LabelRole))
-                form->setWidget(i, QFormLayout::LabelRole, new QLabel(parent));
-            if (QLayoutItem* item = form->itemAt(i, QFormLayout::LabelRole); item && item->widget())
-                labels.append(item->widget());
-        }
-    }
-    for (const QWidget* label : std::as_const(labels))
-        widest = qMax(widest, label->sizeHint().width());
-    for (QWidget* label : std::as_const(labels))
-        label->setMinimumWidth(widest);
-}
-
 } // namespace
 
 ConnectionEditor::ConnectionEditor(
     const SavedConnection& connection, const QStringList& groups, SecretStore& secrets, QWidget* parent)
     : QDialog(parent)
     , m_connection(connection)
-    , m_secrets(secrets)
+    , m_secrets(new FormSecrets(connection, secrets, this))
     , m_strip(new EnvironmentStrip(this))
     , m_name(new QLineEdit(connection.name, this))
     , m_group(editableComboBox(this))
@@ -112,6 +95,7 @@ ConnectionEditor::ConnectionEditor(
     m_strip->reserveRoom();
     showConnection();
     wire();
+    wireSecrets();
     showPasswordRows();
     environmentChosen();
     check();
@@ -312,6 +296,27 @@ void ConnectionEditor::wire()
     connect(m_readOnly, &QCheckBox::clicked, this, [this] { m_readOnlyTouched = true; });
 }
 
+void ConnectionEditor::wireSecrets()
+{
+    connect(m_secrets, &FormSecrets::waitBegan, this, &ConnectionEditor::beginWait);
+    connect(m_secrets, &FormSecrets::waitEnded, this, &ConnectionEditor::endWait);
+    connect(m_secrets, &FormSecrets::stored, this, &ConnectionEditor::saveRequested);
+    connect(m_secrets, &FormSecrets::passwordWritten, this, [this] {
+        if (m_connectButton) // Connect still needs the passwords if saving fails
+            return;
+        m_password->clear();
+        m_masterPasswords->clear();
+    });
+    connect(m_secrets, &FormSecrets::passwordFailed, this, [this](const Error& error) {
+        m_message->showMessage(Tone::Danger, tr("The password could not be stored: %1").arg(error.detail),
+            tr("Select another password source and save again."));
+    });
+    connect(m_secrets, &FormSecrets::sentinelPasswordFailed, this, [this](const Error& error) {
+        m_message->showMessage(Tone::Danger, tr("The Sentinel password could not be saved: %1").arg(error.detail),
+            tr("Clear the field and save again. Lockscope will ask for the password when it connects."));
+    });
+}
+
 void ConnectionEditor::showConnection()
 {
     m_group->setEditText(m_connection.group);
@@ -322,6 +327,8 @@ void ConnectionEditor::showConnection()
     m_source->setCurrentIndex(m_source->findData(int(m_connection.passwordSource)));
     if (!m_connection.specs.isEmpty())
         m_fields->setSpecs(m_connection.specs);
+    else
+        m_fields->offerRecentUris({}); // selects the default URI, so that typing replaces it
     if (m_connection.hasSentinelPassword)
         m_fields->setSentinelPasswordStored();
 }
@@ -388,13 +395,6 @@ Result<SavedConnection> ConnectionEditor::edited() const
     if (connection && connection->name.isEmpty())
         return fail(ErrorKind::Usage, tr("enter a name for the connection"));
     return connection;
-}
-
-/// For a connection or a test: a typed Sentinel password replaces the stored one.
-void ConnectionEditor::takeSentinelPassword(SavedConnection& connection) const
-{
-    connection.specs.first().sentinelPassword = m_fields->sentinelPassword();
-    connection.hasSentinelPassword = m_connection.hasSentinelPassword && m_fields->hasSentinelCredentials();
 }
 
 void ConnectionEditor::check()
@@ -470,99 +470,107 @@ void ConnectionEditor::environmentChosen()
 
 void ConnectionEditor::save()
 {
-    Result<SavedConnection> connection = edited();
-    if (!connection) {
+    if (const Result<SavedConnection> connection = edited())
+        m_secrets->store(*connection, { typedPassword(), m_fields->sentinelPassword() });
+    else
         check();
-        return;
-    }
-    if (connection->id.isEmpty()) {
-        if (m_newId.isEmpty())
-            m_newId = newConnectionId();
-        connection->id = m_newId;
-    }
-    keepSentinelSecret(*connection);
 }
 
-void ConnectionEditor::keepSentinelSecret(const SavedConnection& connection)
+void ConnectionEditor::offerConnect(const ConnectOptions& options)
 {
-    const Secret password = m_fields->sentinelPassword();
-    if (password.isEmpty()) {
-        if (!connection.hasSentinelPassword && (m_connection.hasSentinelPassword || m_hasWrittenSentinelSecret))
-            forgetSecret(m_secrets, connection.sentinelSecretId());
-        keepSecret(connection);
-        return;
-    }
-    beginWait(PasswordSource::Keychain);
-    m_hasWrittenSentinelSecret = true;
-    m_secrets.write(connection.sentinelSecretId(), password, this, [this, connection](const Status& status) {
-        endWait();
-        if (status)
-            keepSecret(connection);
-        else
-            m_message->showMessage(Tone::Danger,
-                tr("The Sentinel password could not be saved: %1").arg(status.error().detail),
-                tr("Clear the field and save again. Lockscope will ask for the password when it connects."));
+    setWindowTitle(tr("Connect"));
+    m_name->setPlaceholderText(tr("only needed if you save the connection; for example, orders-production"));
+    m_environment->setToolTip(
+        tr("This setting is saved for this server. Production is read-only unless you enable writes."));
+    // Ticking the box automatically would make it impossible to enable writes on production later.
+    m_readOnlyTouched = true;
+    m_readOnly->setChecked(m_readOnly->isChecked() || options.isAlwaysReadOnly);
+    m_readOnly->setEnabled(!options.isAlwaysReadOnly);
+    m_saveButton->setText(tr("&Save and connect"));
+    m_saveButton->setDefault(false);
+    m_saveButton->setVisible(options.canSave);
+    m_connectButton = m_buttons->addButton(tr("&Connect"), QDialogButtonBox::ApplyRole);
+    m_connectButton->setDefault(true);
+    connect(m_connectButton, &QPushButton::clicked, this, [this] {
+        Result<SavedConnection> connection = described();
+        if (!connection)
+            return check();
+        connection->name.clear(); // suggested commands must not refer to a name that was never saved
+        connection->group.clear();
+        connectTo(*connection);
     });
+    m_environmentOf = options.environmentOf;
+    // The environment of the current connection may come from the command line, and is kept.
+    if (m_connection.environment != Environment::Unspecified)
+        m_recalledUris = m_connection.uris();
+    connect(m_environment, &QComboBox::activated, this, [this] { m_isEnvironmentChosen = true; });
+    connect(m_fields, &ConnectionFields::changed, this, &ConnectionEditor::recallEnvironment);
+    recallEnvironment();
+    orderTabs(layout());
+    m_fields->offerRecentUris(options.recentUris);
+    check();
 }
 
-void ConnectionEditor::withPassword(const SavedConnection& connection, UniqueFunction<void(Result<Secret>)> handler)
+void ConnectionEditor::recallEnvironment()
 {
-    const Secret typed = typedPassword();
-    const bool areKept = !m_connection.id.isEmpty() && m_connection.passwordSource == PasswordSource::Keychain;
-    if (!areKept || !hasOwnPasswords(typed)) {
-        handler(typed);
+    SavedConnection typed;
+    typed.specs = m_fields->specs().value_or(QList<ConnectionSpec>());
+    if (!m_environmentOf || typed.specs.isEmpty() || typed.uris() == m_recalledUris)
         return;
-    }
-    auto complete = [connection, typed, handler = std::move(handler)](const Result<Secret>& kept) mutable {
-        if (kept || kept.error().serverCode == "NOTFOUND")
-            handler(completePasswords(connection.specs, typed, kept.value_or(Secret())));
-        else
-            handler(fail(kept.error()));
-    };
-    m_secrets.read(m_connection.id, this, std::move(complete));
+    m_recalledUris = typed.uris();
+    Environment environment = m_environmentOf(typed.specs);
+    // Typing the address after choosing Production must not remove the protection.
+    if (m_isEnvironmentChosen)
+        environment = stricterOf(environment, Environment(m_environment->currentData().toInt()));
+    m_environment->setCurrentIndex(m_environment->findData(int(environment)));
 }
 
-void ConnectionEditor::keepSecret(const SavedConnection& connection)
+void ConnectionEditor::connectToSaved(const SavedConnection& connection)
 {
-    const bool keeps = connection.passwordSource == PasswordSource::Keychain;
-    if (!keeps || typedPassword().isEmpty()) {
-        // What is not wanted any more does not stay there.
-        if (!keeps && m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty())
-            forgetSecret(m_secrets, connection.id);
-        Q_EMIT saveRequested(connection);
-        return;
-    }
-    beginWait(PasswordSource::Keychain);
-    withPassword(connection, [this, connection](const Result<Secret>& password) {
-        if (password)
-            writeSecret(connection, *password);
-        else
-            showNotKept(password.error());
-    });
+    m_connection = connection;
+    m_secrets->keep(connection);
+    connectTo(connection);
 }
 
-void ConnectionEditor::writeSecret(const SavedConnection& connection, const Secret& password)
+void ConnectionEditor::showSaveError(const Error& error)
 {
-    m_secrets.write(connection.id, password, this, [this, connection](const Status& status) {
-        if (!status) {
-            showNotKept(status.error());
+    m_message->showMessage(Tone::Danger, tr("The connection was not saved."), error.detail);
+}
+
+void ConnectionEditor::connectTo(const SavedConnection& connection)
+{
+    resolve(connection, [this](const OpenedConnection& opened) {
+        if (isHidden()) // canceled while waiting for the password
             return;
-        }
-        endWait();
-        // Connect still needs them if saving fails.
-        if (!m_connectButton) {
-            m_password->clear();
-            m_masterPasswords->clear();
-        }
-        Q_EMIT saveRequested(connection);
+        accept();
+        Q_EMIT connectRequested(opened.choice, opened.note);
     });
 }
 
-void ConnectionEditor::showNotKept(const Error& error)
+void ConnectionEditor::resolve(SavedConnection connection, const std::function<void(const OpenedConnection&)>& handler)
 {
-    endWait();
-    m_message->showMessage(Tone::Danger, tr("The password could not be stored: %1").arg(error.detail),
-        tr("Select another password source and save again."));
+    connection.hasSentinelPassword = m_connection.hasSentinelPassword && m_fields->hasSentinelCredentials();
+    m_secrets->resolve(connection, { typedPassword(), m_fields->sentinelPassword() }, handler);
+}
+
+void ConnectionEditor::test()
+{
+    const Result<QList<ConnectionSpec>> specs = m_fields->specs();
+    if (!specs)
+        return;
+    SavedConnection connection = m_connection;
+    connection.specs = *specs;
+    connection.passwordSource = source();
+    connection.passwordCommand = QProcess::splitCommand(m_command->text());
+    resolve(connection, [this](const OpenedConnection& opened) { runTest(opened.choice, opened.note); });
+}
+
+void ConnectionEditor::runTest(const ConnectionChoice& choice, const QString& note)
+{
+    m_test->showNote(note);
+    m_test->run(choice.masters());
+    m_area->makeRoom();
+    QTimer::singleShot(0, this, [this] { m_area->ensureWidgetVisible(m_test); });
 }
 
 void ConnectionEditor::beginWait(PasswordSource from)
@@ -581,16 +589,19 @@ void ConnectionEditor::endWait()
         m_pressed->setFocus();
 }
 
-// A new connection that was given up after its password was kept, while the list could not be written, say.
+void ConnectionEditor::keyPressEvent(QKeyEvent* event)
+{
+    const bool discards
+        = event->key() == Qt::Key_Escape && std::ranges::any_of(findChildren<QLineEdit*>(), &QLineEdit::isModified);
+    if (discards && !std::exchange(m_hasWarnedOfEscape, true))
+        m_message->showMessage(Tone::Warning, tr("Press Esc again to discard your changes."));
+    else
+        QDialog::keyPressEvent(event);
+}
+
 void ConnectionEditor::reject()
 {
-    if (!m_newId.isEmpty())
-        forgetSecret(m_secrets, m_newId);
-    if (m_hasWrittenSentinelSecret && !m_connection.hasSentinelPassword) {
-        SavedConnection abandoned;
-        abandoned.id = m_connection.id.isEmpty() ? m_newId : m_connection.id;
-        forgetSecret(m_secrets, abandoned.sentinelSecretId());
-    }
+    m_secrets->discard();
     QDialog::reject();
 }
 

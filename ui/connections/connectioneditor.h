@@ -22,6 +22,7 @@ class ConnectionFields;
 class ConnectionTest;
 class EnvironmentStrip;
 class FormArea;
+class FormSecrets;
 class MasterPasswords;
 class MessageStrip;
 class PasswordWait;
@@ -60,6 +61,9 @@ Q_SIGNALS:
     /// The dialog has closed. `note`: why the password is missing; empty if it is not.
     void connectRequested(const lockscope::ConnectionChoice& choice, const QString& note);
 
+protected:
+    void keyPressEvent(QKeyEvent* event) override; ///< Esc warns once before it discards typed text
+
 private:
     void build(const QStringList& groups);
     void layOutFields();
@@ -67,11 +71,11 @@ private:
     void unfoldIfUsed();
     void layOut();
     void wire();
+    void wireSecrets();
     void showConnection();
     void buildScope();
     [[nodiscard]] Result<SavedConnection> described() const; ///< the name may be empty
     [[nodiscard]] Result<SavedConnection> edited() const; ///< ready to be saved
-    void takeSentinelPassword(SavedConnection& connection) const;
     [[nodiscard]] PasswordSource source() const;
     void takePassword(const Secret& password);
     [[nodiscard]] Secret typedPassword() const; ///< empty: none, or it has no place with this source
@@ -79,12 +83,6 @@ private:
     void showPasswordRows();
     void environmentChosen();
     void save();
-    /// Hands over what was typed; masters with passwords of their own whose fields are empty have those that are kept.
-    void withPassword(const SavedConnection& connection, UniqueFunction<void(Result<Secret>)> handler);
-    void keepSentinelSecret(const SavedConnection& connection);
-    void keepSecret(const SavedConnection& connection);
-    void writeSecret(const SavedConnection& connection, const Secret& password);
-    void showNotKept(const Error& error);
     void beginWait(PasswordSource from);
     void endWait();
     /// Completes `connection` with its passwords: the typed ones, or else those of its password source.
@@ -95,9 +93,8 @@ private:
     void runTest(const ConnectionChoice& choice, const QString& note);
 
     SavedConnection m_connection;
-    QString m_newId; // under which the password of a new one was kept
-    SecretStore& m_secrets;
-    bool m_hasWrittenSentinelSecret = false;
+    FormSecrets* m_secrets;
+    bool m_hasWarnedOfEscape = false;
     bool m_readOnlyTouched = false;
     bool m_isEnvironmentChosen = false; ///< by the user, in this form
     std::function<Environment(const QList<ConnectionSpec>&)> m_environmentOf;
