@@ -3,27 +3,25 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
-#include "common/clipboard.h"
 #include "common/style/icons.h"
-#include "common/widgets/bytesview.h"
 #include "common/widgets/formarea.h"
-#include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/screenroom.h"
+#include "common/widgets/taborder.h"
 #include "operations/actchoice.h"
 #include "operations/cautionbox.h"
+#include "operations/commandbox.h"
 #include "operations/release/acttext.h"
+#include "operations/releaseform.h"
 #include "operations/releaselist.h"
 #include "operations/releasetext.h"
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
-#include "operations/typedconfirmation.h"
-#include "reports/actshell.h"
+#include "trace/releasetrace.h"
 
 #include <QCheckBox>
-#include <QDoubleSpinBox>
-#include <QFormLayout>
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -36,19 +34,6 @@
 namespace lockscope {
 
 namespace {
-
-/// One command a lock, for a shell.
-QString commandsText(const ReleaseReview& review)
-{
-    QStringList commands;
-    for (qsizetype i = 0; i < review.count(); ++i) {
-        if (!review.forecast(i).isSent())
-            continue;
-        for (const ForceReleaseTarget& target : review.targetsAt(i))
-            commands += actShellCommand(target, review.at(i).found.node);
-    }
-    return commands.join(QLatin1Char('\n'));
-}
 
 /// The warnings that the card of the lock at `shown` does not contain.
 QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
@@ -82,6 +67,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_leftCount(options.leftCount)
     , m_isSelectionComplete(options.coverage.isComplete())
     , m_keepsSize(release.review().count() > 1 || options.selectedCount > 1)
+    , m_form(new ReleaseForm(options.entries.order, release.review().count() > 1, m_isProduction, this))
     , m_warning(new MessageStrip(this))
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
@@ -89,17 +75,9 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_card(new TargetCard(release.review().at(0), this))
     , m_more(new QToolButton(this))
     , m_act(new ActChoice(this))
-    , m_commandToggle(new QToolButton(this))
-    , m_copyCommand(new QToolButton(this))
-    , m_command(new QPlainTextEdit(this))
+    , m_commandBox(new CommandBox(this))
     , m_anyToken(new QCheckBox(tr("Release &even if the holder changes"), this))
     , m_cautions({ new CautionBox(ReleaseCaution::MayBeNoLock, this), new CautionBox(ReleaseCaution::NoWayBack, this) })
-    , m_reason(new QLineEdit(this))
-    , m_ticket(new QLineEdit(this))
-    , m_confirmation(new TypedConfirmation(this))
-    , m_confirmationLabel(new QLabel(this))
-    , m_pace(new QDoubleSpinBox(this))
-    , m_form(new QFormLayout)
     , m_missing(new QLabel(this))
     , m_progress(new QProgressBar(this))
     , m_report(new ReportButtons(this))
@@ -111,38 +89,180 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_timer(new QTimer(this))
 {
     build(options);
-    fillIn(options.entries);
+    m_act->select(options.entries.act);
     wire();
     refresh();
 }
 
 ForceReleaseDialog::~ForceReleaseDialog() = default;
 
-ForceReleaseDialog::Entries ForceReleaseDialog::entries() const
-{
-    return { { m_reason->text(), m_ticket->text(), m_pace->value() }, m_act->act() };
-}
+ForceReleaseDialog::Entries ForceReleaseDialog::entries() const { return { m_form->order(), m_act->act() }; }
 
 qsizetype ForceReleaseDialog::currentRow() const { return m_list ? m_list->currentRow() : 0; }
+
+void ForceReleaseDialog::build(const Options& options)
+{
+    const qsizetype count = review().count();
+    const QString title = count == 1 ? tr("Force-release a lock") : tr("Force-release %1 locks").arg(count);
+    setWindowTitle(m_isProduction ? tr("PRODUCTION \u2013 %1").arg(title) : title);
+    introduce();
+    m_progress->setRange(0, 0);
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(6);
+    m_progress->setAccessibleName(tr("Releasing"));
+    m_progress->hide();
+    auto* layout = new QVBoxLayout(this);
+    layout->addWidget(buildServer(options.server));
+    layout->addWidget(m_warning);
+    buildLimit(options);
+    layout->addWidget(m_limit);
+    layout->addWidget(buildOmissions(options.coverage));
+    if (options.trace) {
+        m_trace = new ReleaseTrace(*options.trace, m_release, this);
+        layout->addWidget(m_trace->warning());
+        connect(this, &QDialog::finished, m_trace, &ReleaseTrace::cancel);
+    }
+    if (count > 1) {
+        m_list = new ReleaseList(review(), this);
+        layout->addWidget(m_list, 1);
+    }
+    if (count == 1 && options.ask) {
+        const LockRecord& lock = review().at(0).seen;
+        m_ask = new AskStrip(options.ask, lock.key, { lock.database, {} }, this);
+    }
+    fillArea();
+    layout->addWidget(m_area, 1);
+    // Never out of sight.
+    for (CautionBox* box : std::as_const(m_cautions))
+        layout->addWidget(box);
+    layout->addWidget(m_anyWarning);
+    layout->addWidget(m_form);
+    layout->addWidget(m_progress);
+    layout->addLayout(buildButtons());
+    orderTabs(layout);
+    m_form->focusReason();
+    resize(fitToScreen(*this, { 700, m_keepsSize ? 720 : 360 }));
+}
+
+QWidget* ForceReleaseDialog::buildOmissions(const Coverage& coverage)
+{
+    auto* strip = new MessageStrip(this);
+    strip->setObjectName(QStringLiteral("omissions"));
+    QStringList lines;
+    for (const BlindSpot& spot : coverage.blindSpots()) {
+        if (spot.couldChangeAnswer)
+            lines += spot.message;
+    }
+    // The card of a single skipped lock already says why.
+    if (lines.isEmpty() || (review().count() == 1 && !review().at(0).skipReason.isEmpty()))
+        return strip;
+    if (coverage.has(BlindSpot::Kind::UnknownAges))
+        lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
+    strip->showMessage(Tone::Warning, tr("The selection is incomplete."), lines.join(QLatin1Char('\n')));
+    return strip;
+}
+
+QWidget* ForceReleaseDialog::buildServer(const QString& server)
+{
+    QLabel* label = textLabel(tr("Server: %1").arg(server), this);
+    label->setObjectName(QStringLiteral("server"));
+    QFont font = label->font();
+    font.setBold(true);
+    label->setFont(font);
+    return label;
+}
+
+void ForceReleaseDialog::buildLimit(const Options& options)
+{
+    m_limit->setObjectName(QStringLiteral("safetyLimit"));
+    const qsizetype batches = options.batch + (m_leftCount + options.limit - 1) / options.limit;
+    if (batches == 1)
+        return;
+    const QString position = tr("Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).")
+                                 .arg(options.batch)
+                                 .arg(batches)
+                                 .arg(review().count())
+                                 .arg(options.selectedCount)
+                                 .arg(m_leftCount);
+    if (m_leftCount == 0)
+        return m_limit->showMessage(Tone::Info, position);
+    m_limit->showMessage(Tone::Warning, position,
+        options.limitFault.isEmpty()
+            ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
+                int(options.limit))
+            : tr("The safety limit is one lock until this setting is fixed: %1").arg(options.limitFault));
+    m_nextBatch = m_limit->addButton(tr("Next %n locks…", nullptr, int(std::min(m_leftCount, options.limit))));
+    m_nextBatch->setObjectName(QStringLiteral("nextBatch"));
+    m_nextBatch->setAutoDefault(false);
+    connect(m_nextBatch, &QPushButton::clicked, this, &ForceReleaseDialog::nextBatchRequested);
+}
+
+/// What the act means, before it is decided.
+void ForceReleaseDialog::introduce()
+{
+    const qsizetype count = review().count();
+    const QString what = count == 1 ? tr("Another client may still be using this lock.")
+                                    : tr("Other clients may still be using these %1 locks.").arg(count);
+    m_warning->showMessage(m_isProduction ? Tone::Danger : Tone::Warning,
+        m_isProduction ? tr("PRODUCTION. %1").arg(what) : what,
+        count == 1 ? tr("The holder is not notified and keeps running as if it still held the lock.")
+                   : tr("The holders are not notified and keep running as if they still held the locks."));
+}
+
+void ForceReleaseDialog::fillArea()
+{
+    m_area->setAccessibleName(tr("Lock to release"));
+    m_area->setMinimumHeight(100);
+    auto* layout = new QVBoxLayout(m_area->widget());
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_card);
+    if (m_trace)
+        layout->addWidget(m_trace);
+    if (m_ask)
+        layout->addWidget(m_ask);
+    m_more->setObjectName(QStringLiteral("moreOptions"));
+    m_more->setText(tr("Other actions and details"));
+    m_more->setCheckable(true);
+    m_more->setAutoRaise(true);
+    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    layout->addWidget(m_more);
+    layout->addWidget(m_act);
+    layout->addWidget(m_commandBox);
+    layout->addWidget(m_anyToken);
+    layout->addStretch(1);
+}
+
+QLayout* ForceReleaseDialog::buildButtons()
+{
+    // Enter presses none of them, not even with the focus on it.
+    for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
+        button->setAutoDefault(false);
+    m_cancel->setDefault(true);
+    m_tryAgain->setToolTip(tr("Reads the lock again and asks for confirmation before sending anything"));
+    m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock with your token"));
+    m_missing->setWordWrap(true);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(m_missing, 1);
+    for (QWidget* widget :
+        std::initializer_list<QWidget*> { m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel })
+        buttons->addWidget(widget);
+    return buttons;
+}
 
 void ForceReleaseDialog::wire()
 {
     connect(&m_release, &LockRelease::changed, this, &ForceReleaseDialog::refresh);
     connect(&m_release, &LockRelease::acted, this, &ForceReleaseDialog::showOutcome);
     connect(&m_release, &LockRelease::failed, m_warning, &MessageStrip::showError);
-    connect(m_commandToggle, &QToolButton::toggled, this, [this](bool shown) {
-        m_commandToggle->setArrowType(shown ? Qt::DownArrow : Qt::RightArrow);
-        m_command->setVisible(shown);
-        m_copyCommand->setVisible(shown);
+    connect(m_commandBox, &CommandBox::toggled, this, [this](bool shown) {
         makeRoom();
         // After the layouts: it opens at the lower end of what is seen.
         if (shown)
-            QTimer::singleShot(0, m_command, [this] { m_area->ensureWidgetVisible(m_command); });
+            QTimer::singleShot(0, this, [this] { m_area->ensureWidgetVisible(m_commandBox); });
     });
     connect(m_more, &QToolButton::toggled, this, &ForceReleaseDialog::refresh);
     if (m_ask)
         connect(m_ask, &AskStrip::audienceChanged, this, &ForceReleaseDialog::refresh);
-    connect(m_copyCommand, &QToolButton::clicked, this, [this] { copyText(m_command->toPlainText()); });
     connect(m_anyToken, &QCheckBox::toggled, this,
         [this](bool checked) { m_release.decide([checked](ReleaseReview& review) { review.setAnyToken(checked); }); });
     connect(m_act, &ActChoice::changed, this, &ForceReleaseDialog::refreshAct);
@@ -150,8 +270,7 @@ void ForceReleaseDialog::wire()
         connect(box, &CautionBox::accepted, this, [this](ReleaseCaution caution, bool accepted) {
             m_release.decide([caution, accepted](ReleaseReview& review) { review.accept(caution, accepted); });
         });
-    connect(m_reason, &QLineEdit::textChanged, this, &ForceReleaseDialog::refreshButtons);
-    connect(m_confirmation, &QLineEdit::textChanged, this, &ForceReleaseDialog::refreshButtons);
+    connect(m_form, &ReleaseForm::changed, this, &ForceReleaseDialog::refreshButtons);
     connect(m_releaseButton, &QPushButton::clicked, this, &ForceReleaseDialog::confirm);
     connect(m_stop, &QPushButton::clicked, this, [this] {
         parkFocus();
@@ -160,9 +279,9 @@ void ForceReleaseDialog::wire()
     });
     connect(m_tryAgain, &QPushButton::clicked, this, [this] {
         introduce();
-        m_confirmation->clear();
+        m_form->clearCode();
         m_release.tryAgain();
-        m_reason->setFocus();
+        m_form->focusReason();
     });
     connect(m_handBack, &QPushButton::clicked, this, [this] {
         parkFocus();
@@ -180,10 +299,10 @@ void ForceReleaseDialog::wireCard()
 {
     connect(m_card, &TargetCard::adoptRequested, this, [this] {
         // What was said of the holder before says nothing of this one.
-        m_reason->clear();
-        m_confirmation->clear();
+        m_form->clearReason();
+        m_form->clearCode();
         m_release.adopt(currentRow());
-        m_reason->setFocus();
+        m_form->focusReason();
     });
     connect(m_card, &TargetCard::lookRequested, this, [this] { m_release.lookAt(currentRow()); });
     connect(m_card, &TargetCard::holdersChosen, this, [this](const QByteArrayList& tokens) {
@@ -223,8 +342,8 @@ void ForceReleaseDialog::parkFocus() { setFocus(); }
 void ForceReleaseDialog::confirm()
 {
     parkFocus();
-    if (m_refusal.isEmpty() && isConfirmationTyped())
-        m_release.confirm({ m_reason->text(), m_ticket->text(), m_list ? m_pace->value() : 0 });
+    if (m_refusal.isEmpty() && m_form->confirms(review()))
+        m_release.confirm(m_form->order());
 }
 
 /// The choice follows what is possible, and the decision follows the choice.
@@ -243,13 +362,11 @@ void ForceReleaseDialog::refresh()
     refreshCard();
     const QSignalBlocker quiet(m_anyToken);
     m_anyToken->setChecked(review().anyToken());
-    // A new look each second must not take away what is being read or copied.
-    if (const QString commands = commandsText(review()); commands != m_command->toPlainText())
-        m_command->setPlainText(commands);
+    m_commandBox->showCommands(review());
     for (CautionBox* box : std::as_const(m_cautions))
         box->show(review());
     refreshWarning();
-    refreshConfirmation();
+    m_form->showCodeOf(review());
     refreshOptions();
     refreshButtons();
     refreshProgress();
@@ -273,9 +390,7 @@ void ForceReleaseDialog::refreshOptions()
     m_commandBox->setVisible(isOpen);
     m_anyToken->setVisible(
         (isOpen || review().anyToken()) && isRelease && !isFinished && !areAllHoldersChosen(review()));
-    showFormRow(m_form, m_ticket, isOpen || !m_ticket->text().isEmpty());
-    if (m_list)
-        showFormRow(m_form, m_pace, isOpen);
+    m_form->setExpanded(isOpen);
     if (m_ask)
         m_ask->setVisible(m_ask->audience() == AskStrip::Audience::Somebody
                 ? !isFinished
@@ -315,23 +430,6 @@ void ForceReleaseDialog::refreshCard()
     m_card->setBusy(m_release.step() == LockRelease::Step::Checking || m_release.step() == LockRelease::Step::Sending);
 }
 
-void ForceReleaseDialog::refreshConfirmation()
-{
-    if (m_isProduction)
-        m_confirmationLabel->setText(review().targets().size() == 1
-                ? tr("the last four characters of the fingerprint %1").arg(confirmationFingerprint(review().targets()))
-                : tr("the last four characters of %1 (the combined fingerprint of these locks and their tokens)")
-                      .arg(confirmationFingerprint(review().targets())));
-}
-
-bool ForceReleaseDialog::isConfirmationTyped() const
-{
-    if (!m_isProduction)
-        return true;
-    const QString expected = confirmationFingerprint(review().targets()).right(confirmationLength);
-    return m_confirmation->text().compare(expected, Qt::CaseInsensitive) == 0;
-}
-
 QString ForceReleaseDialog::missing() const
 {
     if (!m_refusal.isEmpty())
@@ -351,9 +449,9 @@ QString ForceReleaseDialog::missing() const
         return tr("Nothing to release");
     if (review().lacksYes())
         return tr("Confirm the warning above first");
-    if (m_reason->text().trimmed().isEmpty())
+    if (m_form->order().reason.trimmed().isEmpty())
         return tr("A reason is required");
-    return isConfirmationTyped() ? QString() : tr("Type the four confirmation characters");
+    return m_form->confirms(review()) ? QString() : tr("Type the four confirmation characters");
 }
 
 void ForceReleaseDialog::refreshButtons()
@@ -362,19 +460,18 @@ void ForceReleaseDialog::refreshButtons()
     const bool isRelease = review().act().act == LockAct::Release;
     if (m_list)
         m_list->setBusy(!open);
-    for (QWidget* input :
-        std::initializer_list<QWidget*> { m_anyToken, m_reason, m_ticket, m_confirmation, m_pace, m_act })
+    for (QWidget* input : std::initializer_list<QWidget*> { m_anyToken, m_form, m_act })
         input->setEnabled(open);
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);
     m_releaseButton->setText(isRelease ? releaseButtonText() : actEffect(review().act().act, review().act().ttlMs));
     m_releaseButton->setEnabled(
-        open && m_refusal.isEmpty() && isConfirmationTyped() && review().isReady(m_reason->text()));
+        open && m_refusal.isEmpty() && m_form->confirms(review()) && review().isReady(m_form->order().reason));
     m_releaseButton->setToolTip(m_refusal);
     m_releaseButton->setVisible(!review().finished());
     if (m_ask) {
         m_ask->setAllowed(open && m_refusal.isEmpty());
-        m_ask->setReason(m_reason->text().trimmed());
+        m_ask->setReason(m_form->order().reason.trimmed());
     }
     m_stop->setVisible(m_release.step() == LockRelease::Step::Sending && m_list);
     m_tryAgain->setVisible(m_release.mayTryAgain());

@@ -8,11 +8,7 @@
 #include "redis/environment.h"
 
 class QCheckBox;
-class QDoubleSpinBox;
-class QFormLayout;
 class QLabel;
-class QLineEdit;
-class QPlainTextEdit;
 class QProgressBar;
 class QPushButton;
 class QTimer;
@@ -22,14 +18,15 @@ namespace lockscope {
 
 class ActChoice;
 class CautionBox;
+class CommandBox;
 class FormArea;
 class MessageStrip;
+class ReleaseForm;
 class ReleaseList;
 class ReleaseTrace;
 class ReportButtons;
 class SessionTrace;
 class TargetCard;
-class TypedConfirmation;
 
 /// Draws one LockRelease: what an act on locks of somebody else's would do, its strength, and the reason that is asked
 /// for; then what came of it and who came next. Nothing is confirmed by Enter; the default button is Cancel.
@@ -73,12 +70,9 @@ private:
     void buildLimit(const Options& options);
     QWidget* buildOmissions(const Coverage& coverage);
     QWidget* buildServer(const QString& server);
-    void fillIn(const Entries& entries);
     void refreshOptions();
     void introduce();
     void fillArea();
-    QWidget* buildCommand();
-    QLayout* buildForm();
     QLayout* buildButtons();
     void wire();
     void wireCard();
@@ -90,7 +84,6 @@ private:
     void refreshList();
     void makeRoom();
     void refreshWarning();
-    void refreshConfirmation();
     void refreshButtons();
     void refreshProgress();
     void showOutcome();
@@ -98,7 +91,6 @@ private:
     [[nodiscard]] QString missing() const;
     [[nodiscard]] QString releaseButtonText() const;
     [[nodiscard]] QString progressText() const;
-    [[nodiscard]] bool isConfirmationTyped() const;
     [[nodiscard]] qsizetype currentRow() const;
 
     LockRelease& m_release;
@@ -106,6 +98,7 @@ private:
     const qsizetype m_leftCount;
     const bool m_isSelectionComplete;
     const bool m_keepsSize; ///< with several locks, the content changes too often for the size to follow it
+    ReleaseForm* m_form;
     MessageStrip* m_warning;
     MessageStrip* m_limit; ///< says how much of the selection is left
     QPushButton* m_nextBatch = nullptr;
@@ -117,18 +110,9 @@ private:
     ReleaseTrace* m_trace = nullptr;
     QToolButton* m_more; ///< shows the options and the details that most releases do not need
     ActChoice* m_act;
-    QWidget* m_commandBox = nullptr;
-    QToolButton* m_commandToggle;
-    QToolButton* m_copyCommand;
-    QPlainTextEdit* m_command;
+    CommandBox* m_commandBox;
     QCheckBox* m_anyToken;
     QList<CautionBox*> m_cautions;
-    QLineEdit* m_reason;
-    QLineEdit* m_ticket;
-    TypedConfirmation* m_confirmation;
-    QLabel* m_confirmationLabel;
-    QDoubleSpinBox* m_pace;
-    QFormLayout* m_form;
     QLabel* m_missing;
     QProgressBar* m_progress;
     ReportButtons* m_report;
