@@ -68,6 +68,7 @@ struct NoticeLabels {
 /// What people and hooks are told: all locks that one cause has brought into trouble. A value; texts are translated.
 struct Notice {
     static constexpr int mostLocks = 10; ///< named in a notice
+    static constexpr int mostHeldLocks = 10'000; ///< in `held`
 
     QString id; ///< stays the same from pending to resolved, and after a restart
     QString rule; ///< the one that says most about it
@@ -89,6 +90,10 @@ struct Notice {
     QString trace; ///< a command that finds holder and waiters, where passive watching cannot; else empty
     /// In the message that announces them: the locks that have joined since the last one, at most mostLocks.
     QList<QByteArray> joined;
+    /// The database and key of all its locks whose holds continue, beginning with those in `locks`. Not part of the
+    /// JSON.
+    QList<std::pair<qint32, QByteArray>> held;
+    bool isDeadlock = false; ///< releasing one lock is enough
 };
 
 /// What the alerts of a moment leave open. A value; texts are translated.

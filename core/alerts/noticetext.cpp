@@ -57,6 +57,10 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
+/// For AlertCondition::Polled, once a trace has confirmed the waiters.
+constexpr ConditionWords confirmedWaiterWords { QT_TRANSLATE_NOOP("lockscope::Alerts",
+                                                    "clients are waiting for %1, and its holder does not change"),
+    QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are waiting for %1 locks whose holders do not change") };
 
 /// Whether the same observations fit a stuck holder and a busy one.
 bool needsTrace(AlertCondition condition)
@@ -77,6 +81,19 @@ QStringList verdictSentences(const LockRecord& record, SteadyTime now)
     if (verdict.waiters > 0)
         sentences += AlertText::tr("Waiters: %1.").arg(waitersText(record, verdict, now));
     return sentences;
+}
+
+/// False if the lock is free, or has passed to a holder that the alert is not about.
+bool isStillHeld(const NoticedTrouble& trouble)
+{
+    const AlertSubject& subject = *trouble.subject;
+    return subject.isLive && subject.lock && trouble.finding->lock
+        && hasSameHolder(*subject.lock, *trouble.finding->lock);
+}
+
+bool hasKnownWaiters(const NoticedTrouble& trouble)
+{
+    return trouble.finding->lock && assess(*trouble.finding->lock).waiters > 0;
 }
 
 class NoticeWriter {
@@ -122,31 +139,24 @@ NoticeWriter::NoticeWriter(const AlertCause& cause, std::vector<NoticedTrouble> 
 {
 }
 
-/// The gravest that is not silenced, of equals the one that most locks have.
+/// The most severe rule; among equals, the one that most locks match.
 void NoticeWriter::chooseRule()
 {
-    struct Weight {
-        qint64 locks = 0;
-        bool isHeard = false; ///< not all of them are silenced
-    };
-    std::vector<Weight> weights(size_t(m_rules.size()));
-    for (const NoticedTrouble& trouble : m_troubles) {
-        Weight& weight = weights[size_t(trouble.finding->rule)];
-        ++weight.locks;
-        weight.isHeard = weight.isHeard || !trouble.isSilenced;
-    }
+    std::vector<qint64> locks(size_t(m_rules.size()));
+    for (const NoticedTrouble& trouble : m_troubles)
+        ++locks[size_t(trouble.finding->rule)];
     const auto rank = [&](qsizetype rule) {
-        const Weight& weight = weights[size_t(rule)];
-        return std::tuple(weight.locks > 0, weight.isHeard, m_rules[rule].severity, weight.locks);
+        return std::tuple(locks[size_t(rule)] > 0, m_rules[rule].severity, locks[size_t(rule)]);
     };
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
-        if (weights[size_t(i)].locks > 0)
+        if (locks[size_t(i)] > 0)
             m_notice.rules += m_rules[i].name;
         if (rank(i) > rank(m_leading))
             m_leading = i;
     }
     m_notice.rule = leading().name;
     m_notice.severity = leading().severity;
+    m_notice.isDeadlock = leading().condition == AlertCondition::Deadlock;
 }
 
 void NoticeWriter::chooseLocks()
@@ -184,12 +194,15 @@ void NoticeWriter::chooseLocks()
         if (trouble->finding->lock && trouble->hasJoined)
             m_notice.joined += trouble->finding->lock->key;
     }
+    for (const NoticedTrouble& trouble : m_troubles) {
+        if (isStillHeld(trouble) && m_notice.held.size() < Notice::mostHeldLocks)
+            m_notice.held.append({ trouble.subject->database, trouble.subject->key });
+    }
 }
 
 NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
 {
     const LockRecord& record = *trouble.finding->lock;
-    const AlertSubject& subject = *trouble.subject;
     NoticedLock lock;
     lock.key = record.key;
     lock.database = record.database;
@@ -198,9 +211,8 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, record.heldFor(m_moment.now).count()));
     lock.heldBound = record.heldBound(m_moment.now);
     lock.waiters = record.extras->waiters;
-    // Whoever has it since is not the one that is spoken of.
-    if (subject.isLive && subject.lock && hasSameHolder(*subject.lock, record))
-        lock.id = subject.lock->id;
+    if (isStillHeld(trouble))
+        lock.id = trouble.subject->lock->id;
     lock.evidence = evidenceOf(*trouble.finding);
     return lock;
 }
@@ -261,7 +273,9 @@ void NoticeWriter::chooseHolder()
 void NoticeWriter::writeCause()
 {
     const bool isOne = m_leadingCount == 1 && !m_notice.locks.isEmpty();
-    const ConditionWords& words = conditionWords[size_t(leading().condition)];
+    const bool isConfirmed
+        = leading().condition == AlertCondition::Polled && std::ranges::all_of(m_troubles, hasKnownWaiters);
+    const ConditionWords& words = isConfirmed ? confirmedWaiterWords : conditionWords[size_t(leading().condition)];
     const auto ofLeading = std::ranges::find_if(
         m_troubles, [this](const NoticedTrouble& one) { return one.finding->rule == m_leading; });
     const QString who = isOne ? displayText(ofLeading->subject->key, longestNoticedKey)
@@ -356,6 +370,9 @@ void NoticeWriter::writeCommands()
 Notice NoticeWriter::write()
 {
     m_notice.server = m_setting.server;
+    // A silenced lock is named only while nothing else keeps the alert firing.
+    if (!std::ranges::all_of(m_troubles, &NoticedTrouble::isSilenced))
+        std::erase_if(m_troubles, [](const NoticedTrouble& trouble) { return trouble.isSilenced; });
     chooseRule();
     chooseLocks();
     chooseHolder();

@@ -317,18 +317,29 @@ void AlertsPanel::fill()
     showNotice();
 }
 
-// The actions apply to the selected lock, or else to all locks that the alert names.
+// The actions apply to the selected lock, or else to all locks of the alert, also those that the list leaves out.
 void AlertsPanel::showSubject()
 {
-    LockSubject subject;
     const Notice* notice = m_alerts.find(m_shownId);
+    if (!notice)
+        return m_actions->setSubject({});
+    LockSubject subject;
     const int selected = m_locks->selectedItems().isEmpty() ? -1 : m_locks->currentRow();
-    for (int row = 0; notice && row < notice->locks.size(); ++row) {
-        if (selected < 0 || row == selected)
-            subject.locks.append({ notice->locks[row].key, notice->locks[row].database });
+    if (selected >= 0 && selected < notice->locks.size()) {
+        subject.locks.append({ notice->locks[selected].key, notice->locks[selected].database });
+        if (!notice->locks[selected].id.isValid())
+            subject.mostReleased = 0;
+    } else if (notice->held.isEmpty()) {
+        for (const NoticedLock& lock : notice->locks)
+            subject.locks.append({ lock.key, lock.database });
+    } else {
+        for (const auto& [database, key] : notice->held)
+            subject.locks.append({ key, database });
     }
-    if (notice && notice->state == NoticeState::Resolved)
+    if (notice->state == NoticeState::Resolved || notice->held.isEmpty())
         subject.mostReleased = 0; // any holder now is another one
+    else if (notice->isDeadlock && subject.locks.size() > 1)
+        subject.mostReleased = 1;
     m_actions->setSubject(subject);
 }
 

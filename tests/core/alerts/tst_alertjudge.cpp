@@ -257,6 +257,7 @@ private Q_SLOTS:
     void resolvedAlertHasTheWholeHold();
     void joinedLockIsAnnouncedOnce();
     void silencedLockIsAnnouncedAfterTheSilence();
+    void silencedLockStaysOutOfAFiringAlert();
     void activeAlertsKeepTheirLabelsDuringAnOutage();
     void lockWithoutTtlFiresByItsAge();
     void usualLockWithoutTtlIsOnlyRemarked();
@@ -1204,6 +1205,24 @@ void TestAlertJudge::silencedLockIsAnnouncedAfterTheSilence()
     watch.change(watch.orphan("cron:1"));
     QVERIFY(watch.wait(4min).isEmpty());
     QCOMPARE(watch.wait(2min).value(0).joined, QList<QByteArray> { "cron:1" });
+}
+
+void TestAlertJudge::silencedLockStaysOutOfAFiringAlert()
+{
+    ToldWatch watch;
+    Silence silence;
+    silence.match = QStringLiteral("cron:*");
+    silence.untilMs = watch.moment().wallMs + Milliseconds(1h).count();
+    watch.judge().setSilences({ silence });
+    watch.change(watch.orphan("cron:1"));
+    QVERIFY(watch.wait(10s).isEmpty());
+    QCOMPARE(watch.judge().notices(watch.moment()).value(0).locks.value(0).key, QByteArray("cron:1"));
+    watch.change(watch.orphan("orders:1"));
+    const Notice sent = watch.wait(10s).value(0);
+    QCOMPARE(sent.keyCount, 1U);
+    QCOMPARE(sent.locks.value(0).key, QByteArray("orders:1"));
+    QCOMPARE(sent.held.size(), 1);
+    QVERIFY2(!sent.mend.contains(u"--filter"), qPrintable(sent.mend));
 }
 
 void TestAlertJudge::activeAlertsKeepTheirLabelsDuringAnOutage()
