@@ -6,27 +6,34 @@
 
 namespace lockscope {
 
-Status addIncidentHistory(Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile)
+namespace {
+
+/// Each key costs one read of the recording, so their number is limited.
+QList<std::pair<int, QByteArray>> timelineLocks(const Incident& incident)
 {
-    // Each key costs one read of the recording.
-    constexpr qsizetype mostTimelineKeys = 5;
+    constexpr qsizetype mostProblemKeys = 5;
+    constexpr qsizetype mostTimelineKeys = 30;
+    QList<std::pair<int, QByteArray>> locks;
+    const auto add = [&locks](int database, const QByteArray& key, qsizetype most) {
+        if (!key.isEmpty() && locks.size() < most && !locks.contains(std::pair(database, key)))
+            locks.append({ database, key });
+    };
+    for (const Problem& problem : incident.diagnosis.problems) {
+        for (const QByteArray& key : problem.keys.mid(0, problem.kind == ProblemKind::Deadlock ? mostProblemKeys : 1))
+            add(problem.database, key, mostProblemKeys);
+    }
+    // A released lock is no longer a problem, but it is part of the incident.
+    for (auto entry = incident.actions.crbegin(); entry != incident.actions.crend(); ++entry)
+        add(entry->database, entry->key, mostTimelineKeys);
+    return locks;
+}
+
+Status addIncidentActions(Incident& incident, const QString& auditFile)
+{
     constexpr int mostActions = 100;
     constexpr qint64 dayMs = 24LL * 3600 * 1000;
-    const qint64 nowMs = incident.diagnosis.takenAtMs;
-    qsizetype keys = 0;
-    for (const Problem& problem : incident.diagnosis.problems) {
-        for (const QByteArray& key :
-            problem.keys.mid(0, problem.kind == ProblemKind::Deadlock ? mostTimelineKeys : 1)) {
-            if (++keys > mostTimelineKeys)
-                break;
-            for (const NotedHold& hold : recordedHolds(standardRecording(specs), key, problem.database, nowMs))
-                incident.timeline.append({ key, hold });
-        }
-    }
-    std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });
-
     AuditQuery query;
-    query.sinceMs = nowMs - dayMs;
+    query.sinceMs = incident.diagnosis.takenAtMs - dayMs;
     query.limit = mostActions;
     query.nodes = incident.diagnosis.nodes;
     // Without a node, the query would match the actions on every server.
@@ -36,6 +43,20 @@ Status addIncidentHistory(Incident& incident, const QList<ConnectionSpec>& specs
         std::ranges::sort(entries, {}, &AuditEntry::id);
         incident.actions = std::move(entries);
     });
+}
+
+} // namespace
+
+Status addIncidentHistory(Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile)
+{
+    Status actionsRead = addIncidentActions(incident, auditFile);
+    for (const auto& [database, key] : timelineLocks(incident)) {
+        for (const NotedHold& hold :
+            recordedHolds(standardRecording(specs), key, database, incident.diagnosis.takenAtMs))
+            incident.timeline.append({ key, hold });
+    }
+    std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });
+    return actionsRead;
 }
 
 } // namespace lockscope

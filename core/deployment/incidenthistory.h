@@ -5,7 +5,7 @@
 
 namespace lockscope {
 
-/// Adds the recorded holds of the last day for the worst problems' keys, and the last day's actions on this server.
+/// Adds the last day's actions on this server, and the recorded holds of their keys and of the worst problems' keys.
 /// An empty `auditFile` is the default location. Blocks while it reads the recording and the audit log; any thread.
 /// Errors: those of reading the audit log.
 [[nodiscard]] Status addIncidentHistory(

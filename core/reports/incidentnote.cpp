@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/incidentnote.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
@@ -38,6 +39,24 @@ QString instantText(qint64 ms)
         + u" UTC";
 }
 
+QString codeSpan(const QString& shown)
+{
+    if (shown.trimmed().isEmpty())
+        return QStringLiteral("–");
+    qsizetype longest = 0;
+    qsizetype run = 0;
+    for (const QChar c : shown) {
+        run = c == QLatin1Char('`') ? run + 1 : 0;
+        longest = std::max(longest, run);
+    }
+    const QString fence(longest + 1, QLatin1Char('`'));
+    // A blank on each side is taken away again; without it a backtick of the text would belong to the fence.
+    const bool isPadded = shown.startsWith(QLatin1Char('`')) || shown.endsWith(QLatin1Char('`'))
+        || (shown.startsWith(QLatin1Char(' ')) && shown.endsWith(QLatin1Char(' ')));
+    const QString pad = isPadded ? QStringLiteral(" ") : QString();
+    return QString(fence + pad + shown + pad + fence);
+}
+
 QString fingerprintText(const QString& fingerprint) { return markdownCode(QLatin1Char('#') + fingerprint); }
 
 /// What its token tells of a holder, and the token's fingerprint.
@@ -52,10 +71,15 @@ QString holderLine(const QString& fingerprint, const QList<OwnerHint>& owner)
     return NoteText::tr("%1, token %2").arg(markdownCode(hints.join(QStringLiteral(", "))), print);
 }
 
-QStringList holderLines(const LockInspection& seen)
+QStringList holderLines(const ReleaseImpact& impact)
 {
+    const LockInspection& seen = impact.seen;
     if (!seen.exists || !seen.held)
         return { NoteText::tr("no current holder") };
+    // A sole holder has the name that the table and the details show, which may come from a trace.
+    const bool isSole = impact.known && seen.hasToken && seen.holders.size() <= 1;
+    if (const QString name = isSole ? holderName(*impact.known) : QString(); !name.isEmpty())
+        return { NoteText::tr("%1, token %2").arg(codeSpan(name), fingerprintText(tokenFingerprint(seen.token))) };
     QStringList lines;
     for (const LockHolder& holder : seen.holders)
         lines += holderLine(
@@ -121,24 +145,6 @@ QString actLine(const AuditEntry& entry)
     return line;
 }
 
-QString codeSpan(const QString& shown)
-{
-    if (shown.trimmed().isEmpty())
-        return QStringLiteral("–");
-    qsizetype longest = 0;
-    qsizetype run = 0;
-    for (const QChar c : shown) {
-        run = c == QLatin1Char('`') ? run + 1 : 0;
-        longest = std::max(longest, run);
-    }
-    const QString fence(longest + 1, QLatin1Char('`'));
-    // A blank on each side is taken away again; without it a backtick of the text would belong to the fence.
-    const bool isPadded = shown.startsWith(QLatin1Char('`')) || shown.endsWith(QLatin1Char('`'))
-        || (shown.startsWith(QLatin1Char(' ')) && shown.endsWith(QLatin1Char(' ')));
-    const QString pad = isPadded ? QStringLiteral(" ") : QString();
-    return QString(fence + pad + shown + pad + fence);
-}
-
 } // namespace
 
 QString markdownCode(const QString& text) { return codeSpan(displayText(text.toUtf8(), longestNotedText)); }
@@ -193,8 +199,12 @@ QString incidentNote(const IncidentFacts& facts)
         line(NoteText::tr("No answer:"),
             NoteText::tr("the server did not reply at %1; this note shows the last known state")
                 .arg(instantText(facts.unansweredMs)));
+    if (!facts.connectionName.isEmpty())
+        line(NoteText::tr("Connection:"), markdownCode(facts.connectionName));
+    if (facts.environment != Environment::Unspecified)
+        line(NoteText::tr("Environment:"), QString(environmentName(facts.environment)));
     line(NoteText::tr("Server:"), NoteText::tr("%1, database %2").arg(markdownCode(seen.node)).arg(seen.database));
-    for (const QString& holder : holderLines(seen))
+    for (const QString& holder : holderLines(facts.impact))
         line(NoteText::tr("Held by:"), holder);
     if (seen.exists && seen.held) {
         line(NoteText::tr("Since:"), sinceLine(facts));

@@ -4,6 +4,7 @@
 #include "audit/auditentry.h"
 #include "operations/model/lockoperation.h"
 #include "recording/lockhistory.h"
+#include "redis/environment.h"
 
 namespace lockscope {
 
@@ -26,6 +27,8 @@ struct IncidentFacts {
     qint64 nowMs = 0; ///< wall clock; while the server does not answer, when all this was true last
     qint64 unansweredMs = 0; ///< wall clock: the server was asked then, and did not answer; 0: it did
     QList<NotedHold> holds {}; ///< who had it last, the newest last; none where nothing was recorded
+    QString connectionName {}; ///< of the saved connection; may be empty
+    Environment environment = Environment::Unspecified;
 };
 
 /// Of the last day. No recording: none. Blocks while it reads.

@@ -82,6 +82,9 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
 {
     IncidentFacts facts;
     facts.link = linkTo(lock);
+    facts.connectionName = m_connector.choice().savedName;
+    facts.environment = m_connector.choice().environment;
+    facts.impact.known = lock;
     facts.sinceMs = wallTimeOf(lock.surelyHeldSince());
     facts.impact.seen = inspectionOf(lock, m_session.status(), SystemClock::instance().now());
     const auto write = [this, recording](IncidentFacts known, bool isFresh) {

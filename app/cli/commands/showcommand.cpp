@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
+#include "cli/options/commandtarget.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -181,6 +182,8 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
     const LockLink link = lockLink(deployment.specs, impact.seen.database, impact.seen.key, deployment.environment);
     IncidentFacts facts { impact, link.servers.isEmpty() ? QString() : link.text(), 0, *acts,
         QDateTime::currentMSecsSinceEpoch() };
+    facts.connectionName = commandTarget(invocation()).savedName;
+    facts.environment = deployment.environment;
     facts.holds
         = recordedHolds(standardRecording(deployment.specs), impact.seen.key, impact.seen.database, facts.nowMs);
     session.write(incidentNote(facts).toUtf8());
