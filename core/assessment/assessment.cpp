@@ -216,7 +216,9 @@ bool isBlocking(const Assessment& verdict, const LockRecord& record, SteadyTime 
     const bool isUsual = record.extras->doubts && record.extras->doubts->holdLength() == HoldLength::LikePeers;
     if (!verdict.isContended || isUsual || verdict.heldFor < 2 * evidence.longestHold)
         return false;
-    if (evidence.waiterCount > 0 && elapsedSince(evidence.waitingSince, now) < evidenceSlack)
+    // A trace that has just begun sees every waiter as new, so it must not cancel the polling that the watch has seen.
+    const bool isPolled = record.extras->doubts && record.extras->doubts->isPolled();
+    if (!isPolled && evidence.waiterCount > 0 && elapsedSince(evidence.waitingSince, now) < evidenceSlack)
         return false;
     if (verdict.heldFor >= blockingHold)
         return true;

@@ -94,18 +94,18 @@ QString evidenceAgeText(Milliseconds age)
 
 QString clientNameText(const TracedClient& client)
 {
-    TracedClient unnamed = client;
-    unnamed.host.clear();
-    unnamed.name = unnamed.library = {};
+    TracedClient brief = client;
+    brief.library.clear();
     // The thread is all that tells the clients of a Unix socket apart.
     if (!client.name.isEmpty() || !client.address.startsWith("unix:"))
-        unnamed.thread = {};
-    const QString address = tracedClientText(unnamed);
-    QStringList names { displayText(client.host.toUtf8(), widestClientName),
-        displayText(client.name, widestClientName) };
-    names.removeAll(QString());
-    names.removeDuplicates();
-    return names.isEmpty() ? address : QStringLiteral("%1 (%2)").arg(names.join(u'/'), address);
+        brief.thread.clear();
+    return tracedClientText(brief);
+}
+
+QString shortClientName(const TracedClient& client)
+{
+    const QByteArray name = client.name.isEmpty() ? client.host.toUtf8() : client.name;
+    return name.isEmpty() ? clientNameText(client) : displayText(name, widestClientName);
 }
 
 QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken)

@@ -15,6 +15,8 @@ namespace lockscope {
 
 /// `billing-worker-1 (10.0.3.7:51234)`: the name first, or only the address.
 [[nodiscard]] QString clientNameText(const TracedClient& client);
+/// `billing-worker-1`: the address appears only if the client has no name.
+[[nodiscard]] QString shortClientName(const TracedClient& client);
 /// A traced holder together with what its token says, which may be empty.
 [[nodiscard]] QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken);
 /// The best name of the holder: from a trace, else from the client list or the token. Empty if there is none.

@@ -5,7 +5,7 @@
 #include "connections/suggestedcommand.h"
 
 // Translated plain text for problems. Keys and client names have their control characters escaped, and tokens appear
-// only as fingerprints. `now` is ProblemReport::takenAt.
+// only as fingerprints, except in ProblemRowText. `now` is ProblemReport::takenAt.
 
 namespace lockscope {
 
@@ -15,6 +15,17 @@ namespace lockscope {
 [[nodiscard]] QString problemSummary(const Problem& problem);
 /// The holder's name, if it is known, and whether the holder is alive. Empty if no one holder stands for the problem.
 [[nodiscard]] QString problemHolderText(const Problem& problem, SteadyTime now);
+
+/// A problem as the window and the terminal UI list it above the table. It can contain the start of a token, as the
+/// table does, so it is for the screen only.
+struct ProblemRowText {
+    QString headline; ///< `billing-worker-1 is alive, no handover for ≥ 14 m 05 s`
+    QString blocked; ///< `5 blocked`; empty if no client is known to wait
+    QString detail; ///< the locks and the holder, where the headline leaves them out; may be empty
+};
+/// Without `namesClients`, the texts contain no client names, addresses or tokens.
+[[nodiscard]] ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool namesClients = true);
+
 /// Further evidence, each item as complete sentences.
 [[nodiscard]] QStringList problemEvidence(const Problem& problem, SteadyTime now);
 /// One line for a diagnosis: the number of problems, or that none was found. It says "No problems" without

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockrecord.h"
+#include "locks/evidence/holdevidence.h"
 
 namespace lockscope {
 
@@ -14,6 +14,10 @@ namespace lockscope {
         last = std::max(last, record.extras->rhythm->lastBeat);
     if (record.extras->doubts && record.extras->doubts->isPolled())
         last = std::max(last, record.extras->doubts->lastPolled);
+    if (const HoldEvidence* evidence = record.extras->evidence.get()) {
+        const bool isPolled = evidence->waiterCount > 0 && evidence->doWaitersPoll;
+        last = std::max({ last, evidence->lastSign, isPolled ? evidence->waitersSeenAt : unknownTime });
+    }
     return last;
 }
 

@@ -32,10 +32,8 @@ LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
     m_copy->setToolTip(tr("Copy as"));
     m_copy->setPopupMode(QToolButton::InstantPopup);
     m_copy->setMenu(m_copyMenu);
-    if (isCompact) { // the buttons of several rows line up
-        m_release->setText(tr("Release %1…").arg(999));
-        m_release->setMinimumWidth(m_release->sizeHint().width());
-    }
+    if (isCompact)
+        setNarrow(false);
     connect(m_show, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Show); });
     connect(m_trace, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Trace); });
     connect(m_release, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Release); });
@@ -53,6 +51,17 @@ QToolButton* LockActionBar::addButton(const char* name, const QString& text, con
     button->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     layout()->addWidget(button);
     return button;
+}
+
+void LockActionBar::setNarrow(bool isNarrow)
+{
+    m_show->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    m_release->setToolButtonStyle(isNarrow ? Qt::ToolButtonTextOnly : Qt::ToolButtonTextBesideIcon);
+    // The buttons of several rows line up.
+    const QString text = m_release->text();
+    m_release->setText(tr("Release %1…").arg(isNarrow ? 99 : 999));
+    m_release->setMinimumWidth(m_release->sizeHint().width());
+    m_release->setText(text);
 }
 
 void LockActionBar::setSubject(const LockSubject& subject)

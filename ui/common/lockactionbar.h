@@ -20,6 +20,8 @@ public:
     /// `isCompact`: Trace and Copy as have no text.
     explicit LockActionBar(QWidget* parent, bool isCompact = false);
 
+    /// For a compact bar in a narrow window: only Release keeps its text.
+    void setNarrow(bool isNarrow);
     void setSubject(const LockSubject& subject);
     /// Copy as calls `commands` when its menu opens. Without this function, the menu offers only the keys.
     void setCommands(std::function<QList<Command>()> commands) { m_commands = std::move(commands); }

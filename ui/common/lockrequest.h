@@ -13,6 +13,7 @@ struct LockSubject {
         QByteArray key;
         qint32 database = 0;
         SharedLock hold {}; ///< as it was shown; null: whoever holds the lock now
+        QList<quint64> tracedTokens {}; ///< traceTokenId() of the holders that a trace saw; Release spares any other
     };
     QList<Lock> locks;
     QString filter {}; ///< instead of `locks`: all that match

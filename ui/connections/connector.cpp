@@ -28,7 +28,21 @@ void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
         choice.databases = wanted.databases;
 }
 
-/// By the same rule as Settings::environmentOf(): the database and the user make no difference.
+/// The current name while it is valid, or else that of a saved connection with the same URIs; empty if there is none.
+QString savedNameOf(const ConnectionChoice& choice, const SavedConnections& book)
+{
+    const QStringList uris = connectionOf(choice).uris();
+    QString found;
+    for (const SavedConnection& connection : book.connections) {
+        const QString name = choiceOf(connection).savedName;
+        if (name == choice.savedName)
+            return name;
+        if (found.isEmpty() && connection.uris() == uris)
+            found = name;
+    }
+    return found;
+}
+
 } // namespace
 
 Connector::Connector(DeploymentFactory factory, Settings& settings, Session& session, HeldLocks& held,
@@ -225,10 +239,14 @@ bool Connector::isSavedAsProduction(const ConnectionChoice& choice) const
     return saved && savedProductionFor(choice.masters(), *saved);
 }
 
-void Connector::protectIfSavedAsProduction()
+void Connector::followSavedConnections()
 {
     const Result<SavedConnections> saved = m_options.book.load();
-    if (m_choice.environment != Environment::Production && saved && savedProductionFor(m_choice.masters(), *saved))
+    if (!saved || m_choice.spec.endpoints.isEmpty())
+        return;
+    if (const QString name = savedNameOf(m_choice, *saved); std::exchange(m_choice.savedName, name) != name)
+        Q_EMIT renamed();
+    if (m_choice.environment != Environment::Production && savedProductionFor(m_choice.masters(), *saved))
         protect();
 }
 

@@ -45,13 +45,16 @@ public:
     void watchOnly(const QList<QByteArray>& matches);
     /// If `production` shares a server with this connection, reconnects as production at once and says so.
     void protectLike(const ConnectionChoice& production);
-    void protectIfSavedAsProduction(); ///< the same if a saved production connection shares a server with this one
+    /// After the saved connections have changed: takes the name under which this connection is saved now, and protects
+    /// the tab if a saved production connection shares a server with it.
+    void followSavedConnections();
     void protect(); ///< reconnects as production at once and says so
     void refuseLink(const QString& servers); ///< explains why a link to a Kubernetes target is not followed
     void showPasswordNote(const QString& note); ///< why the password is missing; empty: it is not
 
 Q_SIGNALS:
     void aboutToConnect();
+    void renamed(); ///< ConnectionChoice::savedName has changed without a new connection
     void failed(const lockscope::Error& error); ///< the deployment could not be made, or has given up
 
 private:

@@ -4,6 +4,7 @@
 #include "activity/activitycolumns.h"
 #include "activity/activitymodel.h"
 #include "assessment/assessmenttext.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -373,8 +374,12 @@ void LockDetailsPanel::refreshHabits(const LockRecord& lock, SteadyTime now)
 {
     m_rhythm->parentWidget()->setVisible(lock.hasDeadline() || lock.extras->rhythm);
     m_rhythm->show(lock, m_gone, now);
-    setLiveText(m_rhythmWords, rhythmText(lock, now));
-    QStringList evidence = evidenceTexts(lock, assess(lock, now), now);
+    // The summary has the time of the last renewal, which a trace may know better than the watch.
+    const Assessment verdict = assess(lock, now);
+    setLiveText(
+        m_rhythmWords, tr("The holder renews the lock about every %1.").arg(durationText(verdict.renewalInterval)));
+    m_rhythmWords->setVisible(verdict.renewalInterval.count() > 0);
+    QStringList evidence = evidenceTexts(lock, verdict, now);
     if (!lock.hasDeadline()) // the state explanation covers it
         evidence.removeAll(suspicionEvidence(lock, SuspicionKind::NoTtl, now));
     evidence.removeAll(QString());

@@ -8,6 +8,7 @@
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
+#include "common/widgets/formrow.h"
 #include "families/familyregistry.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/leasebar.h"
@@ -139,19 +140,14 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
         set(Idle, unknownFigure());
     else if (m_look && m_look->idleSeconds >= 0)
         set(Idle, durationText(std::chrono::floor<std::chrono::seconds>(now - lastClientAccess(record))));
-    if (gone)
-        set(Waiters, unknownFigure());
-    else if (record.extras->waiters >= 0 && !(m_look && m_look->waiters == record.extras->waiters))
-        set(Waiters, QLocale().toString(record.extras->waiters));
-    else if (m_look && m_look->exists)
-        set(Waiters, waitersText(*m_look));
+    // The summary has the verdict on the waiters. This row adds only the names in the library's queue.
+    showFormRow(m_form, m_values[Waiters], !gone && m_look && m_look->waiters > 0);
+    showFormRow(m_form, m_values[Connection], !record.extras->evidence || record.extras->evidence->holders.isEmpty());
     const QString node = status.nodeName(record.node);
     set(Place,
         record.extras->votes ? tr("db %1 on %2 masters").arg(record.database).arg(record.extras->votes->byNode.size())
                              : tr("db %1 on %2").arg(record.database).arg(node.isEmpty() ? unknownFigure() : node));
-    // Not setRowVisible(): Qt 6.4 lays out what it has just hidden.
-    m_form->labelForField(m_values[Votes])->setVisible(record.extras->votes != nullptr);
-    m_values[Votes]->setVisible(record.extras->votes != nullptr);
+    showFormRow(m_form, m_values[Votes], record.extras->votes != nullptr);
     set(Votes, record.extras->votes ? votesText(record, status, now, gone) : QString());
 }
 
@@ -162,7 +158,6 @@ void LockFacts::showLook(const std::optional<LockInspection>& inspection)
     set(Idle, unknownFigure());
     set(Fence, unknownFigure());
     set(Beside, unknownFigure());
-    set(Waiters, unknownFigure());
     m_look = inspection;
     if (!inspection)
         return;
@@ -181,8 +176,7 @@ void LockFacts::showLook(const std::optional<LockInspection>& inspection)
         set(Fence, QLocale().toString(*inspection->fence));
     if (!inspection->auxiliary.isEmpty())
         set(Beside, auxiliaryText(*inspection));
-    if (const QString waiters = waitersText(*inspection); !waiters.isEmpty())
-        set(Waiters, waiters);
+    set(Waiters, waitersText(*inspection));
 }
 
 void LockFacts::showLookError(const Error& error)

@@ -100,7 +100,6 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     connect(m_edit, &QLineEdit::returnPressed, this, &FilterBar::publish);
     connect(&m_debounce, &QTimer::timeout, this, &FilterBar::publish);
     new WordCompleter(m_edit, typedWords);
-    setFocusProxy(m_edit);
 }
 
 void FilterBar::setCounts(qsizetype shown, qsizetype total, Picture picture)
@@ -160,6 +159,8 @@ void FilterBar::setText(const QString& text)
     }
     publish();
 }
+
+QWidget* FilterBar::searchBox() const { return m_edit; }
 
 void FilterBar::focusSearch()
 {

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] QString text() const;
     void setText(const QString& text); ///< in force at once
     void focusSearch();
+    /// Not the bar's focus proxy: the bar would be a second Tab stop for the box, and Tab would circle between them.
+    [[nodiscard]] QWidget* searchBox() const;
     /// Shows a star button with this menu beside the box; once.
     void setViewsMenu(QMenu* menu);
     /// Places a button that acts on the filter right after the box, and takes ownership of it.

@@ -36,6 +36,8 @@ ArmDialog::ArmDialog(Deployment* deployment, QWidget* parent)
     updateButtons();
 }
 
+QString ArmDialog::reason() const { return m_reason->text().trimmed(); }
+
 void ArmDialog::build()
 {
     setWindowTitle(tr("Enable writes"));

@@ -22,6 +22,8 @@ public:
     /// Once the deployment is gone it can only be closed.
     ArmDialog(Deployment* deployment, QWidget* parent = nullptr);
 
+    [[nodiscard]] QString reason() const;
+
 private:
     void build();
     void arm();

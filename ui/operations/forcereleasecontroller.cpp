@@ -61,7 +61,7 @@ QString ForceReleaseController::refusal() const
     return {};
 }
 
-void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilter& filter)
+void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilter& filter, const QString& reason)
 {
     if (locks.isEmpty() || !refusal().isEmpty())
         return;
@@ -73,7 +73,9 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
     }
     m_selection = ReleaseSelection::ofRows(locks, m_session.status(), filter, SystemClock::instance().now());
     ++m_selectionNumber;
-    openBatch({});
+    ForceReleaseDialog::Entries entries;
+    entries.order.reason = reason.isEmpty() && locks.constFirst().key == m_draftKey ? m_draftReason : reason;
+    openBatch(entries);
 }
 
 void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry)
@@ -95,6 +97,10 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     if (geometry.isValid())
         m_dialog->setGeometry(geometry);
     listen(release, m_dialog);
+    connect(m_dialog, &QDialog::finished, this, [this, dialog = m_dialog.data()] {
+        m_draftKey = dialog->review().at(0).seen.key;
+        m_draftReason = dialog->review().finished() ? QString() : dialog->entries().order.reason;
+    });
     connect(m_dialog, &ForceReleaseDialog::nextBatchRequested, this, [this] {
         if (!refusal().isEmpty())
             return;

@@ -22,8 +22,8 @@ public:
     [[nodiscard]] QString refusal() const;
     /// The locks as on screen, tokens included. Does nothing for an empty list or when there is a refusal.
     /// Of a lock with several holders, those that `filter` matches are selected. An age condition in `filter` must be
-    /// proven.
-    void open(const QList<LockRecord>& locks, const LockFilter& filter = {});
+    /// proven. The dialog proposes `reason`.
+    void open(const QList<LockRecord>& locks, const LockFilter& filter = {}, const QString& reason = {});
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_dialog; }
 
 Q_SIGNALS:
@@ -46,6 +46,8 @@ private:
     QWidget* m_window;
     QPointer<ForceReleaseDialog> m_dialog;
     ReleaseSelection m_selection; ///< of the locks that open() was given, with the tokens that were on screen then
+    QByteArray m_draftKey; ///< the first key of the dialog that was last canceled before it sent anything
+    QString m_draftReason; ///< what had been typed there
     quint64 m_selectionNumber = 0;
     TakenOverLocks m_taken; // in this connection
     QString m_refusal;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaselist.h"
 
+#include "assessment/assessment.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
@@ -27,6 +28,7 @@ enum ReleaseColumn {
     ColumnCount
 };
 constexpr int maximumListedKey = 120;
+constexpr int maximumListedToken = 16;
 constexpr int minimumRows = 3;
 constexpr int maximumRows = 7;
 
@@ -86,7 +88,16 @@ QString candidateHolderText(const ReleaseCandidate& candidate)
             .arg(candidate.chosen->size())
             .arg(std::max(qsizetype(candidate.found.holders.size()), candidate.chosen->size()));
     const QString& owner = candidate.seen.extras->owner;
-    return owner.isEmpty() ? tokenFingerprint(candidate.seen.token) : owner;
+    return owner.isEmpty() ? displayText(candidate.seen.token, maximumListedToken) : owner;
+}
+
+/// One read finds only the waiters in the library's queue, so the verdict counts too.
+QString candidateWaitersText(const ReleaseCandidate& candidate, SteadyTime now)
+{
+    qint64 waiters = candidate.found.waiters;
+    if (candidate.look == ReleaseCandidate::Look::Same && candidate.seen.extras->evidence)
+        waiters = std::max<qint64>(waiters, assess(candidate.seen, now).waiters);
+    return waiters < 0 ? QString() : QString::number(waiters);
 }
 
 void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds validity)
@@ -100,8 +111,7 @@ void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds
     item->setText(DatabaseColumn, QString::number(candidate.seen.database));
     item->setText(HolderColumn, candidateHolderText(candidate));
     item->setText(CandidateLeftColumn, candidateLeftText(candidate, unconfirmedFor));
-    item->setText(
-        WaitingColumn, found.exists && found.waiters >= 0 && !isStale ? QString::number(found.waiters) : QString());
+    item->setText(WaitingColumn, found.exists && !isStale ? candidateWaitersText(candidate, now) : QString());
     item->setText(StateColumn, stateText(candidate, isStale));
     QStringList told;
     if (candidate.result) {
@@ -130,6 +140,7 @@ ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
     for (int column = DatabaseColumn; column < ColumnCount; ++column)
         header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
     setColumnHidden(DatabaseColumn, !review.at(0).namesDatabase);
+    hideColumn(WaitingColumn); // until a number is known
     for (qsizetype i = 0; i < review.count(); ++i)
         addTopLevelItem(new QTreeWidgetItem);
     show(review);
@@ -149,8 +160,11 @@ ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
 void ReleaseList::show(const ReleaseReview& review, Milliseconds validity)
 {
     const QSignalBlocker quiet(this);
-    for (qsizetype i = 0; i < review.count(); ++i)
+    for (qsizetype i = 0; i < review.count(); ++i) {
         fill(topLevelItem(int(i)), review.at(i), validity);
+        if (!topLevelItem(int(i))->text(WaitingColumn).isEmpty())
+            showColumn(WaitingColumn);
+    }
 }
 
 void ReleaseList::setBusy(bool busy)

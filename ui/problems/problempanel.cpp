@@ -8,10 +8,12 @@
 #include "common/style/icons.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/taborder.h"
 #include "problems/problemrow.h"
 #include "trace/traceconsent.h"
 
 #include <QBoxLayout>
+#include <QKeyEvent>
 #include <QToolButton>
 
 namespace lockscope {
@@ -21,8 +23,9 @@ namespace {
 constexpr qsizetype mostProblemRows = 4;
 constexpr qsizetype mostCompactProblemRows = 3;
 constexpr int roomForHolderLines = 560; // pixels
+constexpr QLatin1StringView firstProblemButton("showLocks");
 
-QToolButton* problemFooterButton(const char* name, QWidget* parent)
+QToolButton* problemStatusButton(const char* name, QWidget* parent)
 {
     auto* button = new QToolButton(parent);
     button->setObjectName(QString::fromLatin1(name));
@@ -39,6 +42,12 @@ bool needsTrace(const Problem& problem)
     });
 }
 
+bool shareALock(const Problem& one, const Problem& other)
+{
+    return one.database == other.database
+        && (one.keys.contains(other.keys.first()) || other.keys.contains(one.keys.first()));
+}
+
 } // namespace
 
 ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidget* parent)
@@ -48,26 +57,29 @@ ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidge
     , m_question(new QWidget(this))
     , m_consent(new TraceConsent(session.trace().flow(), m_question))
     , m_summary(new ElidedLabel(this))
-    , m_offer(problemFooterButton("diagnoseNow", this))
-    , m_next(problemFooterButton("moreProblems", this))
-    , m_suspects(problemFooterButton("otherSuspects", this))
-    , m_export(problemFooterButton("exportIncidentButton", this))
+    , m_offer(problemStatusButton("diagnoseNow", this))
+    , m_next(problemStatusButton("moreProblems", this))
+    , m_export(problemStatusButton("exportIncidentButton", this))
 {
     setAccessibleName(tr("Problems"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     for (qsizetype i = 0; i < mostProblemRows; ++i) {
         m_rows += new ProblemRow(m_target, this);
         m_column->addWidget(m_rows.constLast());
+        for (QToolButton* button : m_rows.constLast()->findChildren<QToolButton*>())
+            button->installEventFilter(this);
     }
     auto* question = new QVBoxLayout(m_question);
-    question->setContentsMargins(8, 4, 8, 0);
+    question->setContentsMargins(8, 0, 8, 4);
     question->addWidget(m_consent);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(m_column);
+    // The rows come last, so that a new problem does not move a button away from under the pointer.
+    layout->addLayout(buildStatusLine(exportAction));
     layout->addWidget(m_question);
-    layout->addLayout(buildFooter(exportAction));
+    layout->addLayout(m_column);
+    orderTabs(layout);
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &ProblemPanel::refresh);
     connect(&trace.flow(), &TraceFlow::changed, this, &ProblemPanel::startIfSafe, Qt::QueuedConnection);
@@ -78,7 +90,7 @@ ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidge
     refresh();
 }
 
-QLayout* ProblemPanel::buildFooter(QAction* exportAction)
+QLayout* ProblemPanel::buildStatusLine(QAction* exportAction)
 {
     m_summary->setObjectName(QStringLiteral("problemSummary"));
     m_summary->setMuted(true);
@@ -87,21 +99,19 @@ QLayout* ProblemPanel::buildFooter(QAction* exportAction)
     m_offer->setText(tr("Run MONITOR to diagnose"));
     m_offer->setToolTip(tr("Starts a trace now. MONITOR slows the server and shows Lockscope all commands. If the "
                            "safety check finds a risk, Lockscope asks first."));
-    m_suspects->setToolTip(tr("Show all possibly stuck locks in the table"));
     m_export->setDefaultAction(exportAction);
     connect(m_offer, &QToolButton::clicked, this, &ProblemPanel::diagnoseNow);
-    connect(m_suspects, &QToolButton::clicked, this, &ProblemPanel::suspectsWanted);
     connect(m_next, &QToolButton::clicked, this, [this] {
         m_first += std::ranges::count_if(m_rows, [](const QWidget* row) { return !row->isHidden(); });
         refresh();
     });
-    auto* footer = new QHBoxLayout;
-    footer->setContentsMargins(10, 3, 8, 0);
-    footer->setSpacing(4);
-    footer->addWidget(m_summary, 1);
-    for (QWidget* button : { m_offer, m_next, m_suspects, m_export })
-        footer->addWidget(button);
-    return footer;
+    auto* line = new QHBoxLayout;
+    line->setContentsMargins(10, 2, 8, 2);
+    line->setSpacing(4);
+    line->addWidget(m_summary, 1);
+    for (QWidget* button : { m_next, m_export, m_offer })
+        line->addWidget(button);
+    return line;
 }
 
 void ProblemPanel::setRoom(int height)
@@ -136,8 +146,9 @@ void ProblemPanel::startIfSafe()
 
 void ProblemPanel::focusFirstProblem()
 {
+    window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the style would not mark the focus
     if (m_rows.constFirst()->isVisible())
-        m_rows.constFirst()->setFocus(Qt::ShortcutFocusReason);
+        focusRow(0, firstProblemButton);
 }
 
 void ProblemPanel::refresh()
@@ -149,14 +160,16 @@ void ProblemPanel::refresh()
         m_isLatestTrace = isDiagnosing;
     const bool isAsking = isDiagnosing && step != TraceFlow::Step::Running && !m_hasConsent;
     const bool isCompact = m_room < roomForHolderLines;
-    m_question->setVisible(m_isLatestTrace && !m_hasConsent && (isDiagnosing || trace.flow().error()));
+    // During an outage, the banner already has the error.
+    const bool showsError = trace.flow().error() && trace.refusal().isEmpty();
+    m_question->setVisible(m_isLatestTrace && !m_hasConsent && (isDiagnosing || showsError));
     const auto total = qsizetype(trace.problems().diagnosis().problems.size());
     if (m_first >= total)
         m_first = 0;
     const qsizetype most = !isCompact ? mostProblemRows : isAsking ? 0 : mostCompactProblemRows;
     const qsizetype count = std::min(total - m_first, most);
     showRows(count, isCompact);
-    showFooter(count);
+    showStatusLine(count);
     // The problems are those of the present.
     setVisible(m_session.deployment() && !m_session.past());
 }
@@ -164,14 +177,53 @@ void ProblemPanel::refresh()
 void ProblemPanel::showRows(qsizetype count, bool isCompact)
 {
     const ProblemReport& report = m_session.trace().problems().diagnosis();
-    for (qsizetype i = 0; i < m_rows.size(); ++i) {
-        if (i < count)
-            m_rows.at(i)->showProblem(report.problems[size_t(m_first + i)], report.takenAt, isCompact);
-        m_rows.at(i)->setVisible(i < count);
+    const QWidget* focus = window()->focusWidget();
+    const qsizetype focused = rowOf(focus);
+    const Problem before = focused < 0 ? Problem() : m_rows.at(focused)->problem();
+    qsizetype successor = -1;
+    for (qsizetype i = 0; i < count; ++i) {
+        const Problem& problem = report.problems[size_t(m_first + i)];
+        m_rows.at(i)->showProblem(problem, report.takenAt, isCompact);
+        m_rows.at(i)->show();
+        if (focused >= 0 && (successor < 0 || i == focused) && shareALock(problem, before))
+            successor = i;
     }
+    // The focus follows its locks, so that Del never aims at a problem that has taken over the row.
+    if (focused >= 0 && successor < 0)
+        setFocus();
+    else if (successor != focused)
+        focusRow(successor, focus->objectName());
+    for (qsizetype i = count; i < m_rows.size(); ++i)
+        m_rows.at(i)->hide();
 }
 
-void ProblemPanel::showFooter(qsizetype shownProblems)
+qsizetype ProblemPanel::rowOf(const QWidget* widget) const
+{
+    const auto row = std::ranges::find_if(m_rows, [widget](const QWidget* one) { return one->isAncestorOf(widget); });
+    return row == m_rows.end() ? -1 : row - m_rows.begin();
+}
+
+void ProblemPanel::focusRow(qsizetype row, const QString& buttonName)
+{
+    auto* button = m_rows.at(row)->findChild<QWidget*>(buttonName);
+    (button && button->isEnabled() ? button : m_rows.at(row)->findChild<QWidget*>(firstProblemButton))
+        ->setFocus(Qt::TabFocusReason);
+}
+
+// A button would move the focus sideways on Up and Down.
+bool ProblemPanel::eventFilter(QObject* watched, QEvent* event)
+{
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Up && key != Qt::Key_Down)
+        return QWidget::eventFilter(watched, event);
+    const auto* button = static_cast<QWidget*>(watched);
+    const qsizetype next = rowOf(button) + (key == Qt::Key_Up ? -1 : 1);
+    if (next >= 0 && next < m_rows.size() && !m_rows.at(next)->isHidden())
+        focusRow(next, button->objectName());
+    return true;
+}
+
+void ProblemPanel::showStatusLine(qsizetype shownProblems)
 {
     const SessionTrace& trace = m_session.trace();
     const ProblemReport& report = trace.problems().diagnosis();
@@ -181,10 +233,14 @@ void ProblemPanel::showFooter(qsizetype shownProblems)
         if (spot.kind != BlindSpot::Kind::NotAssessed)
             limits += spot.message;
     }
+    const bool isDoubtful = !report.problems.empty() || report.otherSuspects > 0
+        || (report.lockCount > 0 && !report.coverage.isComplete());
     const bool offersTrace = trace.refusal().isEmpty() && trace.flow().step() == TraceFlow::Step::Idle
-        && (report.wasTraced ? std::ranges::any_of(report.problems, needsTrace) : !report.problems.empty());
-    const QString summary = diagnosisSummary(report);
-    if (offersTrace)
+        && (report.wasTraced ? std::ranges::any_of(report.problems, needsTrace) : isDoubtful);
+    QString summary = diagnosisSummary(report);
+    if (report.otherSuspects > 0)
+        summary += u' ' + tr("Other locks that are possibly stuck: %L1 (Ctrl+4).").arg(report.otherSuspects);
+    if (offersTrace && !report.problems.empty())
         m_summary->setText(tr("A trace of up to 45 s names holders and waiters, but slows the server."));
     else if (report.coverage.isComplete() || limits.isEmpty())
         m_summary->setText(summary);
@@ -194,8 +250,6 @@ void ProblemPanel::showFooter(qsizetype shownProblems)
     m_offer->setVisible(offersTrace);
     m_next->setText(tr("%Ln more", "problems", int(others)));
     m_next->setVisible(others > 0 && shownProblems > 0);
-    m_suspects->setText(tr("%Ln possibly stuck", "locks", int(report.otherSuspects)));
-    m_suspects->setVisible(report.otherSuspects > 0 && !offersTrace);
     m_export->setVisible(!report.problems.empty());
 }
 

@@ -32,15 +32,17 @@ public:
     void diagnoseNow();
     void focusFirstProblem();
 
-Q_SIGNALS:
-    void suspectsWanted(); ///< the table is to show the possibly stuck locks
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    [[nodiscard]] QLayout* buildFooter(QAction* exportAction);
+    [[nodiscard]] QLayout* buildStatusLine(QAction* exportAction);
     void startIfSafe();
     void refresh();
     void showRows(qsizetype count, bool isCompact);
-    void showFooter(qsizetype shownProblems);
+    [[nodiscard]] qsizetype rowOf(const QWidget* widget) const; ///< -1 if no row contains it
+    void focusRow(qsizetype row, const QString& buttonName); ///< or its first button, if that one is disabled
+    void showStatusLine(qsizetype shownProblems);
 
     const Session& m_session;
     CommandTarget m_target;
@@ -51,7 +53,6 @@ private:
     ElidedLabel* m_summary;
     QToolButton* m_offer;
     QToolButton* m_next;
-    QToolButton* m_suspects;
     QToolButton* m_export;
     qsizetype m_first = 0; // the index of the first problem on screen
     int m_room = QWIDGETSIZE_MAX;

@@ -12,11 +12,14 @@
 #include "operations/model/safetysettings.h"
 
 #include <QBoxLayout>
+#include <QLabel>
 #include <QPainter>
 
 namespace lockscope {
 
 namespace {
+
+constexpr int charactersWithBlockedCount = 130;
 
 /// Red is reserved for problems that block clients.
 Tone toneOfProblem(const Problem& problem)
@@ -43,6 +46,7 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     , m_kind(new Badge(this))
     , m_summary(new ElidedLabel(this))
     , m_holder(new ElidedLabel(this))
+    , m_blocked(new QLabel(this))
     , m_actions(new LockActionBar(this, true))
 {
     m_holder->setMuted(true);
@@ -68,33 +72,28 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     row->setSpacing(8);
     row->addLayout(kindColumn);
     row->addLayout(texts, 1);
+    row->addWidget(m_blocked);
     row->addWidget(m_actions);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    setFocusProxy(m_actions->findChild<QWidget*>(QStringLiteral("showLocks")));
 }
 
 void ProblemRow::showProblem(const Problem& problem, SteadyTime now, bool isCompact)
 {
     m_problem = problem;
     const bool hidesClients = Presentation::isOn();
-    if (hidesClients && m_problem.finding)
-        m_problem.finding->clients.clear();
     const Tone tone = toneOfProblem(problem);
     m_kind->setState(tone, toneIcon(tone), problemKindTitle(problem.kind));
-    // The clients of a deadlock say more than its keys, and a long line is cut at the end.
-    const bool namesClients = problem.kind == ProblemKind::Deadlock;
-    const QString subject = problemSubject(m_problem);
-    const QString summary = problemSummary(m_problem);
-    m_summary->setText(namesClients ? summary : tr("%1: %2", "locks and their problem").arg(subject, summary));
-    const QString holder = hidesClients ? QString() : problemHolderText(problem, now);
-    m_holder->setText(namesClients ? subject : holder);
-    m_holder->setHidden(isCompact || m_holder->text().isEmpty());
-    QStringList lines { subject, summary };
+    const ProblemRowText text = problemRowText(problem, now, !hidesClients);
+    m_summary->setText(text.headline);
+    m_blocked->setText(text.blocked);
+    m_holder->setText(text.detail);
+    m_holder->setHidden(isCompact || text.detail.isEmpty());
+    QStringList lines { text.headline, text.blocked, text.detail };
     if (!hidesClients)
-        lines << holder << problemEvidence(problem, now);
+        lines << problemEvidence(problem, now);
     lines.removeAll(QString());
     m_summary->setToolTip(plainTip(lines.join(u'\n')));
-    setAccessibleName(m_kind->text() + u'\n' + m_summary->text());
+    setAccessibleName(m_kind->text() + u'\n' + text.headline + u'\n' + text.blocked);
     m_actions->setAccessibleName(accessibleName());
     showSubject();
 }
@@ -111,6 +110,14 @@ void ProblemRow::showSubject()
     else if (m_problem.kind == ProblemKind::Misuse || m_problem.kind == ProblemKind::LeaseTooShort)
         subject.mostReleased = 0;
     m_actions->setSubject(subject);
+}
+
+// In a narrow window the headline needs the room, and the table has the number of waiters.
+void ProblemRow::resizeEvent(QResizeEvent*)
+{
+    const bool isNarrow = width() < fontMetrics().averageCharWidth() * charactersWithBlockedCount;
+    m_blocked->setHidden(isNarrow);
+    m_actions->setNarrow(isNarrow);
 }
 
 void ProblemRow::paintEvent(QPaintEvent*)

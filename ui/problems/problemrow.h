@@ -7,6 +7,8 @@
 
 #include <QWidget>
 
+class QLabel;
+
 namespace lockscope {
 
 class Badge;
@@ -25,6 +27,7 @@ public:
     [[nodiscard]] const Problem& problem() const { return m_problem; }
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
@@ -34,6 +37,7 @@ private:
     Badge* m_kind;
     ElidedLabel* m_summary;
     ElidedLabel* m_holder;
+    QLabel* m_blocked;
     LockActionBar* m_actions;
 };
 

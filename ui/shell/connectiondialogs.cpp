@@ -88,7 +88,7 @@ ConnectionsDialog* ConnectionDialogs::openSaved()
             [this](const ConnectionChoice& choice, const QString& note) { m_openTab()->connectNoted(choice, note); });
         connect(m_saved, &ConnectionsDialog::saved, this, [this] {
             for (DeploymentTab* tab : m_shell->findChildren<DeploymentTab*>())
-                tab->connector().protectIfSavedAsProduction();
+                tab->connector().followSavedConnections();
         });
         connect(m_saved, &ConnectionsDialog::otherRequested, this, [this] {
             m_saved->accept();

@@ -212,6 +212,7 @@ void ShellWindow::wireTab(DeploymentTab* tab)
     });
     connect(
         tab, &QWidget::windowTitleChanged, this, [this] { setWindowTitle(m_stack->currentWidget()->windowTitle()); });
+    connect(&tab->connector(), &Connector::renamed, this, &ShellWindow::storeTabs);
     connect(&tab->connector(), &Connector::aboutToConnect, this, [this, tab] {
         m_pending.remove(tab);
         if (const ConnectionChoice& choice = tab->connector().choice(); choice.environment == Environment::Production) {

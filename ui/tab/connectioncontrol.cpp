@@ -96,6 +96,7 @@ void ConnectionControl::wireSession()
         m_completeness->setUser(m_connector->choice().spec.user);
         m_credentials->hide();
     });
+    connect(m_connector, &Connector::renamed, this, &ConnectionControl::showTitle);
     connect(m_connector, &Connector::failed, this, &ConnectionControl::showFailure);
     connect(m_credentials, &CredentialsStrip::given, m_connector, &Connector::connectWithCredentials);
     const Session* session = &m_context.session;

@@ -214,7 +214,7 @@ void DeploymentTab::buildCentre()
     auto* content = new QVBoxLayout;
     content->addWidget(banners);
     content->addWidget(m_pages->stack(), 1);
-    m_pageBar = new PageBar(*m_registry, *m_pages, this);
+    m_pageBar = new PageBar(*m_registry, *m_pages, m_session->trace().flow(), this);
     auto* row = new QHBoxLayout;
     row->addWidget(m_pageBar);
     row->addLayout(content, 1);
@@ -243,8 +243,8 @@ void DeploymentTab::buildStatusBar()
 void DeploymentTab::orderFocus()
 {
     QList<QWidget*> stops = tabStops(layout());
-    stops.removeAll(filterBar()->focusProxy());
-    stops.insert(stops.indexOf(view()), filterBar()->focusProxy());
+    stops.removeAll(filterBar()->searchBox());
+    stops.insert(stops.indexOf(view()), filterBar()->searchBox());
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
     // A page that is created later joins the end of the chain, behind the status bar.
@@ -343,6 +343,7 @@ void DeploymentTab::wireSession()
         m_past->keeper().setServers(connector.choice().masters());
         m_table->setUser(connector.choice().spec.user);
     });
+    connect(&connector, &Connector::renamed, this, &DeploymentTab::updateSummary);
     connect(m_connection, &ConnectionControl::failed, this, &DeploymentTab::connectionFailed);
     connect(m_session, &Session::deploymentChanged, this, &DeploymentTab::followDeployment);
     connect(m_session, &Session::statusChanged, this, &DeploymentTab::updateSummary);

@@ -11,6 +11,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "operations/acquiredialog.h"
+#include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/holdingspanel.h"
@@ -85,12 +86,14 @@ void OperationControl::release(const QList<LockRecord>& locks)
     if (refusal.isEmpty())
         return m_forceRelease->open(locks);
     const bool canArm = m_context.registry.action(ActionId::ArmWrites)->isEnabled() && !m_context.session.past();
-    const auto* question = canArm ? qobject_cast<QDialog*>(m_context.pages.open(ActionId::ArmWrites)) : nullptr;
+    const auto* question = canArm ? qobject_cast<ArmDialog*>(m_context.pages.open(ActionId::ArmWrites)) : nullptr;
     if (!question)
         return m_context.notice.showMessage(Tone::Info, tr("Force-release is not available."), refusal);
     disconnect(m_afterArming);
-    m_afterArming = connect(
-        question, &QDialog::accepted, this, [this, locks] { m_forceRelease->open(locks); }, Qt::QueuedConnection);
+    m_afterArming = connect(question, &QDialog::accepted, this, [this, locks, question] {
+        const auto open = [this, locks, reason = question->reason()] { m_forceRelease->open(locks, {}, reason); };
+        QMetaObject::invokeMethod(this, open, Qt::QueuedConnection);
+    });
 }
 
 void OperationControl::wireUndo()

@@ -2,6 +2,7 @@
 #include "tab/pagebar.h"
 
 #include "common/style/icons.h"
+#include "deployment/traceflow.h"
 #include "tab/pagelist.h"
 
 #include <QAbstractButton>
@@ -121,7 +122,7 @@ private:
     Tone m_tone = Tone::Warning;
 };
 
-PageBar::PageBar(const ActionRegistry& registry, const PageList& pages, QWidget* parent)
+PageBar::PageBar(const ActionRegistry& registry, PageList& pages, const TraceFlow& trace, QWidget* parent)
     : QWidget(parent)
 {
     setAccessibleName(tr("Pages"));
@@ -140,7 +141,13 @@ PageBar::PageBar(const ActionRegistry& registry, const PageList& pages, QWidget*
         };
         followAction();
         connect(action, &QAction::changed, button, followAction);
-        connect(button, &QAbstractButton::clicked, action, &QAction::trigger);
+        connect(button, &QAbstractButton::clicked, action, [action, &pages, &trace, id = entry.id] {
+            // The action would propose a new trace, and its question would push the results out of view.
+            if (id == ActionId::Trace && trace.report())
+                pages.open(id);
+            else
+                action->trigger();
+        });
         connect(&pages, &PageList::currentChanged, button, [button, id = entry.id](ActionId page) {
             if (page == id)
                 button->setChecked(true);

@@ -10,13 +10,14 @@ namespace lockscope {
 
 class PageButton;
 class PageList;
+class TraceFlow;
 
 /// The list of pages at the left edge of a tab. Each button triggers its page's action, and is disabled with it.
 class PageBar final : public QWidget {
     Q_OBJECT
 public:
-    /// Both outlive every click.
-    PageBar(const ActionRegistry& registry, const PageList& pages, QWidget* parent);
+    /// All outlive every click.
+    PageBar(const ActionRegistry& registry, PageList& pages, const TraceFlow& trace, QWidget* parent);
 
     /// The number on the Alerts button; 0: none.
     void setAlertCount(qsizetype count, Tone tone);

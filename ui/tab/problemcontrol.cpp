@@ -11,7 +11,6 @@
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "deployment/incidenthistory.h"
-#include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
 #include "operations/model/safetysettings.h"
 #include "problems/problempanel.h"
@@ -59,8 +58,8 @@ ProblemControl::ProblemControl(const WindowContext& context, const Connector& co
         m_panel->focusFirstProblem();
     });
     on(ActionId::ExportIncident, &ProblemControl::askForFile);
-    connect(m_panel, &ProblemPanel::suspectsWanted, this,
-        [this] { m_table.filterBar()->setText(QStringLiteral("stuck:")); });
+    connect(&connector, &Connector::renamed, this,
+        [this] { m_panel->setCommandTarget(commandTarget(m_connector.choice())); });
     connect(&context.session, &Session::deploymentChanged, this, &ProblemControl::followDeployment);
     connect(&context.session, &Session::statusChanged, this, &ProblemControl::followStatus);
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &ProblemControl::followProblems);

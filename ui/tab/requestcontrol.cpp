@@ -4,6 +4,7 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "locks/evidence/tracereport.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
@@ -19,6 +20,18 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostRequestedLocks = 10'000; // as many as the user can select in the table
+
+/// Whether the lock has passed to another holder since the trace that `subject` comes from.
+bool hasUntracedHolder(const LockRecord& lock, const LockSubject& subject)
+{
+    return std::ranges::any_of(subject.locks, [&lock](const LockSubject::Lock& named) {
+        const auto isTraced
+            = [&named](const LockHolder& holder) { return named.tracedTokens.contains(traceTokenId(holder.token)); };
+        return !named.tracedTokens.isEmpty() && named.key == lock.key && named.database == lock.database
+            && !named.tracedTokens.contains(traceTokenId(lock.token))
+            && !(lock.extras->holders && std::ranges::any_of(*lock.extras->holders, isTraced));
+    });
+}
 
 } // namespace
 
@@ -77,11 +90,11 @@ QList<LockRecord> RequestControl::listedLocks(const LockSubject& subject) const
 void RequestControl::show(const LockSubject& subject)
 {
     m_context.pages.open(ActionId::FocusTable);
-    if (subject.locks.isEmpty())
-        return m_table.filterBar()->setText(subject.filter);
     const LockTableModel* model = m_table.model();
     QList<LockRecord> locks = listedLocks(subject);
     locks.removeIf([model](const LockRecord& lock) { return !model->record(lock.id); });
+    if (locks.isEmpty() && subject.locks.isEmpty())
+        return m_table.filterBar()->setText(subject.filter);
     if (locks.isEmpty())
         return m_guide.showKey({ subject.locks.constFirst().key }, subject.locks.constFirst().database);
     if (locks.size() > 1
@@ -113,7 +126,15 @@ void RequestControl::trace(const LockSubject& subject)
 
 void RequestControl::release(const LockSubject& subject)
 {
-    const QList<LockRecord> locks = listedLocks(subject).mid(0, subject.mostReleased);
+    QList<LockRecord> locks = listedLocks(subject);
+    const bool isTraced = !subject.locks.isEmpty() && !subject.locks.constFirst().tracedTokens.isEmpty();
+    if (isTraced && std::ranges::any_of(locks, [&subject](const LockRecord& lock) {
+            return hasUntracedHolder(lock, subject);
+        })) {
+        return m_context.notice.showMessage(Tone::Info, tr("The holder has changed since the trace."),
+            tr("Click Show to see the current holder, or run a new trace."));
+    }
+    locks = locks.mid(0, subject.mostReleased);
     if (locks.isEmpty())
         m_context.notice.showMessage(Tone::Info, tr("There is nothing to release: no such lock is listed now."));
     else

@@ -137,7 +137,7 @@ void TableControl::wireFilter()
 /// The details must not show a lock that the filter has just hidden: whoever types one key wants to read of that.
 void TableControl::selectFirstMatch()
 {
-    if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->focusProxy()->hasFocus())
+    if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->searchBox()->hasFocus())
         return;
     const LockRecord* first = m_model->recordAt(0);
     if (first && !m_model->isGhost(0) && m_model->rowOf(m_view->currentLock()) < 0)

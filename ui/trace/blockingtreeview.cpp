@@ -23,6 +23,8 @@ constexpr qsizetype mostBlockingWaiters = 50;
 constexpr int longestBlockingKey = 120;
 constexpr int blockingKeyRole = Qt::UserRole;
 constexpr int blockingDatabaseRole = Qt::UserRole + 1;
+constexpr int blockingTokensRole = Qt::UserRole + 2;
+constexpr int blockingFreeRole = Qt::UserRole + 3;
 
 QTreeWidgetItem* addBlockingRow(
     QTreeWidgetItem* above, const TracedLock& lock, const QString& role, const TracedClient* client)
@@ -30,6 +32,8 @@ QTreeWidgetItem* addBlockingRow(
     auto* item = new QTreeWidgetItem(above, { role });
     item->setData(BlockingTreeView::Role, blockingKeyRole, lock.key);
     item->setData(BlockingTreeView::Role, blockingDatabaseRole, lock.database);
+    item->setData(BlockingTreeView::Role, blockingTokensRole, QVariant::fromValue(lock.tokenIds));
+    item->setData(BlockingTreeView::Role, blockingFreeRole, lock.state == TracedLock::State::Free);
     item->setToolTip(BlockingTreeView::Role, plainTip(role));
     if (!client)
         return item;
@@ -66,7 +70,7 @@ BlockingTreeView::BlockingTreeView(QWidget* parent)
 {
     setAccessibleName(tr("Blocking tree"));
     setHeaderLabels(
-        { tr("Blocking tree"), tr("Address"), tr("Client name"), tr("Library"), tr("Activity"), tr("Certainty") });
+        { tr("Blocking tree"), tr("Client name"), tr("Address"), tr("Library"), tr("Activity"), tr("Certainty") });
     headerItem()->setToolTip(Activity, tr("Times are relative to the end of the trace."));
     setItemsExpandable(false);
     setUniformRowHeights(true);
@@ -82,7 +86,12 @@ LockSubject BlockingTreeView::currentLock() const
     const QVariant key = currentItem() ? currentItem()->data(Role, blockingKeyRole) : QVariant();
     if (!key.isValid())
         return {};
-    return { { { key.toByteArray(), currentItem()->data(Role, blockingDatabaseRole).toInt() } } };
+    LockSubject subject;
+    subject.locks.append({ key.toByteArray(), currentItem()->data(Role, blockingDatabaseRole).toInt(), {},
+        currentItem()->data(Role, blockingTokensRole).value<QList<quint64>>() });
+    if (currentItem()->data(Role, blockingFreeRole).toBool())
+        subject.mostReleased = 0; // any holder now is another one
+    return subject;
 }
 
 void BlockingTreeView::showReport(const TraceReport& report)

@@ -12,7 +12,7 @@ namespace lockscope {
 class BlockingTreeView final : public QTreeWidget {
     Q_OBJECT
 public:
-    enum Column : quint8 { Role, Client, Name, Library, Activity, Certainty };
+    enum Column : quint8 { Role, Name, Client, Library, Activity, Certainty };
 
     explicit BlockingTreeView(QWidget* parent);
     /// Keeps the scroll position and the current row.

@@ -81,7 +81,7 @@ void DeadlockGraph::paintNode(QPainter& painter, qsizetype node) const
 
     QStringList lines { displayText(step.waitsFor, longestGraphKey) };
     if (!isLock)
-        lines = QStringList { tracedAddressCell(step.client), tracedNameCell(step.client) };
+        lines = QStringList { tracedNameCell(step.client), tracedAddressCell(step.client) };
     lines.removeAll(QString());
     const int lineHeight = fontMetrics().height();
     QRectF line(box.left() + graphPadding + graphIconSize + 6, box.center().y() - qreal(lines.size()) * lineHeight / 2,

@@ -7,6 +7,8 @@
 #include "reports/tracetext.h"
 
 #include <QCheckBox>
+#include <QDialog>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
@@ -57,8 +59,8 @@ QLayout* TraceConsent::buildControls()
     m_durationLabel->setBuddy(m_duration);
     m_progress->setAccessibleName(tr("Progress of the trace"));
     // Enter in a dialog must not give consent.
-    m_start->setAutoDefault(false);
-    m_cancel->setAutoDefault(false);
+    for (QPushButton* button : { m_start, m_cancel })
+        button->setAutoDefault(!qobject_cast<QDialog*>(window()));
     auto* row = new QHBoxLayout;
     row->addWidget(m_durationLabel);
     row->addWidget(m_duration);
@@ -70,6 +72,14 @@ QLayout* TraceConsent::buildControls()
 }
 
 void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }
+
+void TraceConsent::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape && m_flow.step() != TraceFlow::Step::Running)
+        m_flow.cancel();
+    else
+        QWidget::keyPressEvent(event);
+}
 
 void TraceConsent::refresh()
 {
@@ -114,8 +124,10 @@ void TraceConsent::refresh()
     setVisible(step != Step::Idle || m_flow.error());
     if (!isPreparing)
         m_focusFrom = nullptr;
-    else if (isAsking && m_focusFrom && std::exchange(m_focusFrom, nullptr) == window()->focusWidget())
+    else if (isAsking && m_focusFrom && std::exchange(m_focusFrom, nullptr) == window()->focusWidget()) {
+        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the style would not mark the focus
         (m_start->isEnabled() ? static_cast<QWidget*>(m_start) : m_force)->setFocus(Qt::TabFocusReason);
+    }
 }
 
 void TraceConsent::refreshProgress()

@@ -24,6 +24,9 @@ public:
     /// Moves the focus to Start as soon as the question is complete, unless the user has moved the focus by then.
     void focusStartWhenReady();
 
+protected:
+    void keyPressEvent(QKeyEvent* event) override; ///< Esc declines the question
+
 private:
     [[nodiscard]] QLayout* buildControls();
     void refresh();

@@ -74,6 +74,10 @@ void TraceFindingCard::setField(QLabel* field, const QString& text)
 void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceReport& report)
 {
     m_tone = std::array { Tone::Info, Tone::Warning, Tone::Danger }[size_t(finding.severity)];
+    // As in the problem panel, red means that clients are blocked.
+    if (m_tone == Tone::Warning
+        && (finding.kind == TraceFinding::Kind::Blocking || finding.kind == TraceFinding::Kind::SilentHolder))
+        m_tone = Tone::Danger;
     m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
     setAccessibleName(m_heading->text());
     QStringList keys;
@@ -91,8 +95,11 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
     LockSubject subject;
     for (const TracedLock& lock : report.locks) {
         if (finding.keys.contains(lock.key))
-            subject.locks.append({ lock.key, lock.database });
+            subject.locks.append({ lock.key, lock.database, {}, lock.tokenIds });
     }
+    // As in the problem panel, a finding about the application's code is not fixed by a release.
+    if (finding.kind < TraceFinding::Kind::SilentHolder)
+        subject.mostReleased = 0;
     if (finding.kind == TraceFinding::Kind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
     m_actions->setSubject(subject);

@@ -269,6 +269,14 @@ void TracePage::showSummary(const TraceReport& report)
     QStringList details = report.notes;
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         details.prepend(coverage);
+    const auto isMissing = [&report](const Problem& problem) {
+        return std::ranges::none_of(report.findings, [&problem](const TraceFinding& finding) {
+            return finding.severity != TraceSeverity::Info && finding.keys.contains(problem.keys.first());
+        });
+    };
+    if (const auto others = std::ranges::count_if(m_trace.problems().diagnosis().problems, isMissing); others > 0)
+        details.prepend(
+            tr("The Locks page lists %n more problems that this trace does not show.", nullptr, int(others)));
     const bool isCutShort = std::ranges::any_of(report.coverage.blindSpots(), [&report](const BlindSpot& spot) {
         const bool isCancellation = spot.kind == BlindSpot::Kind::TraceStopped && report.stop == TraceStop::Cancelled;
         return spot.couldChangeAnswer && !isCancellation;

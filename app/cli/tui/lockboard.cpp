@@ -25,7 +25,7 @@ namespace {
 constexpr auto drawnSoon = 200ms;
 constexpr auto drawnAnyway = 1000ms;
 constexpr int statusLines = 3; // title, status, counts
-constexpr int mostProblemLines = 3;
+constexpr int mostProblemLines = 4;
 constexpr qint64 jumpMs = 10'000;
 constexpr int wheelRows = 3;
 
@@ -575,6 +575,8 @@ QStringList LockBoard::tableKeys() const
         Cli::tr("? help"), Cli::tr("q quit") };
     if (m_problemLines > 0)
         keys.insert(2, Cli::tr("p problems  d diagnose"));
+    else
+        keys.insert(4, Cli::tr("d diagnose"));
     if (m_undoable)
         keys.prepend(Cli::tr("u restore"));
     return keys;

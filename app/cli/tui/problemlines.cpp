@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 
 namespace lockscope::cli {
@@ -15,14 +16,18 @@ QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most)
         if (lines.size() == most)
             break;
         const QString kind = problemKindTitle(problem.kind);
-        const QStringList parts { fitted(kind, std::max(kindCells, cellWidth(kind))), problemSubject(problem),
-            problemSummary(problem) };
+        const ProblemRowText text = problemRowText(problem, report.takenAt);
+        QStringList parts { fitted(kind, std::max(kindCells, cellWidth(kind))), text.headline, text.blocked,
+            text.detail };
+        parts.removeAll(QString());
         const bool blocks = problem.kind == ProblemKind::Deadlock || problem.isContended;
         lines += { {}, parts.join(QStringLiteral("  ")),
             problem.severity == TraceSeverity::Info ? TextStyle::Plain
                 : blocks                            ? TextStyle::Bad
                                                     : TextStyle::Warning };
     }
+    if (const qsizetype others = qsizetype(report.problems.size()) - most; others > 0 && most > 0)
+        lines += { {}, Cli::tr("%n more problems (press p)", nullptr, int(others)), TextStyle::Warning };
     return lines;
 }
 

@@ -6,7 +6,7 @@
 
 namespace lockscope::cli {
 
-/// One line for each of the first `most` problems.
+/// One line for each of the first `most` problems, and one that counts the others.
 [[nodiscard]] QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most);
 
 } // namespace lockscope::cli

@@ -192,17 +192,19 @@ QString traceKindFix(TraceFinding::Kind kind)
 QString tracedClientText(const TracedClient& client)
 {
     constexpr int widest = 64;
-    QStringList details { displayText(client.host.toUtf8(), widest), displayText(client.name, widest),
-        displayText(client.library, widest) };
-    if (!client.thread.isEmpty())
-        details += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
-    details.removeAll(QString());
-    details.removeDuplicates();
+    QStringList names { displayText(client.host.toUtf8(), widest), displayText(client.name, widest) };
+    names.removeAll(QString());
+    names.removeDuplicates();
     // The socket path is the same for all clients, so it identifies none of them.
     const QString address = client.address.startsWith("unix:")
         ? QCoreApplication::translate("lockscope::Trace", "Unix socket client")
         : displayText(client.address, widest);
-    return details.isEmpty() ? address : QStringLiteral("%1 (%2)").arg(address, details.join(QStringLiteral(", ")));
+    QStringList parts { names.join(u'/'), address, displayText(client.library, widest) };
+    if (!client.thread.isEmpty())
+        parts += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
+    parts.removeAll(QString());
+    const QString first = parts.takeFirst();
+    return parts.isEmpty() ? first : QStringLiteral("%1 (%2)").arg(first, parts.join(QStringLiteral(", ")));
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/observation.h"
 #include "assessment/problemtext.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "support/assessedlocks.h"
 
@@ -44,6 +45,8 @@ private Q_SLOTS:
     void aMissingTtlAloneIsNoProblem();
     void aLibraryThatAlwaysRenewsIsExpectedTo();
     void pollingBlocksWithUnknownWaiters();
+    void aNewTraceKeepsThePolledVerdict();
+    void anUnnamedHolderIsShownByItsToken();
     void anUnconfirmedHolderIsNeverAlive();
     void aLeaderWithStandbysIsNoWarning();
     void ranksByBlockedClientsAndGroupsByCause();
@@ -142,6 +145,31 @@ void AssessmentTest::pollingBlocksWithUnknownWaiters()
     // A trace shows that the accesses come from a client that is not waiting.
     locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 0) }));
     QCOMPARE(locks.summary("lock:a"), u"none/unknown/0");
+}
+
+void AssessmentTest::aNewTraceKeepsThePolledVerdict()
+{
+    AssessedLocks locks;
+    setPolled(locks.put("lock:a", randomToken, 3'600'000), locks.clock.now());
+    locks.publish();
+    locks.clock.advance(16s);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 500, 2) }));
+    QCOMPARE(locks.verdict("lock:a").problem, ProblemKind::Blocking);
+}
+
+void AssessmentTest::anUnnamedHolderIsShownByItsToken()
+{
+    AssessedLocks locks;
+    setPolled(locks.put("lock:a", randomToken, 3'600'000), locks.clock.now());
+    locks.publish();
+    locks.clock.advance(16s);
+    locks.publish();
+    const Problem problem = locks.finder.diagnose(nullptr, locks.now()).problems.at(0);
+    const SteadyTime now = locks.clock.now();
+    QVERIFY(problemRowText(problem, now).detail.startsWith(u"Token 3f6c1b0e"));
+    QCOMPARE(problemRowText(problem, now, false).detail, QString());
+    // Reports leave the machine, so they have only the fingerprint.
+    QVERIFY(problemHolderText(problem, now).startsWith(QString(u"Token #" + tokenFingerprint(randomToken))));
 }
 
 void AssessmentTest::anUnconfirmedHolderIsNeverAlive()

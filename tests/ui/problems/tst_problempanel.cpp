@@ -4,10 +4,13 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/elidedlabel.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
+#include "operations/release/acttext.h"
+#include "operations/typedconfirmation.h"
 #include "past/historypage.h"
 #include "problems/problempanel.h"
 #include "problems/problemrow.h"
@@ -118,14 +121,20 @@ private Q_SLOTS:
     void diagnoseAsksBeforeItTraces();
     void oneClickExplainsAllThreeProblems();
     void rowsAndDetailsHaveTheSameVerdict();
+    void detailsAndNoteAgreeWithThePanel();
     void releaseNeedsWritesToBeEnabled();
     void eachReleaseOpensByClickAndByKeyboard();
+    void arrowKeysMoveBetweenProblems();
     void otherPagesHaveTheSameActions();
+    void traceShowsItsResultsFirst();
     void historyNamesTheHolder();
     void commandsAreCopiedAndTheIncidentIsExported();
     void presentationModeHidesClients();
     void nothingOverlaps();
     void aBatchNeedsItsConfirmation();
+    void theExportedTimelineHasReleasedLocks();
+    void theFocusFollowsItsProblem();
+    void anOldFindingSparesTheNextHolder();
     void aHealthyServerIsOneLine();
     void theDemoDiagnosesItself();
 
@@ -139,6 +148,8 @@ private:
     }
     /// The first key in the release dialog, which this closes; empty if none is open.
     [[nodiscard]] QByteArray takeDialogKey() const;
+    /// Exports the incident as Markdown; empty if that fails.
+    [[nodiscard]] QByteArray exportedIncident() const;
 
     std::unique_ptr<TraceFixture> m_server;
     std::unique_ptr<StagedIncident> m_incident;
@@ -180,6 +191,19 @@ QByteArray ProblemPanelTest::takeDialogKey() const
     return QTest::qWaitForWindowActive(m_fixture->shell.get()) ? key : QByteArray();
 }
 
+QByteArray ProblemPanelTest::exportedIncident() const
+{
+    QFile file(m_fixture->folder.filePath(u"incident.md"_s));
+    file.remove();
+    if (!m_fixture->click("exportIncidentButton"))
+        return {};
+    auto* chooser = m_fixture->shell->findChildren<QFileDialog*>().constLast();
+    Q_EMIT chooser->fileSelected(file.fileName());
+    chooser->close();
+    const bool isSaved = QTest::qWaitFor([&file] { return file.exists(); }, incidentPatience);
+    return isSaved && file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
 void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 {
     QTRY_VERIFY_WITH_TIMEOUT(row(ProblemKind::Abandoned), incidentPatience);
@@ -188,7 +212,13 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QCOMPARE(QApplication::focusWidget(), m_fixture->visible("startTrace"));
     keepPicture(*m_fixture->shell, u"problems-consent"_s);
-    QVERIFY(m_fixture->click("cancelTrace"));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+    QCOMPARE(flow().step(), TraceFlow::Step::Idle);
+    QTest::keyClick(m_tab->view(), Qt::Key_F7);
+    QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return); // Cancel
+    QCOMPARE(flow().step(), TraceFlow::Step::Idle);
     QCOMPARE(m_server->monitorCalls(), 0);
 }
 
@@ -197,15 +227,19 @@ void ProblemPanelTest::oneClickExplainsAllThreeProblems()
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("diagnoseNow"), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
+    QVERIFY(m_fixture->visible("diagnoseNow")->y() < row(ProblemKind::Abandoned)->y()); // new rows cannot move it
     QVERIFY(m_fixture->click("diagnoseNow"));
     QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
     QCOMPARE(m_server->monitorCalls(), 1);
     QTRY_VERIFY_WITH_TIMEOUT(
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
     const QString deadlock = namesIn(*row(ProblemKind::Deadlock));
-    QVERIFY2(deadlock.contains(u"transfer-a") && deadlock.contains(u"transfer-b"), qPrintable(deadlock));
+    QVERIFY2(deadlock.contains(QRegularExpression(u"transfer-[ab] and transfer-[ab] wait for each other"_s)),
+        qPrintable(deadlock));
+    QVERIFY2(deadlock.contains(u"2 blocked"), qPrintable(deadlock));
     const QString blocking = namesIn(*row(ProblemKind::Blocking));
-    QVERIFY2(blocking.contains(u"billing-worker-1") && blocking.contains(u"alive"), qPrintable(blocking));
+    QVERIFY2(blocking.contains(u"billing-worker-1 is alive, no handover") && blocking.contains(u"5 blocked"),
+        qPrintable(blocking));
     QCOMPARE(row(ProblemKind::Blocking)->problem().waiters, 5);
     QCOMPARE(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks);
     QVERIFY(
@@ -228,7 +262,36 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
     QVERIFY(m_fixture->visible<QLabel>("signsOfLife")->text().contains(u"is alive"));
     QTRY_COMPARE(m_tab->view()->selectedLocks().size(), 1);
-    keepPicture(*m_fixture->shell, u"lockscope-light"_s); // the README's picture
+    keepPicture(*m_fixture->shell, u"problems-diagnosed"_s);
+}
+
+void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
+{
+    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    actionIn(m_tab, "moreDetails")->setChecked(true);
+    QString details;
+    const auto isReadAndAlive = [this, &details] {
+        details = visibleText(*m_tab->details());
+        return details.contains(u"32 bytes") && details.contains(u"is alive");
+    };
+    QTRY_VERIFY2_WITH_TIMEOUT(isReadAndAlive(), qPrintable(details), incidentPatience);
+    actionIn(m_tab, "moreDetails")->setChecked(false);
+    QSet<QString> renewalAges;
+    for (const auto& age :
+        QRegularExpression(uR"(renewed[^.\n]*? ((?:less than )?[\d.]+ s) ago)"_s).globalMatch(details))
+        renewalAges += age.captured(1);
+    QVERIFY2(renewalAges.size() == 1 && !details.contains(u"most recently"), qPrintable(details));
+    QVERIFY2(
+        !details.contains(u"Waiters:") && !details.contains(u"does not identify a connection"), qPrintable(details));
+
+    QGuiApplication::clipboard()->clear();
+    m_fixture->action(ActionId::CopyNote)->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(!QGuiApplication::clipboard()->text().isEmpty(), incidentPatience);
+    const QString note = QGuiApplication::clipboard()->text();
+    for (const QStringView part : { u"**Connection:** `orders`", u"**Environment:** production",
+             u"**Held by:** `billing-worker-1", u"**Alive?**", u"5 waiting" })
+        QVERIFY2(note.contains(part), qPrintable(note));
+    QVERIFY2(!note.contains(u"does not identify a client"), qPrintable(note));
 }
 
 void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
@@ -241,6 +304,7 @@ void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     const QString preview = visibleText(*dialog());
     QVERIFY2(preview.contains(u"billing-worker-1") && preview.count(u"renewed the lock") == 1, qPrintable(preview));
+    QCOMPARE(dialog()->entries().order.reason, u"INC-1"_s);
     keepPicture(*dialog(), u"problems-release"_s);
     QCOMPARE(takeDialogKey(), "lock:billing:run");
 }
@@ -256,6 +320,24 @@ void ProblemPanelTest::eachReleaseOpensByClickAndByKeyboard()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
         QVERIFY(row(kind)->problem().keys.contains(takeDialogKey()));
     }
+}
+
+void ProblemPanelTest::arrowKeysMoveBetweenProblems()
+{
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_F7, Qt::ShiftModifier);
+    for (const Qt::Key key : { Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Up, Qt::Key_Down, Qt::Key_Delete })
+        QTest::keyClick(QApplication::focusWidget(), key);
+    QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
+}
+
+void ProblemPanelTest::traceShowsItsResultsFirst()
+{
+    QVERIFY(m_fixture->click("traceButton"));
+    QCOMPARE(m_tab->pages().current(), ActionId::Trace);
+    QCOMPARE(flow().step(), TraceFlow::Step::Idle);
+    const QString page = visibleText(*m_tab->pages().open(ActionId::Trace));
+    QVERIFY2(
+        page.contains(u"transfer-a (127.0.0.1:") && page.contains(u"The Locks page lists 1 more"), qPrintable(page));
 }
 
 void ProblemPanelTest::otherPagesHaveTheSameActions()
@@ -277,15 +359,28 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QTRY_VERIFY_WITH_TIMEOUT(actionIn(doctor, "releaseLocks"), incidentPatience);
     actionIn(doctor, "releaseLocks")->click();
     QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
+    actionIn(doctor, "showLocks")->click();
+    QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
+    QVERIFY(m_tab->details()->lock()->key.startsWith("lock:import:chunk:"));
 
     const QWidget* alerts = m_tab->pages().open(ActionId::ShowAlerts);
     QTRY_VERIFY_WITH_TIMEOUT(actionIn(alerts, "releaseLocks")->isEnabled(), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-alerts"_s);
     QVERIFY(!namesIn(*alerts).contains(u"lockscope-cli"));
-    QTest::keyClick(alerts->findChild<QWidget*>(u"notices"_s), Qt::Key_Delete);
-    QVERIFY(takeDialogKey().startsWith("lock:"));
+    auto* notices = alerts->findChild<QTreeWidget*>(u"notices"_s);
+    const auto select = [notices](const QString& cause) {
+        notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 1).value(0));
+        return notices->currentItem() != nullptr;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(select(u"deadlocked"_s), incidentPatience);
+    QTest::keyClick(notices, Qt::Key_Delete);
+    QVERIFY(dialog() && dialog()->review().count() == 1); // as in the panel
+    QVERIFY(takeDialogKey().startsWith("lock:account:"));
+    QTRY_VERIFY_WITH_TIMEOUT(select(u"30 locks have no TTL"_s), incidentPatience);
+    QCOMPARE(actionIn(alerts, "releaseLocks")->text(), u"Release 30…"_s);
     actionIn(alerts, "showLocks")->click();
-    QVERIFY(m_tab->view()->isVisible() && m_tab->view()->hasLiveSelection());
+    QVERIFY(m_tab->view()->isVisible());
+    QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
 }
 
 void ProblemPanelTest::historyNamesTheHolder()
@@ -310,15 +405,7 @@ void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
     copy->actions().constLast()->trigger();
     QCOMPARE(QGuiApplication::clipboard()->text().count(u"lockscope-cli force-release"), 3);
 
-    QVERIFY(m_fixture->click("exportIncidentButton"));
-    QFile file(m_fixture->folder.filePath(u"incident.md"_s));
-    auto* chooser = m_fixture->shell->findChild<QFileDialog*>();
-    QVERIFY(chooser);
-    Q_EMIT chooser->fileSelected(file.fileName());
-    chooser->close();
-    QTRY_VERIFY_WITH_TIMEOUT(file.exists(), incidentPatience);
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QByteArray text = file.readAll();
+    const QByteArray text = exportedIncident();
     QVERIFY2(
         text.contains("transfer-a") && text.contains("billing-worker-1") && text.contains("INC-1"), text.constData());
 }
@@ -353,6 +440,13 @@ void ProblemPanelTest::nothingOverlaps()
             QTRY_VERIFY2(overlapsIn(shell).isEmpty(), qPrintable(overlapsIn(shell).join(u'\n')));
             keepPicture(shell, u"problems-%1-%2"_s.arg(size.width()).arg(int(isAsking)));
             QCOMPARE(shell.size(), size);
+            // The clients' names must not be cut off.
+            for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking }) {
+                const auto* headline = row(kind) ? row(kind)->findChild<ElidedLabel*>() : nullptr;
+                QTRY_VERIFY(isAsking
+                    || headline->width()
+                        >= headline->fontMetrics().horizontalAdvance(headline->text().section(u',', 0, 0)));
+            }
             QVERIFY(isAsking
                 || m_tab->view()->viewport()->visibleRegion().boundingRect().height()
                     >= 2 * m_tab->view()->rowHeight(0));
@@ -375,6 +469,51 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     QVERIFY(dialog() && reason->text() == u"importer crashed");
     QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
     QCOMPARE(m_server->client.run({ "DBSIZE" }).number, stagedChunks + 3);
+    const auto* list = dialog()->findChild<QTreeWidget*>();
+    QVERIFY(list->headerItem()->text(4) == u"Waiting" && list->topLevelItem(0)->text(4) == u"0"); // as the trace saw
+    QTest::keyClick(reason, Qt::Key_Escape);
+    QVERIFY(!dialog());
+    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->click();
+    QCOMPARE(dialog()->entries().order.reason, u"importer crashed"_s);
+}
+
+void ProblemPanelTest::theExportedTimelineHasReleasedLocks()
+{
+    QVERIFY(ShellFixture::select(m_tab, "lock:import:chunk:7"));
+    m_fixture->action(ActionId::ForceRelease)->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
+    dialog()->findChild<QLineEdit*>()->setText(u"importer crashed"_s);
+    dialog()->findChild<TypedConfirmation*>()->setText(
+        confirmationFingerprint(dialog()->review().targets()).right(confirmationLength));
+    buttonIn(*dialog(), u"Force-release"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), incidentPatience);
+    QCOMPARE(takeDialogKey(), "lock:import:chunk:7");
+    QTRY_COMPARE_WITH_TIMEOUT(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks - 1, incidentPatience);
+    const QString text = QString::fromUtf8(exportedIncident());
+    QVERIFY2(text.section(u"## Timeline"_s, 1).section(u"## Actions"_s, 0, 0).contains(u"lock:import:chunk:7"),
+        qPrintable(text));
+}
+
+void ProblemPanelTest::theFocusFollowsItsProblem()
+{
+    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->setFocus();
+    m_incident.reset();
+    m_server->client.run({ "DEL", "lock:billing:run" });
+    QTRY_VERIFY_WITH_TIMEOUT(!row(ProblemKind::Blocking), incidentPatience);
+    QCOMPARE(QApplication::focusWidget(), actionIn(row(ProblemKind::Abandoned), "releaseLocks"));
+}
+
+void ProblemPanelTest::anOldFindingSparesTheNextHolder()
+{
+    m_server->client.run({ "SET", "lock:billing:run", QUuid::createUuid().toByteArray(QUuid::Id128), "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(m_tab, "lock:billing:run"), incidentPatience);
+    const QList<TraceFindingCard*> cards = m_tab->pages().open(ActionId::Trace)->findChildren<TraceFindingCard*>();
+    const auto card
+        = std::ranges::find_if(cards, [](const QWidget* one) { return one->accessibleName().startsWith(u"Blocking"); });
+    QVERIFY(card != cards.end());
+    actionIn(*card, "releaseLocks")->click();
+    QVERIFY(!dialog());
+    QVERIFY(visibleText(*m_tab).contains(u"The holder has changed since the trace."));
 }
 
 void ProblemPanelTest::aHealthyServerIsOneLine()
@@ -411,11 +550,17 @@ void ProblemPanelTest::theDemoDiagnosesItself()
             return !shown->isHidden() && shown->problem().kind == kind && namesIn(*shown).contains(text);
         });
     };
-    // The sandbox listens on a Unix socket, where MONITOR cannot tell clients apart, so it shows no client names.
-    QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"thread 41")
-            && says(ProblemKind::Blocking, u"lock:billing:run") && says(ProblemKind::Abandoned, u"12 locks"),
+    QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"transfer-a") && says(ProblemKind::Deadlock, u"transfer-b")
+            && says(ProblemKind::Blocking, u"billing-worker-1 is alive") && says(ProblemKind::Blocking, u"5 blocked")
+            && says(ProblemKind::Abandoned, u"12 locks of one process"),
         incidentPatience);
-    keepPicture(host.shell, u"problems-demo"_s);
+    if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
+        QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
+    keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
+
+    // The port that gave the clients their addresses is closed, and suggested commands need no password.
+    BlockingClient client(host.window.status().nodeName(0));
+    QVERIFY(client.run({ "INFO", "server" }).text.contains("tcp_port:0\r"));
     m_fixture->shell->show();
 }
 

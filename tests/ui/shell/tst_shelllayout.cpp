@@ -3,6 +3,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "past/timeline.h"
+#include "problems/problempanel.h"
 #include "tab/bannerarea.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -95,6 +96,7 @@ void ShellLayoutTest::tabFollowsTheLayout()
     QTRY_VERIFY(ShellFixture::select(tab, "migrations:lock"));
     fixture.action(ActionId::CopyLink)->trigger();
     QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
+    QTRY_VERIFY(fixture.visible("showLocks"));
     QWidget* first = fixture.visible("newTabButton");
     first->setFocus();
     QList<QWidget*> stops;
@@ -102,13 +104,15 @@ void ShellLayoutTest::tabFollowsTheLayout()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         stops += QApplication::focusWidget();
     } while (stops.last() != first && stops.size() < 80);
+    QCOMPARE(stops.last(), first); // Tab comes full circle
     const auto placeOf = [&stops](const QWidget* part) {
         return std::ranges::find_if(stops, [part](const QWidget* stop) { return part->isAncestorOf(stop); })
             - stops.begin();
     };
     QCOMPARE(stops.first()->property("text").toString(), u"Enable writes"_s);
     const QList<qsizetype> places { placeOf(fixture.visible("focusTableButton")),
-        placeOf(tab->findChild<BannerArea*>()), placeOf(tab->filterBar()->focusProxy()), placeOf(tab->view()),
+        placeOf(tab->findChild<BannerArea*>()), placeOf(tab->findChild<ProblemPanel*>()),
+        placeOf(fixture.visible("diagnoseTool")), placeOf(tab->filterBar()->searchBox()), placeOf(tab->view()),
         placeOf(tab->details()), placeOf(tab->statusBar()), stops.size() - 1 };
     QVERIFY2(std::ranges::is_sorted(places), qPrintable(QDebug::toString(places) + QDebug::toString(stops)));
 }
@@ -118,7 +122,7 @@ void ShellLayoutTest::aViewKeyShowsItsFilterAndCanBeUndone()
     const ShellFixture fixture;
     DeploymentTab* tab = fixture.openFake(u"orders"_s);
     QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
-    QTest::keyClicks(tab->filterBar()->focusProxy(), u"billing"_s);
+    QTest::keyClicks(tab->filterBar()->searchBox(), u"billing"_s);
     tab->pages().open(ActionId::ShowServer);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_1, Qt::ControlModifier);
     QCOMPARE(tab->filterBar()->text(), u"state:no_ttl"_s);

@@ -8,6 +8,8 @@
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "connections/completenessstrip.h"
+#include "connections/connectioneditor.h"
+#include "connections/connectionsdialog.h"
 #include "connections/connector.h"
 #include "locktable/lockcolumns.h"
 #include "operations/acquiredialog.h"
@@ -55,6 +57,8 @@ private Q_SLOTS:
     void aStartWithoutTargetProbesTheLocalServer();
     void preferencesDoNotInterruptTheRecording();
     void productionProtectsTabsThatAreAlreadyOpen();
+    void aSavedTabTakesItsName();
+    void aTypedUriReplacesTheDefault();
     void theAuditPageListsItsOwnDeployment();
     void aDeadServerShowsNoCurrentFigures();
 
@@ -400,6 +404,39 @@ void TabsTest::productionProtectsTabsThatAreAlreadyOpen()
     }));
     keepPicture(*m_fixture->shell, QStringLiteral("shell-protected-tab"));
     QCOMPARE(m_secondTab->deployment()->writeAccess().environment, Environment::Unspecified);
+}
+
+void TabsTest::aSavedTabTakesItsName()
+{
+    DeploymentTab* tab = m_fixture->shell->openAddress({ m_first->tcpSpec() });
+    const DeploymentTab* other = m_fixture->shell->openAddress({ m_second->tcpSpec() });
+    m_fixture->shell->setCurrentTab(tab);
+    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, patience);
+    m_fixture->action(ActionId::SaveConnection)->trigger();
+    auto* editor = m_fixture->shell->findChild<ConnectionEditor*>();
+    QVERIFY(editor);
+    editor->findChild<QLineEdit*>(QStringLiteral("name"))->setText(QStringLiteral("shop"));
+    auto* environment = editor->findChild<QComboBox*>(QStringLiteral("environment"));
+    environment->setCurrentIndex(environment->findData(int(Environment::Production)));
+    buttonIn(*editor, QStringLiteral("Save"))->click();
+    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().name, QStringLiteral("shop"), patience);
+    QCOMPARE(tab->summary().environment, Environment::Production);
+    QVERIFY(tab->windowTitle().contains(u"shop"));
+    QVERIFY(other->connector().choice().savedName.isEmpty());
+}
+
+void TabsTest::aTypedUriReplacesTheDefault()
+{
+    m_fixture->action(ActionId::Connections)->trigger();
+    buttonIn(*m_fixture->shell->findChild<ConnectionsDialog*>(), QStringLiteral("New"))->click();
+    const auto* editor = m_fixture->shell->findChild<ConnectionEditor*>();
+    const QString uri = m_first->tcpSpec().redactedUri();
+    QTest::keyClicks(editor->focusWidget(), uri);
+    QCOMPARE(editor->findChild<QLineEdit*>(QStringLiteral("uri"))->text(), uri);
+    QTest::keyClick(editor->focusWidget(), Qt::Key_Escape);
+    QVERIFY(editor->isVisible());
+    QTest::keyClick(editor->focusWidget(), Qt::Key_Escape);
+    QVERIFY(!editor->isVisible());
 }
 
 void TabsTest::theAuditPageListsItsOwnDeployment()

@@ -276,8 +276,8 @@ void DeploymentTabTest::detailsFollowTheFilter()
     QTRY_VERIFY(fixture.select("lock:first"));
     fixture.window.activateWindow();
     fixture.window.filterBar()->focusSearch();
-    QTRY_VERIFY(fixture.window.filterBar()->focusProxy()->hasFocus());
-    QTest::keyClicks(fixture.window.filterBar()->focusProxy(), QStringLiteral("second"));
+    QTRY_VERIFY(fixture.window.filterBar()->searchBox()->hasFocus());
+    QTest::keyClicks(fixture.window.filterBar()->searchBox(), QStringLiteral("second"));
     QTRY_COMPARE(fixture.window.details()->lock()->key, QByteArray("lock:second"));
     QVERIFY(fixture.window.view()->hasLiveSelection());
 }

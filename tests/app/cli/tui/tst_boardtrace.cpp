@@ -50,6 +50,7 @@ private Q_SLOTS:
     void needsConsentAndForce();
     void showsResultsWhileTheTokenHolds();
     void diagnosesAndListsProblems();
+    void diagnosesTheDemoLikeTheWindow();
     void disconnectsBeforeSuspending();
 };
 
@@ -74,7 +75,7 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     TracedBoard board;
     const QString holder = board.lock.holder.address();
     QVERIFY2(board.startLongTrace(), qPrintable(board.terminal.picture().text()));
-    QVERIFY(board.terminal.waitForScreen(u"holder " + holder + u" (billing)"));
+    QVERIFY(board.terminal.waitForScreen(u"holder billing (" + holder + u')'));
     QVERIFY(board.terminal.waitForScreen(u"waiter " + board.lock.waiter.address()));
     QVERIFY(board.shows("Contention") && board.shows("Tracing:"));
     QVERIFY(board.press("\x1b", "t trace again"));
@@ -98,11 +99,33 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY(board.shows("lock:invoices") && board.press("d", "y start"));
     QCOMPARE(board.fixture.monitorCalls(), 0);
     QVERIFY(board.press("y", "DIAGNOSING"));
-    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("1 client waiting, no handover"); }, 60'000),
+    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive, no handover"); }, 60'000),
         qPrintable(board.terminal.picture().text()));
-    QVERIFY(board.shows("blocking"));
+    QVERIFY(board.shows("blocking") && board.shows("1 blocked"));
     QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
     QCOMPARE(board.quit(), 0);
+}
+
+void BoardTraceTest::diagnosesTheDemoLikeTheWindow()
+{
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    PseudoTerminal terminal(100, 30);
+    const std::unique_ptr<QProcess> process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+        { QStringLiteral("watch"), QStringLiteral("--uri"), QStringLiteral("sandbox:?workload=demo") },
+        cli.environment());
+    QVERIFY(terminal.waitForScreen(QStringLiteral("d diagnose"))
+        && terminal.waitForScreen(QStringLiteral("lock:import:chunk")));
+    terminal.type("d");
+    QVERIFY(terminal.waitForScreen(QStringLiteral("y start")));
+    terminal.type("y");
+    for (const char* line : { "wait for each other  2 blocked", "Blocking    billing-worker-1 is alive",
+             "Abandoned   12 locks of one process" }) {
+        QVERIFY2(QTest::qWaitFor([&] { return terminal.waitForScreen(QString::fromLatin1(line)); }, 60'000),
+            qPrintable(terminal.picture().text()));
+    }
+    terminal.type("q");
+    QCOMPARE(CliFixture::finish(*process).status, 0);
 }
 
 void BoardTraceTest::disconnectsBeforeSuspending()
