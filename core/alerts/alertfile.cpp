@@ -33,7 +33,7 @@ QString asTyped(QString line)
         { 0xFF1D, "=" }, { 0xFF1E, ">" } } };
     for (const auto& [sign, plain] : signs)
         line.replace(QChar(sign), QLatin1StringView(plain));
-    return line.trimmed();
+    return line;
 }
 
 /// Program and arguments: quotes of both kinds hold blanks together, and a backslash stands before a quote that is one.
@@ -80,16 +80,17 @@ public:
 private:
     enum class Section : quint8 { None, Rule, Hook, Skipped };
 
-    void readLine(const QString& line);
+    void readLine(const QString& text);
     void beginSection(const QString& line);
     void endSection();
     void keepOwnRuleOfLaterName();
-    void readEntry(const QString& line);
+    void readEntry(const ConfLine<QStringView>& line);
     void readRule(const QString& key, const QString& value);
     void readHook(const QString& key, const QString& value);
     void readFilter(const QString& value);
     void readCondition(const QString& value);
     void readStates(const QString& value);
+    void readSwitch(const QString& key, const QString& value, bool& isOn);
     void readTime(const QString& value, Milliseconds& time);
     void readSeverity(const QString& value, AlertSeverity& severity);
     void addUnknown(const QString& key, const QStringList& known);
@@ -122,18 +123,16 @@ AlertFileContents AlertFileParser::parse(const QByteArray& text)
             readLine(asTyped(QString::fromUtf8(line)));
     }
     endSection();
-    std::stable_sort(m_contents.faults.begin(), m_contents.faults.end(),
-        [](const AlertFileFault& one, const AlertFileFault& other) { return one.line < other.line; });
+    sortByLine(m_contents.faults);
     return std::move(m_contents);
 }
 
-void AlertFileParser::readLine(const QString& line)
+void AlertFileParser::readLine(const QString& text)
 {
-    if (line.isEmpty() || line.startsWith(QLatin1Char('#')) || line.startsWith(QLatin1Char(';')))
-        return;
-    if (line.startsWith(QLatin1Char('[')))
-        beginSection(line);
-    else
+    const ConfLine<QStringView> line = readConfLine(text);
+    if (line.kind == ConfLineKind::Header)
+        beginSection(line.text.toString());
+    else if (line.kind == ConfLineKind::Entry || line.kind == ConfLineKind::Malformed)
         readEntry(line);
 }
 
@@ -223,17 +222,16 @@ void AlertFileParser::endSection()
         fault(AlertText::tr("more than %1 rules").arg(maximumAlertRules), m_sectionLine);
 }
 
-void AlertFileParser::readEntry(const QString& line)
+void AlertFileParser::readEntry(const ConfLine<QStringView>& line)
 {
     if (m_section == Section::Skipped)
         return;
-    const qsizetype equals = line.indexOf(QLatin1Char('='));
-    if (equals <= 0)
+    if (line.kind == ConfLineKind::Malformed)
         return fault(AlertText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (m_section == Section::None)
         return fault(AlertText::tr("this line is outside any section; add a header such as [rule NAME] above it"));
-    const QString key = line.left(equals).trimmed().toLower();
-    const QByteArray written = line.mid(equals + 1).trimmed().toUtf8();
+    const QString key = line.key.toString().toLower();
+    const QByteArray written = line.value.toUtf8();
     const QByteArrayView plain = withoutComment(written);
     // The quotes of a command belong to its words.
     const QString value = QString::fromUtf8(m_section == Section::Hook ? plain : withoutQuotes(plain)).trimmed();
@@ -253,58 +251,54 @@ void AlertFileParser::readRule(const QString& key, const QString& value)
     static const QStringList known { QStringLiteral("filter"), QStringLiteral("condition"), QStringLiteral("for"),
         QStringLiteral("keep"), QStringLiteral("severity"), QStringLiteral("about"), QStringLiteral("enabled"),
         QStringLiteral("trace") };
-    switch (known.indexOf(key)) {
-    case 0:
-        return readFilter(value);
-    case 1:
-        return readCondition(value);
-    case 2:
-        return readTime(value, m_rule.wait);
-    case 3:
-        return readTime(value, m_rule.keep);
-    case 4:
-        return readSeverity(value, m_rule.severity);
-    case 5:
+    if (key == u"filter")
+        readFilter(value);
+    else if (key == u"condition")
+        readCondition(value);
+    else if (key == u"for")
+        readTime(value, m_rule.wait);
+    else if (key == u"keep")
+        readTime(value, m_rule.keep);
+    else if (key == u"severity")
+        readSeverity(value, m_rule.severity);
+    else if (key == u"about")
         m_rule.about = value;
-        return;
-    case 6:
-    case 7: {
-        const QString word = value.toLower();
-        const bool isYes = word == QLatin1StringView("yes") || word == QLatin1StringView("true");
-        (key == u"trace" ? m_rule.traces : m_rule.isOn) = isYes;
-        if (!isYes && word != QLatin1StringView("no") && word != QLatin1StringView("false"))
-            fault(AlertText::tr("'%1' must be yes or no").arg(key));
-        return;
-    }
-    default:
-        return addUnknown(key, known);
-    }
+    else if (key == u"enabled")
+        readSwitch(key, value, m_rule.isOn);
+    else if (key == u"trace")
+        readSwitch(key, value, m_rule.traces);
+    else
+        addUnknown(key, known);
+}
+
+void AlertFileParser::readSwitch(const QString& key, const QString& value, bool& isOn)
+{
+    const QString word = value.toLower();
+    isOn = word == u"yes" || word == u"true";
+    if (!isOn && word != u"no" && word != u"false")
+        fault(AlertText::tr("'%1' must be yes or no").arg(key));
 }
 
 void AlertFileParser::readHook(const QString& key, const QString& value)
 {
     static const QStringList known { QStringLiteral("command"), QStringLiteral("limit"), QStringLiteral("states"),
         QStringLiteral("severity"), QStringLiteral("repeat") };
-    switch (known.indexOf(key)) {
-    case 0:
+    if (key == u"command") {
         m_hook.command = wordsOfCommand(value);
-        return;
-    case 1:
+    } else if (key == u"limit") {
         readTime(value, m_hook.limit);
         if (m_hook.limit < 1s || m_hook.limit > 1h)
             fault(AlertText::tr("'limit' must be a duration from 1s to 1h"));
-        return;
-    case 2:
-        return readStates(value);
-    case 3:
-        return readSeverity(value, m_hook.severity);
-    case 4:
+    } else if (key == u"states") {
+        readStates(value);
+    } else if (key == u"severity") {
+        readSeverity(value, m_hook.severity);
+    } else if (key == u"repeat") {
         readTime(value, m_hook.repeat);
         if (m_hook.repeat > 0s && m_hook.repeat < 1s)
             fault(AlertText::tr("'repeat' must be 0 or at least 1s"));
-        return;
-    default:
-        return addUnknown(key, known);
+    } else {
+        addUnknown(key, known);
     }
 }
 
@@ -400,11 +394,6 @@ void AlertFileParser::readSeverity(const QString& value, AlertSeverity& severity
 } // namespace
 
 AlertFileContents parseAlertFile(const QByteArray& text) { return AlertFileParser().parse(plainText(text)); }
-
-QString faultText(const AlertFileFault& fault, const QString& fileName)
-{
-    return fileName + QLatin1Char(':') + QString::number(fault.line) + QStringLiteral(": ") + fault.message;
-}
 
 // Each line that begins with "#" and no blank is an example: taking the "#" away makes it work (a test does).
 QByteArray alertFileTemplate()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/notice.h"
+#include "base/config/confreader.h"
 #include "table/lockfilter.h"
 
 namespace lockscope {
@@ -61,10 +62,7 @@ struct AlertHook {
     friend bool operator==(const AlertHook&, const AlertHook&) = default;
 };
 
-struct AlertFileFault {
-    int line = 0; ///< from 1
-    QString message; ///< for people, without file and line
-};
+using AlertFileFault = ConfFault;
 
 /// What a rules file says, with the shipped rules. Only one without faults may be used.
 struct AlertFileContents {
@@ -85,8 +83,6 @@ inline constexpr int maximumAlertRules = 204; ///< the shipped ones included
 /// Reads the text of a rules file (format: docs/alerts.md), as any editor or word processor saves it. Never fails:
 /// faults are in the result.
 [[nodiscard]] AlertFileContents parseAlertFile(const QByteArray& text);
-/// `alerts.conf:12: …`
-[[nodiscard]] QString faultText(const AlertFileFault& fault, const QString& fileName);
 /// What a new file begins with: everything explained, all of it commented out.
 [[nodiscard]] QByteArray alertFileTemplate();
 

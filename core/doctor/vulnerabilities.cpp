@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/vulnerabilities.h"
 
+#include "base/config/confreader.h"
 #include "redis/link/servertraits.h"
 
 #include <QFile>
@@ -76,18 +77,15 @@ QByteArray versionText(const ServerVersion& version)
 std::optional<VulnerabilityList> parseVulnerabilities(const QByteArray& text)
 {
     VulnerabilityList list;
-    for (const QByteArray& written : text.split('\n')) {
-        const QByteArray line = written.trimmed();
-        const qsizetype equals = line.indexOf('=');
-        const QByteArray key = line.left(equals).trimmed();
-        const QByteArray value = line.mid(equals + 1).trimmed();
-        if (line.isEmpty() || line.startsWith('#'))
+    for (const ConfLine<QByteArrayView>& line : readConfLines(text)) {
+        const QByteArray key = line.key.toByteArray();
+        if (line.text.startsWith('#')) // this format has no comments that begin with a semicolon
             continue;
-        if (line.startsWith('[') && line.endsWith(']'))
-            list.entries.append({ line.sliced(1, line.size() - 2), {}, {} });
+        if (line.kind == ConfLineKind::Header && line.text.endsWith(']'))
+            list.entries.append({ line.text.sliced(1, line.text.size() - 2).toByteArray(), {}, {} });
         else if (list.entries.isEmpty() && key == "as-of")
-            list.asOf = value;
-        else if (list.entries.isEmpty() || equals < 0 || !readEntry(list.entries.last(), key, value))
+            list.asOf = line.value.toByteArray();
+        else if (list.entries.isEmpty() || !readEntry(list.entries.last(), key, line.value.toByteArray()))
             return {};
     }
     return list;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rulestext.h"
 
+#include "base/config/confreader.h"
 #include "base/config/conftext.h"
 
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -26,15 +29,14 @@ struct RuleEntry {
 
 RuleEntry parseRuleEntry(const QString& line)
 {
-    // The parser also accepts the full-width equals sign.
-    static const QRegularExpression form(QStringLiteral(R"(^(\s*([^\s#;=\x{FF1D}]+)\s*[=\x{FF1D}]\s*)(.*?)\s*$)"),
-        QRegularExpression::UseUnicodePropertiesOption);
-    const QRegularExpressionMatch match = form.match(line);
-    if (!match.hasMatch())
+    const ConfLine<QStringView> entry = readConfLine(line);
+    const auto endsKey = [](QChar c) { return c.isSpace() || c == u'#' || c == u';'; };
+    if (entry.kind != ConfLineKind::Entry || std::any_of(entry.key.begin(), entry.key.end(), endsKey))
         return {};
-    const QByteArray written = match.captured(3).toUtf8();
+    const QByteArray written = entry.value.toUtf8();
     const QByteArrayView plain = withoutComment(written);
-    return { match.captured(2).toLower(), match.captured(1), QString::fromUtf8(withoutQuotes(plain)).trimmed(),
+    const QString start = entry.value.isEmpty() ? line : line.first(entry.value.data() - line.data());
+    return { entry.key.toString().toLower(), start, QString::fromUtf8(withoutQuotes(plain)).trimmed(),
         QString::fromUtf8(written.mid(plain.size())) };
 }
 
@@ -51,8 +53,6 @@ QString ruleEntryLine(const RuleEntry& entry)
     }
     return line;
 }
-
-bool isRuleComment(const QString& trimmed) { return trimmed.startsWith(u'#') || trimmed.startsWith(u';'); }
 
 } // namespace
 
@@ -75,12 +75,12 @@ RulesText::Section RulesText::section(const QString& rule) const
 {
     Section found;
     for (qsizetype i = 0; i < m_lines.size(); ++i) {
-        const QString line = m_lines[i].trimmed();
-        if (line.startsWith(u'[') && found.header >= 0)
+        const ConfLine<QStringView> line = readConfLine(m_lines[i]);
+        if (line.kind == ConfLineKind::Header && found.header >= 0)
             break;
-        if (line.startsWith(u'[') && matchRuleHeader(line).captured(1) == rule)
+        if (line.kind == ConfLineKind::Header && matchRuleHeader(line.text.toString()).captured(1) == rule)
             found.header = i;
-        if (found.header >= 0 && !line.isEmpty() && !isRuleComment(line))
+        if (found.header >= 0 && line.kind != ConfLineKind::Blank && line.kind != ConfLineKind::Comment)
             found.end = i + 1;
     }
     return found;
@@ -136,7 +136,7 @@ void RulesText::remove(const QString& rule)
 {
     const Section within = section(rule);
     for (qsizetype i = within.end - 1; i >= within.header && i >= 0; --i) {
-        if (!isRuleComment(m_lines[i].trimmed()))
+        if (readConfLine(m_lines[i]).kind != ConfLineKind::Comment)
             removeLine(i);
     }
 }

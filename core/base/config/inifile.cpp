@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/config/inifile.h"
 
+#include "base/config/confreader.h"
 #include "base/text/letters.h"
 
 #include <algorithm>
@@ -138,14 +139,13 @@ void IniFile::read()
 {
     m_entries.clear();
     QString section;
-    for (qsizetype i = 0; i < m_lines.size(); ++i) {
-        const QByteArray line = m_lines[i].trimmed();
-        const qsizetype equals = line.indexOf('=');
-        if (line.startsWith('[') && line.contains(']'))
-            section = QString::fromUtf8(line.sliced(1, line.indexOf(']') - 1)).trimmed() + u'/';
-        else if (!line.startsWith(';') && !line.startsWith('#') && equals > 0)
-            m_entries.append({ section + QString::fromUtf8(line.first(equals)).trimmed(),
-                line.sliced(equals + 1).trimmed(), int(i) + 1 });
+    const QByteArray whole = text();
+    for (const ConfLine<QByteArrayView>& line : readConfLines(whole, UnclosedHeader::IsNoHeader)) {
+        if (line.kind == ConfLineKind::Header)
+            section = QString::fromUtf8(line.text.sliced(1, line.text.indexOf(']') - 1)).trimmed() + u'/';
+        else if (line.kind == ConfLineKind::Entry)
+            m_entries.append(
+                { section + QString::fromUtf8(line.key).trimmed(), line.value.toByteArray(), line.number });
     }
 }
 

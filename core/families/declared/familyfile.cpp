@@ -35,10 +35,9 @@ public:
     [[nodiscard]] FamilyFileContents parse(const QByteArray& text);
 
 private:
-    void readLine(QByteArrayView line);
     void beginSection(QByteArrayView line);
     void endSection();
-    void readEntry(QByteArrayView line);
+    void readEntry(const ConfLine<QByteArrayView>& line);
     void checkNames();
     void addFault(int line, const QString& message) { m_contents.faults.append({ line, message }); }
 
@@ -56,19 +55,22 @@ FamilyFileContents Parser::parse(const QByteArray& text)
         addFault(1, FamilyFileText::tr("the file is larger than 1 MiB"));
         return std::move(m_contents);
     }
-    QByteArrayView rest(text);
-    while (!rest.isEmpty()) {
-        const qsizetype end = rest.indexOf('\n');
-        ++m_line;
-        readLine(end < 0 ? rest : rest.first(end));
-        rest = end < 0 ? QByteArrayView() : rest.sliced(end + 1);
+    for (const ConfLine<QByteArrayView>& line : readConfLines(text)) {
+        if (line.kind == ConfLineKind::Comment)
+            continue;
+        m_line = line.number;
+        if (line.text.size() > longestLine)
+            addFault(m_line, FamilyFileText::tr("the line is longer than 8192 bytes"));
+        else if (line.kind == ConfLineKind::Header)
+            beginSection(line.text);
+        else
+            readEntry(line);
     }
     endSection();
     if (!m_isShipped)
         checkNames();
-    for (QList<FamilyFileFault>* list : { &m_contents.faults, &m_contents.doubts })
-        std::stable_sort(list->begin(), list->end(),
-            [](const FamilyFileFault& one, const FamilyFileFault& other) { return one.line < other.line; });
+    sortByLine(m_contents.faults);
+    sortByLine(m_contents.doubts);
     return std::move(m_contents);
 }
 
@@ -88,19 +90,6 @@ void Parser::checkNames()
                 addFault(owner.line, FamilyFileText::tr("unknown family '%1'").arg(displayText(name, 40)));
         }
     }
-}
-
-void Parser::readLine(QByteArrayView line)
-{
-    line = line.trimmed();
-    if (line.isEmpty() || line[0] == '#' || line[0] == ';')
-        return;
-    if (line.size() > longestLine)
-        return addFault(m_line, FamilyFileText::tr("the line is longer than 8192 bytes"));
-    if (line[0] == '[')
-        beginSection(line);
-    else
-        readEntry(line);
 }
 
 void Parser::beginSection(QByteArrayView line)
@@ -146,17 +135,16 @@ void Parser::endSection()
         m_contents.owners += section->owners();
 }
 
-void Parser::readEntry(QByteArrayView line)
+void Parser::readEntry(const ConfLine<QByteArrayView>& line)
 {
     if (m_skipping)
         return;
-    const qsizetype equals = line.indexOf('=');
-    if (equals <= 0)
+    if (line.kind == ConfLineKind::Malformed)
         return addFault(m_line, FamilyFileText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (!m_section)
         return addFault(m_line,
             FamilyFileText::tr("this line is outside any section; add a header such as [family NAME] above it"));
-    m_section->readEntry(m_line, line.first(equals).trimmed(), line.sliced(equals + 1).trimmed());
+    m_section->readEntry(m_line, line.key, line.value);
 }
 
 } // namespace
@@ -169,11 +157,6 @@ FamilyFileContents parseFamilyFile(const QByteArray& text, const QString& fileNa
 FamilyFileContents parseShippedFamilies(const QByteArray& text)
 {
     return Parser(QStringLiteral("shipped.conf"), true).parse(text);
-}
-
-QString faultText(const FamilyFileFault& fault, const QString& fileName)
-{
-    return fileName + QLatin1Char(':') + QString::number(fault.line) + QStringLiteral(": ") + fault.message;
 }
 
 } // namespace lockscope

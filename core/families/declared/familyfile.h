@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/config/confreader.h"
 #include "families/declared/familydeclaration.h"
 
 namespace lockscope {
 
-/// What is wrong in a families file.
-struct FamilyFileFault {
-    int line = 0; ///< from 1
-    QString message; ///< for people, without file and line
-};
+using FamilyFileFault = ConfFault;
 
 /// What a families file says. Only one without faults may be used.
 struct FamilyFileContents {
@@ -31,9 +28,6 @@ inline constexpr size_t maximumDeclaredFamilies = 100;
 /// Reads the families that come with the program (resources/families/shipped.conf), which are written as the operator's
 /// are. A family of the operator's may have the name of one of them, and takes its place.
 [[nodiscard]] FamilyFileContents parseShippedFamilies(const QByteArray& text);
-
-/// `families.conf:12: unknown key 'tokn' (did you mean 'token'?)`
-[[nodiscard]] QString faultText(const FamilyFileFault& fault, const QString& fileName);
 
 /// What a new file begins with: everything explained, all of it commented out.
 [[nodiscard]] QByteArray familyFileTemplate();
