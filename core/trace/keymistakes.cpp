@@ -68,10 +68,10 @@ void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
 
 void KeyMistakes::noteRead(const PeerRef& peer, qint64 timeUs)
 {
-    std::erase_if(m_reads, [&](const auto& read) { return read.first == peer; });
+    std::erase_if(m_reads, [&](const auto& read) { return read.peer == peer; });
     if (m_reads.size() == mostKeyReads)
         m_reads.erase(m_reads.begin());
-    m_reads.emplace_back(peer, timeUs);
+    m_reads.push_back({ peer, timeUs });
 }
 
 /// A throttle or deduplication key is never released, and the client that set it keeps sending the same command. The
@@ -187,7 +187,7 @@ void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, 
 {
     const PeerRef& peer = effect.peer();
     const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer);
-    const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.first == peer; });
+    const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.peer == peer; });
     const auto own = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {
         return !lost.hasPeerMovedOn && lost.hold.peers.contains(peer) && lost.deletedBy != peer
             && (lost.deletedBy ? !isSameHost(lost.deletedBy, peer) || lost.wasDeleterRefused || lost.origin
@@ -203,11 +203,11 @@ void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, 
     const bool isLate = mayBeLate && !mayBePool;
     const qint64 heldSinceUs = isLate ? own->hold.sinceUs : (hold ? hold->sinceUs : traceNever);
     if (read != m_reads.end()) {
-        if (read->second >= heldSinceUs && !peer->isShared && !effect.isAtomic) {
+        if (read->timeUs >= heldSinceUs && !peer->isShared && !effect.isAtomic) {
             TracedIncident& incident = addIncident(
                 TraceFinding::Kind::NonAtomicRelease, TraceSeverity::Warning, certaintyIf(!peer->isAnonymous), peer);
             ++incident.count;
-            incident.measureUs = std::max(incident.measureUs, effect.timeUs - read->second);
+            incident.measureUs = std::max(incident.measureUs, effect.timeUs - read->timeUs);
         }
         m_reads.erase(read);
     }

@@ -101,6 +101,11 @@ private:
         std::shared_ptr<LostHold> origin;
     };
 
+    struct Read {
+        PeerRef peer;
+        qint64 timeUs = 0;
+    };
+
     LostHold& loseHold(const TracedHold& hold, const PeerRef& deletedBy);
     void judgeForeignDelete(const LockEffect& effect, const TracedHold& hold, bool isDeleterLate, bool wasRefused);
     void reportLateUse(const LostHold& lost, const LockEffect& effect, bool isShared);
@@ -108,7 +113,7 @@ private:
 
     std::vector<LostHold> m_lostHolds;
     std::vector<TracedIncident> m_incidents;
-    std::vector<std::pair<PeerRef, qint64>> m_reads; // recent GETs outside scripts, one for each connection
+    std::vector<Read> m_reads; // recent GETs outside scripts, one for each connection
     TracedOverruns m_overruns;
     qint64 m_throttledHolds = 0; // expired holds whose holder did not behave as if it held a lock
     bool m_hasSurvivor = false; // a client has come back after its hold overran

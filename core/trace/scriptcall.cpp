@@ -88,7 +88,7 @@ ScriptCall::KeyUse* ScriptCall::useOf(qint32 database, std::string_view key)
     use.keyId = id;
     use.database = database;
     use.key.assign(key);
-    for (std::string* text : { &use.token, &use.expected, &use.member, &use.companion.first })
+    for (std::string* text : { &use.token, &use.expected, &use.member, &use.companionField })
         text->clear();
     return &use;
 }
@@ -184,8 +184,10 @@ void ScriptCall::addMemberWrite(KeyUse& use, MonitorVerb verb, std::span<const C
     const CommandEffect& step = steps.front();
     const std::string_view own = callersMember(steps);
     use.changesMembers = true;
-    if (own.empty() && use.companion.first.empty() && step.type == KeyType::Hash)
-        use.companion = { std::string(step.member), std::string(step.token) };
+    if (own.empty() && use.companionField.empty() && step.type == KeyType::Hash) {
+        use.companionField = step.member;
+        use.companionValue = step.token;
+    }
     if (own.empty() || use.writes || use.attemptsMember)
         return;
     const bool isUnchecked = use.memberReads == 0 && !use.testsVacancy && !use.readsTtl;
@@ -271,8 +273,8 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.token = use.token.empty() && !hasWritten ? likeliestToken() : use.token;
     effect.expected = use.expected;
     effect.member = use.member;
-    effect.companionField = use.companion.first;
-    effect.companionValue = use.companion.second;
+    effect.companionField = use.companionField;
+    effect.companionValue = use.companionValue;
     effect.argumentIds = m_argumentIds;
     effect.expiresUs = use.expiresUs;
     effect.ttlRule = use.ttlRule;

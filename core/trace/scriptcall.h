@@ -54,7 +54,8 @@ private:
         std::string token; ///< that the script wrote, removed or looked up
         std::string expected;
         std::string member; ///< the first that the script named
-        std::pair<std::string, std::string> companion;
+        std::string companionField;
+        std::string companionValue;
     };
 
     void addArgument(std::string_view argument);

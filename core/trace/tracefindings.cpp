@@ -60,7 +60,11 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
 void addIncidentFindings(
     QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
 {
-    std::map<std::tuple<FindingKind, TraceSeverity, quint64>, std::pair<TraceFinding, qint64>> groups;
+    struct Group {
+        TraceFinding finding;
+        qint64 measureUs = 0;
+    };
+    std::map<std::tuple<FindingKind, TraceSeverity, quint64>, Group> groups;
     for (const TracedLockSummary& summary : locks) {
         if (!summary.isSelected)
             continue;
@@ -80,9 +84,9 @@ void addIncidentFindings(
                 addFindingName(finding.victims, describeTracedPeer(*summary.node, *victim, names));
         }
     }
-    for (auto& [group, entry] : groups) {
-        entry.first.evidence = incidentEvidence(entry.first, entry.second);
-        findings.append(entry.first);
+    for (auto& [key, group] : groups) {
+        group.finding.evidence = incidentEvidence(group.finding, group.measureUs);
+        findings.append(group.finding);
     }
 }
 

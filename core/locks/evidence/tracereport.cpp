@@ -176,6 +176,7 @@ QLatin1StringView traceStopName(TraceStop stop)
 {
     static constexpr std::array names { "", "cancelled", "suspended", "byte_limit", "output_buffer", "memory",
         "latency", "connection_lost", "monitor_refused", "truncated_input", "malformed_input", "check_refused" };
+    static_assert(names.size() == size_t(TraceStop::CheckRefused) + 1);
     return QLatin1StringView(names[size_t(stop)]);
 }
 
