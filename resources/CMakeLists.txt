@@ -46,7 +46,8 @@ qt_add_resources(lockscope_core translations
     PREFIX "/i18n" BASE "${CMAKE_CURRENT_BINARY_DIR}/i18n" OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES ${compiled_translations})
 
-qt_add_resources(lockscope_core families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES families/shipped.conf)
+qt_add_resources(lockscope_core families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
+    FILES families/shipped.conf families/words.conf)
 qt_add_resources(lockscope_core vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
 # For those who watch with Prometheus, and for systemd: docs/monitoring.md.

@@ -3,6 +3,7 @@
 #include "families/model/elements.h"
 #include "families/model/families.h"
 #include "families/model/valuekind.h"
+#include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
 
 #include <QCoreApplication>
@@ -75,9 +76,8 @@ bool isHoldDetail(const KeyElement& field)
         return record.namesContext && !record.namesHolder && !record.namesOtherData && !record.isEntity()
             && record.count <= mostHoldDetailFields;
     }
-    const QByteArray word = field.value.left(16).toLower();
-    return kind == ValueKind::Time || kind == ValueKind::Mark || isEntryCount(field.value) || word == "r" || word == "w"
-        || word == "read" || word == "write" || word == "shared" || word == "exclusive";
+    return kind == ValueKind::Time || kind == ValueKind::Mark || isEntryCount(field.value)
+        || wordLists().modeValues.contains(field.value);
 }
 
 bool isReentrantLock(const KeySample& sample, const NameSense& name)

@@ -6,12 +6,12 @@
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "locks/fencing.h"
+#include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <array>
 
 namespace lockscope {
 
@@ -73,16 +73,19 @@ bool mayShareLockToken(const KeySample& sample)
 
 bool isKnownAuxiliary(QByteArrayView key)
 {
-    static constexpr std::array<QByteArrayView, 5> prefixes { "redisson_lock_token:", "redisson_unlock_latch:",
-        "redisson_lock_queue:", "redisson_lock_timeout:", "lock-signal:" };
-    if (std::any_of(prefixes.begin(), prefixes.end(), [key](QByteArrayView prefix) { return key.startsWith(prefix); }))
+    const WordLists& lists = wordLists();
+    const auto begins = [](QByteArrayView text, const WordList& list) {
+        return list.any([text](QByteArrayView start) {
+            return !text.isEmpty() && text.front() == start.front() && text.startsWith(start);
+        });
+    };
+    if (begins(key, lists.auxiliaryPrefixes))
         return true;
     for (qsizetype at = key.indexOf(':'); at >= 0; at = key.indexOf(':', at + 1)) {
-        const QByteArrayView rest = key.sliced(at + 1);
-        if (rest.startsWith("rwlock_timeout:") || rest.startsWith("el:throttle:") || rest.startsWith("released:"))
+        if (begins(key.sliced(at + 1), lists.auxiliaryParts))
             return true;
     }
-    return key.endsWith(":stallBlock") || key.endsWith(":stalled-check");
+    return lists.auxiliarySuffixes.any([key](QByteArrayView suffix) { return key.endsWith(suffix); });
 }
 
 QLatin1StringView PlainFamily::name() const { return QLatin1StringView("plain"); }

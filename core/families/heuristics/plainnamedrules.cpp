@@ -3,8 +3,7 @@
 #include "families/heuristics/plainrules.h"
 #include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
-
-#include <array>
+#include "locks/names/namevocabulary.h"
 
 // Strings whose name contains a word for a lock. They are locks unless the name or the value suggests otherwise.
 
@@ -34,17 +33,6 @@ constexpr const char* mayBeLockout = QT_TRANSLATE_NOOP(
 /// Records with more fields are documents.
 constexpr int mostLockFields = 24;
 
-/// `page_lock:12:user:7`: the identifier after the lock word is the resource, so the user is not what is locked.
-bool namesResourceFirst(QByteArrayView key)
-{
-    const qsizetype identifier = std::find_if(key.begin(), key.end(), isDigit) - key.begin();
-    if (identifier == 0 || identifier == key.size() || key[identifier - 1] != ':')
-        return false;
-    const QByteArrayView prefix = key.first(identifier - 1);
-    const NameSense name = nameSenseOf(prefix);
-    return lockWordIn(lastPart(prefix)) == LockWord::Lock && !name.ofSubject && !name.ofSecret;
-}
-
 bool isLockRecord(const StringEvidence& seen, const NameSense& name, LockWord word)
 {
     const RecordSense record = recordSenseOf(seen.sample.value);
@@ -56,37 +44,28 @@ bool isLockRecord(const StringEvidence& seen, const NameSense& name, LockWord wo
         return false;
     const RecordFields& fields = record.fields;
     const bool isTokenOnly = fields.hasToken && fields.count <= mostNamelessFields;
-    const bool isOfAccount = name.ofSubject && !(seen.hasTtl && namesResourceFirst(seen.sample.key));
+    const bool isOfAccount = name.ofSubject && !seen.hasTtl;
     // Cache libraries wrap a flag or a token: `{"value":true}`.
-    const bool isEnvelope = fields.isEnvelope && seen.sample.value.startsWith('{') && !name.isPlural && !isOfAccount;
+    const bool isEnvelope = fields.isEnvelope && seen.sample.value.startsWith('{') && !name.isPlural && !name.ofSubject;
     // A serialized object contains the name of its class.
-    const bool isLockObject = record.isOpaque && isUnambiguous(name) && seen.sample.value.contains(".Lock");
+    const bool isLockObject = record.isOpaque && isUnambiguous(name)
+        && wordLists().lockClasses.any([&seen](QByteArrayView part) { return seen.sample.value.contains(part); });
     return ((record.isOpaque || isEnvelope) && seen.hasTtl) || isLockObject
         || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !isOfAccount)));
-}
-
-/// Whether a text can say who holds a lock, since when or why, unlike a label or a list of codes.
-bool readsAsLockNote(const QByteArray& text)
-{
-    static constexpr auto parts = std::to_array<QByteArrayView>({ "@", "=", " by ", " is ", " since ", " for ", " not ",
-        " until ", "ing ", "progress ", "please ", "locked " });
-    const QByteArray padded = text.toLower() + ' ';
-    return std::any_of(text.begin(), text.end(), isDigit)
-        || std::any_of(parts.begin(), parts.end(), [&padded](QByteArrayView part) { return padded.contains(part); });
 }
 
 /// `deploy:lock` = `hotfix in progress, ask user-1`
 bool isLockSentence(const StringEvidence& seen, const NameSense& name, LockWord word)
 {
     const QByteArray& text = seen.sample.value;
-    if (text.size() > maximumShapeBytes || name.ofOtherLock || name.ofMeasure)
+    if (word != LockWord::Lock || !isUnambiguous(name) || text.size() > maximumShapeBytes
+        || text.trimmed().contains('\n'))
         return false;
-    // `locked by admin` is also what an account says.
-    if (seen.value.saysLocked || text.contains("held by "))
-        return seen.hasTtl || !name.ofSubject || std::any_of(text.begin(), text.end(), isDigit);
+    // Without a TTL, the text must say who holds the lock or since when, unlike a label or a list of codes.
     const bool isLocation = text.startsWith('/') || text.contains("://");
-    return word == LockWord::Lock && isUnambiguous(name) && !text.trimmed().contains('\n')
-        && (isLocation ? seen.hasTtl : readsAsLockNote(text));
+    const bool isNote
+        = seen.value.saysLocked || text.contains(" by ") || text.contains('@') || std::ranges::any_of(text, isDigit);
+    return seen.hasTtl || (isNote && !isLocation);
 }
 
 /// A number without a TTL is a lock if it counts attempts at running work, or if it is a process ID or a random number.
@@ -148,9 +127,6 @@ Recognition weighNamed(const StringEvidence& seen, LockWord word)
             = seen.value.kind == ValueKind::Data ? isLockRecord(seen, name, word) : isLockSentence(seen, name, word);
         return isLock ? Recognition { seen.hasTtl ? 0.6F : 0.55F, nameAndRecord } : doubted(0.3F, rule, valueIsData);
     }
-    if (seen.value.kind == ValueKind::Random && name.ofChecksum && !seen.livesAtMost(longestBriefMs)
-        && !isDashedUuid(seen.sample.value))
-        return doubted(0.3F, rule, nameIsOfSecret);
     if (!seen.isShaped() && name.ofMeasure && !locksMeasure(seen, name))
         return seen.hasTtl ? doubted(0.3F, rule, nameIsOfMeasure) : Recognition {};
     if (seen.value.kind == ValueKind::Off)

@@ -4,7 +4,6 @@
 #include "families/model/bytetests.h"
 #include "families/model/elements.h"
 
-#include <array>
 #include <cmath>
 
 // Strings whose name has no word for a lock. They need other evidence in the name, the value or the TTL.
@@ -29,8 +28,6 @@ constexpr const char* operationAndTtl
 constexpr const char* recordOfLock
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is a record of who acquired a lock, or when");
 constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
-constexpr const char* valueSaysBusy
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates work in progress, and the key has a TTL");
 constexpr const char* storesDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires");
 constexpr const char* flagAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a flag and a short TTL");
@@ -62,39 +59,20 @@ bool isOfOwner(const StringEvidence& seen)
         && (last == QByteArrayView("owner") || last == QByteArrayView("holder"));
 }
 
-/// `worker-3`, `task_executor_0`
-bool namesWorker(const StringEvidence& seen)
-{
-    static constexpr auto words = std::to_array<QByteArrayView>(
-        { "executor", "host", "instance", "node", "pod", "replica", "runner", "worker" });
-    if (seen.value.kind != ValueKind::Holder || seen.value.isWrapped)
-        return false;
-    const QByteArray text = seen.sample.value.toLower();
-    return std::any_of(words.begin(), words.end(), [&text](QByteArrayView word) { return text.contains(word); });
-}
-
 /// `import:running`, `importing:7`
 bool isUnderWay(const StringEvidence& seen, const NameSense& name)
 {
-    if (name.endsInProperty && !seen.value.isUnique())
-        return false;
     return (name.ofWork && !name.ofSecret && (seen.hasTtl || !seen.value.isWrapped))
         || (name.endsInActivity && seen.hasTtl && (!name.ofSecret || seen.isShortLived())
             && (!name.ofSubject || seen.isMark() || seen.value.isUnique()));
 }
 
-/// The value is a small JSON object.
+/// The value is a small JSON object with a field that is specific to locks.
 Recognition weighRecord(const StringEvidence& seen, const NameSense& name)
 {
     if (name.ofMeasure || name.ofPresence || name.ofOtherLock)
         return {};
     const bool isClear = !name.ofData || (name.dataIsResource && seen.hasTtl);
-    const bool isWork = isUnderWay(seen, name) && (seen.value.namesHolder || seen.hasTtl);
-    if (seen.value.recordsWork && isClear
-        && (isWork || (seen.value.namesHolder && name.ofExclusion && !name.ofSubject)))
-        return { 0.5F, workAndHolder };
-    if (!seen.value.recordsLock)
-        return {};
     const bool isRead = seen.isShortLived() || seen.sample.value.size() <= longestLongLivedRecord;
     return seen.hasTtl && isRead && isClear && !name.ofSubject && !name.ofOutcome
         ? weakLock(recordOfLock)
@@ -115,24 +93,10 @@ Recognition weighWork(const StringEvidence& seen, const NameSense& name)
     const bool isRole = seen.value.isUnique() ? seen.hasTtl : seen.isShaped() && seen.isShortLived() && !name.ofSubject;
     if (name.ofExclusion && (seen.value.isProcess || isRole))
         return { 0.55F, seen.hasTtl ? jobAndHolder : processAsValue };
-    const bool namesTheJob
-        = isMark && (seen.sample.key.contains(seen.sample.value) || nameSenseOf(seen.sample.value).ofWork);
-    const bool isScheduled = name.ofSchedule && !name.ofAddress
-        && ((seen.isMark() && !name.endsInProperty) || namesTheJob || seen.isShaped());
-    const bool isJob = isScheduled
-        || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped)
-        || (name.ofJob && !name.endsInAttribute && !name.ofAddress && seen.isShortLived() && namesWorker(seen));
+    const bool isScheduled = name.ofSchedule && !name.ofAddress && (seen.isMark() || seen.isShaped());
+    const bool isJob
+        = isScheduled || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped);
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
-}
-
-/// Frameworks store locks and cached values under one prefix, such as `shop_cache:`, which says nothing about either.
-bool namesDataAfterCachePrefix(const StringEvidence& seen)
-{
-    const QByteArrayView key(seen.sample.key);
-    const qsizetype colon = key.indexOf(':');
-    const QByteArrayView prefix = key.first(std::max<qsizetype>(colon, 0));
-    const bool isShared = prefix.endsWith("_cache") || prefix.endsWith("_cache_");
-    return !isShared || !seen.isShortLived() || nameSenseOf(key.sliced(colon + 1)).ofData;
 }
 
 /// Whether the name indicates an operation rather than its request, its outcome or one of its attributes.
@@ -149,22 +113,20 @@ Recognition weighOperation(const StringEvidence& seen, const NameSense& name)
 {
     if (!seen.hasTtl || !namesOperation(name))
         return {};
-    const bool isDataClear = !name.ofData || name.dataIsResource || !namesDataAfterCachePrefix(seen);
+    const bool isDataClear = !name.ofData || name.dataIsResource;
     const bool isSecretClear = !name.ofSecret || (name.dataIsResource && name.endsInOperation && seen.isShortLived());
     const bool isClear = isDataClear && isSecretClear;
     if (seen.value.isUnique()) {
         if (!isClear || seen.value.isWrapped)
             return {};
         // `import_file:7` can also store the ID of the file.
-        const bool mayBeReference = name.ofData && !name.endsInOperation && namesDataAfterCachePrefix(seen);
+        const bool mayBeReference = name.ofData && !name.endsInOperation;
         if (!mayBeReference)
             return { 0.5F, operationAndTtl, "", true };
         return seen.livesAtMost(longestWeakTokenMs) ? weakLock(operationAndTtl) : Recognition {};
     }
-    if (name.endsInProperty)
-        return {};
     const bool isShortToken = seen.isShaped() && seen.livesAtMost(longestBriefMs) && !seen.value.isWrapped;
-    if (!seen.isMark() && !seen.value.saysLocked && !isShortToken && !namesWorker(seen))
+    if (!seen.isMark() && !seen.value.saysLocked && !isShortToken)
         return {};
     if (!seen.livesAtMost(longestFlagMs))
         return { 0.2F, operationAndTtl, mayBeFlag, true };
@@ -180,21 +142,12 @@ bool isNeutral(const NameSense& name)
         && !name.hasMeasureWord && !name.endsInAttribute;
 }
 
-/// The value is `locked` or `running`, which can also be the status of an account, a door or a job.
+/// The value is `locked`, which can also be the status of an account or a door.
 Recognition weighStatus(const StringEvidence& seen, const NameSense& name)
 {
     const bool isClear = isUnambiguous(name) && !name.ofSecret;
     if (!seen.hasTtl)
-        return isClear && seen.value.saysLocked ? doubted(0.2F, onlySaysLocked, mayBeStatus) : Recognition {};
-    if (seen.value.saysBusy) {
-        if (!isClear || !isNeutral(name))
-            return {};
-        // A status has to outlast its job, and belongs to one run of it.
-        const bool isOfOneRun = std::any_of(seen.sample.key.begin(), seen.sample.key.end(), isDigit);
-        return seen.livesAtMost(isOfOneRun ? longestBriefMs : longestFlagMs)
-            ? weakLock(valueSaysBusy)
-            : doubted(0.3F, valueSaysBusy, mayBeStatus);
-    }
+        return isClear ? doubted(0.2F, onlySaysLocked, mayBeStatus) : Recognition {};
     if (!name.ofMeasure && (seen.value.kind != ValueKind::State || (isClear && seen.isShortLived())))
         return { 0.55F, valueSaysLocked };
     return isClear && isNeutral(name) && seen.livesAtMost(longestFlagMs)
@@ -218,7 +171,7 @@ bool isOwnDeadline(const StringEvidence& seen)
 /// `SET NAME 1 NX EX 30` is a common lock, but also a marker for deduplication or a counter that has just started.
 Recognition weighFlag(const StringEvidence& seen, const NameSense& name)
 {
-    if (!seen.hasTtl || name.ofSecret || name.ofPresence || !isUnambiguous(name) || name.ofData || name.endsInProperty)
+    if (!seen.hasTtl || name.ofSecret || name.ofPresence || !isUnambiguous(name) || name.ofData)
         return {};
     if (isOwnDeadline(seen) && !name.hasMeasureWord && !name.ofOutcome)
         return weakLock(storesDeadline);
@@ -226,9 +179,8 @@ Recognition weighFlag(const StringEvidence& seen, const NameSense& name)
         const bool isLock = seen.livesAtMost(longestBriefMs) && isNeutral(name);
         return isLock ? weakLock(jobAndHolder) : doubted(0.3F, jobAndHolder, mayBeFlag);
     }
-    // A time is nearly always that of an event, and locks rarely store `x`.
-    const bool isFlag = seen.value.kind == ValueKind::Mark && seen.sample.value != "x";
-    const bool mayBeLock = isFlag && seen.isShortLived() && isNeutral(name);
+    // A time is nearly always that of an event.
+    const bool mayBeLock = seen.value.kind == ValueKind::Mark && seen.isShortLived() && isNeutral(name);
     return mayBeLock ? doubted(0.2F, flagAndTtl, mayBeFlag) : Recognition {};
 }
 
@@ -239,8 +191,7 @@ Recognition weighNumber(const StringEvidence& seen)
     if (!seen.hasTtl || seen.sample.value.size() < fewestDigits || !isDecimal(seen.sample.value))
         return {};
     const NameSense name = nameSenseOf(seen.sample.key);
-    const bool isLock = name.ofWork && isUnambiguous(name) && !name.hasMeasureWord && !name.ofData && !name.ofSecret
-        && !name.ofPermits && !name.endsInProperty && !name.endsInAttribute;
+    const bool isLock = name.ofWork && isNeutral(name) && !name.ofSecret && !name.ofPermits;
     return isLock ? weakLock(workAndHolder) : Recognition {};
 }
 
@@ -248,7 +199,7 @@ Recognition weighNumber(const StringEvidence& seen)
 Recognition weighValue(const StringEvidence& seen, const NameSense& name)
 {
     const bool isShort = seen.isShortLived();
-    if (seen.value.saysBusy || (seen.value.saysLocked && (seen.hasTtl || !seen.value.isUnique())))
+    if (seen.value.saysLocked && (seen.hasTtl || !seen.value.isUnique()))
         return weighStatus(seen, name);
     if (seen.isMark())
         return weighFlag(seen, name);
@@ -298,7 +249,7 @@ bool mayBeShortToken(const StringEvidence& seen)
 Recognition weighNameAndValue(const StringEvidence& seen)
 {
     const bool isTimedWord = seen.value.kind == ValueKind::Word && seen.hasTtl;
-    if (seen.value.recordsLock || seen.value.recordsWork)
+    if (seen.value.recordsLock)
         return weighRecord(seen, nameSenseOf(seen.sample.key));
     if (seen.value.kind == ValueKind::Number)
         return weighNumber(seen);

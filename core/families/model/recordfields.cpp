@@ -2,50 +2,29 @@
 #include "families/model/recordfields.h"
 
 #include "families/model/tokenshape.h"
+#include "locks/names/namevocabulary.h"
 #include "locks/names/wordset.h"
 
 namespace lockscope {
-
-namespace {
-
-constexpr WordSet holderFieldWords(
-    std::to_array<std::string_view>({ "acquired", "acquirer", "holder", "host", "hostname", "instance", "lockedby",
-        "machine", "node", "owner", "pid", "pod", "process", "runner", "thread", "token", "who", "worker" }));
-
-constexpr WordSet contextFieldWords(
-    std::to_array<std::string_view>({ "at", "by", "client", "created", "deadline", "expiration", "expire", "expires",
-        "expiry", "job", "lease", "locked", "operation", "pipeline", "purpose", "reason", "request", "run", "session",
-        "since", "start", "started", "task", "time", "timestamp", "ts", "until", "user", "username", "uuid" }));
-
-constexpr WordSet otherFieldWords(std::to_array<std::string_view>(
-    { "amount", "attempts", "battery", "currency", "dependencies", "enabled", "failed", "failures", "firmware", "hits",
-        "slug", "lockfile", "mac", "packages", "price", "qty", "quantity", "rent", "theme", "threshold", "title" }));
-
-constexpr WordSet lockFieldWords(std::to_array<std::string_view>({ "acquired", "claimed", "holder", "lockedby" }));
-
-constexpr WordSet envelopeFieldWords(
-    std::to_array<std::string_view>({ "id", "key", "lock", "state", "status", "v", "val", "value" }));
-
-} // namespace
 
 void RecordFields::add(QByteArrayView field)
 {
     ++count;
     hasId = hasId || field.compare("id", Qt::CaseInsensitive) == 0;
     hasName = hasName || field.compare("name", Qt::CaseInsensitive) == 0;
+    const WordLists& lists = wordLists();
     WordBuffer buffer {};
     bool wasLock = false;
     for (qsizetype end = 1; end <= field.size(); ++end) {
         if (!isLetter(field[end - 1]) || !isWordBoundary(field, end))
             continue;
         const std::string_view word = wordEndingAt(field, end, buffer);
-        namesHolder = namesHolder || holderFieldWords.contains(word) || (wasLock && (word == "by" || word == "id"));
-        namesLock = namesLock || lockFieldWords.contains(word)
+        namesHolder = namesHolder || lists.holderFields.contains(word) || (wasLock && (word == "by" || word == "id"));
+        namesLock = namesLock || lists.lockFields.contains(word)
             || (wasLock && (word == "by" || word == "id" || word == "owner" || word == "token"));
-        namesStart = namesStart || word == "started" || word == "since";
-        isEnvelope = isEnvelope && envelopeFieldWords.contains(word);
-        namesContext = namesContext || contextFieldWords.contains(word);
-        namesOtherData = namesOtherData || otherFieldWords.contains(word);
+        isEnvelope = isEnvelope && lists.envelopeFields.contains(word);
+        namesContext = namesContext || lists.contextFields.contains(word);
+        namesOtherData = namesOtherData || lists.otherFields.contains(word);
         wasLock = word == "lock" || word == "locked" || word == "held";
     }
 }

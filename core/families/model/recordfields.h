@@ -11,7 +11,6 @@ struct RecordFields {
     bool namesHolder = false; ///< `owner`, `hostname`, `pid`, `lockedBy`
     bool namesContext = false; ///< who started something, when or why: `user`, `started_at`, `reason`
     bool namesLock = false; ///< fields that hardly anything but a lock has: `lockId`, `acquiredAt`, `held_by`
-    bool namesStart = false; ///< `startedAt`, `since`
     bool namesOtherData = false; ///< fields that a lock does not have: `battery`, `attempts`, `price`
 
     bool isEnvelope = true; ///< no field says more than `id`, `value` or `status`

@@ -8,6 +8,7 @@
 #include "families/model/tokenshape.h"
 #include "locks/fencing.h"
 #include "locks/keysample.h"
+#include "locks/names/namevocabulary.h"
 
 #include <algorithm>
 #include <array>
@@ -15,13 +16,6 @@
 namespace lockscope {
 
 namespace {
-
-bool isAmong(QByteArrayView value, std::initializer_list<QByteArrayView> words)
-{
-    return std::any_of(words.begin(), words.end(), [value](QByteArrayView word) {
-        return value.size() == word.size() && value.compare(word, Qt::CaseInsensitive) == 0;
-    });
-}
 
 /// `-12`, `12.50`, `1766110321.25`, and a version, `2.1.4`
 bool isNumeric(QByteArrayView value)
@@ -172,19 +166,16 @@ bool isShortToken(QByteArrayView value)
     return value.size() >= shortest && (isHex(value) || isJumbled(value, shortest));
 }
 
-bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use", "acquired" }); }
-
 ValueKind kindOfText(QByteArrayView value)
 {
     if (value.isEmpty())
         return ValueKind::Empty;
-    if (isAmong(value, { "0", "false", "off", "no", "none", "null", "unlocked", "open", "free", "released", "idle" }))
+    const WordLists& lists = wordLists();
+    if (lists.offValues.contains(value))
         return ValueKind::Off;
-    if (saysInUse(value)
-        || isAmong(
-            value, { "locked", "closed", "enabled", "disabled", "active", "inactive", "auto", "manual", "default" }))
+    if (lists.inUseValues.contains(value) || lists.stateValues.contains(value))
         return ValueKind::State;
-    if (isAmong(value, { "1", "true", "on", "yes", "ok", "x" }))
+    if (lists.markValues.contains(value))
         return ValueKind::Mark;
     if (isNumeric(value))
         return isEpoch(value) ? ValueKind::Time : ValueKind::Number;
@@ -243,9 +234,9 @@ bool saysLocked(QByteArrayView value)
     const qsizetype letters = std::find_if_not(value.begin(), value.end(), isLetter) - value.begin();
     const QByteArrayView rest = value.sliced(letters);
     // `lock:orders` is the name of a lock key, which other keys store as a reference.
-    if (isAmong(value.first(letters), { "lock" }))
+    if (value.first(letters).compare("lock", Qt::CaseInsensitive) == 0)
         return rest.isEmpty();
-    return isAmong(value.first(letters), { "locked" })
+    return value.first(letters).compare("locked", Qt::CaseInsensitive) == 0
         && (rest.isEmpty() || rest.startsWith(':') || rest.startsWith(" by ") || rest.startsWith("_by"));
 }
 
@@ -280,10 +271,9 @@ ValueSense valueSenseOf(QByteArrayView value)
     sense.kind = kindOfText(text);
     if (sense.kind == ValueKind::Data && text.size() <= maximumShapeBytes && text.startsWith('{')) {
         const RecordFields fields = recordFieldsOf(text);
-        const bool isSmallRecord = fields.count <= mostNamelessFields && !fields.namesOtherData;
         sense.namesHolder = fields.namesHolder;
-        sense.recordsLock = isSmallRecord && fields.namesLock && !fields.isEntity();
-        sense.recordsWork = isSmallRecord && (fields.namesHolder || fields.namesStart);
+        sense.recordsLock
+            = fields.namesLock && fields.count <= mostNamelessFields && !fields.namesOtherData && !fields.isEntity();
     }
     if (text.size() <= maximumShapeBytes && sense.kind != ValueKind::Data) {
         const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
@@ -293,10 +283,7 @@ ValueSense valueSenseOf(QByteArrayView value)
         const qsizetype time = isName && !isFileName ? timePartOf(text) : -1;
         sense.isStamped = time == 0;
         sense.hasRandomPart = time >= 0 || (isName && hasUuidPart(text));
-        sense.saysBusy = sense.kind == ValueKind::Word
-            && isAmong(
-                text, { "busy", "in-progress", "in_progress", "inprogress", "processing", "running", "working" });
-        sense.saysLocked = saysLocked(text) || saysInUse(text);
+        sense.saysLocked = saysLocked(text) || wordLists().inUseValues.contains(text);
     }
     return sense;
 }

@@ -30,12 +30,10 @@ struct ValueSense {
     bool isWrapped = false; ///< one text as some language serialises it; `kind` is that of the text
     bool namesHolder = false; ///< Data: a small object with a field for its holder
     bool recordsLock = false; ///< Data: an object with a few fields, of which one is specific to locks
-    bool recordsWork = false; ///< Data: an object with a few fields, which name a holder or a start time
     bool isProcess = false; ///< Holder: a host and a process ID, unlike an address or a reference such as `user:42`
     bool hasRandomPart = false; ///< a UUID or a time in milliseconds with a prefix or a suffix: `web-1:UUID`
     bool isStamped = false; ///< `TIME-RANDOM`, which programs generate for tokens that need not be secret
     bool saysLocked = false; ///< `LOCK`, `locked`, `locked by …`, `acquired`
-    bool saysBusy = false; ///< `running`, `processing`, `in_progress`
 
     /// Whether the value identifies one holder so specifically that two programs do not pick it by chance.
     [[nodiscard]] bool isUnique() const { return kind == ValueKind::Random || isProcess || hasRandomPart; }

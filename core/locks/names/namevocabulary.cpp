@@ -1,108 +1,75 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/names/namevocabulary.h"
 
-#include <array>
+#include "base/config/confreader.h"
+
+#include <QResource>
 
 namespace lockscope {
 
 namespace {
 
-struct TopicWords {
-    WordTopic topic;
-    std::string_view words; ///< each followed by a space
-};
-
-// General vocabulary only. Names that one product uses belong in resources/families/shipped.conf.
-constexpr auto nameVocabulary = std::to_array<TopicWords>({
-    { WordTopic::Secret,
-        "access apikey auth authorization bearer captcha challenge checksum code codes confirm confirmation cookie "
-        "correlation credential credentials csrf current cursor etag fingerprint hash id idempotency index invite "
-        "jti jwt last latest login magic nonce oauth oidc otp passcode passwd password pin pkce previous reference "
-        "refresh reset revision saml secret sess session sessions sha sid signature sso ticket token tokens trace "
-        "uid uuid verification verifier verify xsrf " },
-    { WordTopic::Measure,
-        "attempt attempts average avg battery bytes config configuration count counter delay disable disabled "
-        "duration enable enabled error errors expiry fail failed fails failure failures feature features "
-        "flag flags history interval latency level limit log logs max maximum metric metrics min minimum ms name "
-        "number option options permits policy rate reason retries retry screen seconds setting settings size stat "
-        "state statistics stats status timeout toggle total tries ttl type version wait waiters waiting waits " },
-    { WordTopic::Checksum, "checksum digest etag hash md sha " },
-    { WordTopic::Work, "busy doing executing inflight inprogress ongoing processing running underway working " },
-    { WordTopic::Activity,
-        "downloading editing indexing loading recording restarting sending starting stopping uploading " },
-    { WordTopic::Exclusion,
-        "acquired blocking claim claimed claiming claims critical elected election exclusion exclusive flock guard "
-        "held holder inuse leader locked mutual overlap redsync singleflight singleton stampede synchronized " },
-    { WordTopic::Schedule, "cron cronjob crontab scheduler " },
-    { WordTopic::Job,
-        "batch cleaner cleanup compaction daemon deploy deployment import job jobs migrate migration nightly "
-        "periodic rebuild reconcile reconciler reconciliation reindex scheduled settlement sweeper sync task tasks " },
-    { WordTopic::Data,
-        "by cache cached callback cart checkpoint completed data done email epoch fence fencing file finished for "
-        "generation link map mapping next offset output page parent paused payload queue ran ratelimit result "
-        "results rev rl search sent seq sequence success throttle to url user ver watermark " },
-    { WordTopic::Presence, "alive hb health heartbeat heartbeats keepalive liveness online ping presence seen tick " },
-    { WordTopic::Address,
-        "addr address backend conn connection connections discovery dns endpoint host hosts instance instances "
-        "location member members node nodes peer peers proxy registry route routes routing server servers service "
-        "services socket upstream ws " },
-    { WordTopic::OtherLock,
-        "bike bikelock cabinet car composer dhcp door doorlock doors garage gate keypad locker npm package pnpm "
-        "poetry rental scooter screen smart smartlock timelock vehicle yarn zigbee zwave " },
-    { WordTopic::Subject,
-        "account amount balance card coupon device devices fund funds fx inventory ip lease leases login member "
-        "password price quantity quota quote seat signin sku stock user users wallet " },
-    { WordTopic::Description,
-        "acquired acquisitions comment contention description detail details dir help hits icon info label locale "
-        "message meta metadata misses mode note notes path released template text timeouts title translation "
-        "translations url " },
-    { WordTopic::Listing,
-        "active all contenders deadlines expirations expires expiries index keys list names owners pending queue "
-        "queued queues registry requests tickets timeout wait waiter waiters waiting waitlist " },
-    { WordTopic::Permits, "concurrency concurrent holders inflight permits sem " },
-    { WordTopic::Operation,
-        "aggregate aggregation analyze archive assemble backfill backup bootstrap build calc calculate calculation "
-        "clean clone collect compact compile compress compute consolidate convert crawl create delete deletion "
-        "destroy dispatch drain embedding enrich evaluate evict exec execute export expunge extract fetch finalize "
-        "flush gc generate harvest housekeeping indexer ingest ingestion init initialize install merge persist "
-        "poll poller populate precompute prefetch preload prepare process provision prune pruning publish purge "
-        "reap reaper rebalance recalc recalculate recompute recover refresh regen regenerate regeneration reload "
-        "render renew repair reprocess resize restore resync revalidate rollup rotate rotation scan scrape seed "
-        "settle setup startup subtask summarize sweep synchronization synchronize teardown transcode transcribe "
-        "uninstall update upgrade vacuum warm warmup " },
-    { WordTopic::Outcome,
-        "abort ack allow can cancel check complete cooldown debounce dedup dedupe deduplicate deduplication dirty "
-        "due exists finish force has hint is kill last latest limiter marker need needs notice notify ok once "
-        "pause pending perm permission permissions previous ready recent request resend should signal skip stale "
-        "start stop trigger unique valid warning " },
-    { WordTopic::SignIn, "auth brute bruteforce captcha login mfa otp passcode passwd password pin pwd signin totp " },
-    { WordTopic::Property, "at available date dir hours lastrun time timestamp ts " },
-    { WordTopic::Marker,
-        "activation affinity alias ban blacklist blocklist commit cooldown debounce dedup dedupe deduplicate "
-        "deduplication denylist forgot idem idempotent invitation lockout logout lookup mfa passkey qrcode "
-        "ratelimit salt signup sticky throttle totp unsubscribe webauthn " },
-    { WordTopic::Lockable,
-        "cache cart config configuration credential credentials data email feature features file flag flags "
-        "history index link log logs metric metrics name number oauth page rate retries retry search session "
-        "sessions setting settings stat state statistics stats status token tokens url user version " },
+constexpr auto topicsByName = std::to_array<std::pair<QByteArrayView, WordTopic>>({
+    { "secret", WordTopic::Secret },
+    { "marker", WordTopic::Marker },
+    { "measure", WordTopic::Measure },
+    { "data", WordTopic::Data },
+    { "lockable", WordTopic::Lockable },
+    { "work", WordTopic::Work },
+    { "activity", WordTopic::Activity },
+    { "exclusion", WordTopic::Exclusion },
+    { "schedule", WordTopic::Schedule },
+    { "job", WordTopic::Job },
+    { "operation", WordTopic::Operation },
+    { "outcome", WordTopic::Outcome },
+    { "permits", WordTopic::Permits },
+    { "presence", WordTopic::Presence },
+    { "address", WordTopic::Address },
+    { "other-lock", WordTopic::OtherLock },
+    { "subject", WordTopic::Subject },
+    { "sign-in", WordTopic::SignIn },
+    { "description", WordTopic::Description },
+    { "listing", WordTopic::Listing },
 });
 
-/// A hash table with linear probing that is less than a third full.
-class VocabularyTable {
+constexpr auto wordListsByName = std::to_array<std::pair<QByteArrayView, WordList WordLists::*>>({
+    { "lock-compounds", &WordLists::lockCompounds },
+    { "lock-derivatives", &WordLists::lockDerivatives },
+    { "lock-abbreviations", &WordLists::lockAbbreviations },
+    { "other-lock-endings", &WordLists::otherLockEndings },
+    { "other-lock-beginnings", &WordLists::otherLockBeginnings },
+    { "foreign-words", &WordLists::foreignWords },
+    { "foreign-parts", &WordLists::foreignParts },
+    { "leader-parts", &WordLists::leaderParts },
+    { "auxiliary-prefixes", &WordLists::auxiliaryPrefixes },
+    { "auxiliary-parts", &WordLists::auxiliaryParts },
+    { "auxiliary-suffixes", &WordLists::auxiliarySuffixes },
+    { "holder-fields", &WordLists::holderFields },
+    { "lock-fields", &WordLists::lockFields },
+    { "context-fields", &WordLists::contextFields },
+    { "other-fields", &WordLists::otherFields },
+    { "envelope-fields", &WordLists::envelopeFields },
+    { "off-values", &WordLists::offValues },
+    { "mark-values", &WordLists::markValues },
+    { "state-values", &WordLists::stateValues },
+    { "in-use-values", &WordLists::inUseValues },
+    { "mode-values", &WordLists::modeValues },
+    { "lock-classes", &WordLists::lockClasses },
+});
+
+/// The topics are in a hash table with linear probing that is less than a third full.
+class Vocabulary {
 public:
-    VocabularyTable()
+    Vocabulary()
+        : m_text(QResource(QStringLiteral(":/families/words.conf")).uncompressedData())
     {
-        for (const TopicWords& group : nameVocabulary) {
-            for (size_t start = 0; start < group.words.size();) {
-                const std::string_view word = group.words.substr(start, group.words.find(' ', start) - start);
-                Entry& entry = m_entries[indexOf(word)];
-                entry.word = word;
-                entry.topics |= quint32(group.topic);
-                start += word.size() + 1;
-            }
+        for (const ConfLine<QByteArrayView>& line : readConfLines(m_text)) {
+            if (line.kind == ConfLineKind::Entry)
+                addWords(line.key, line.value);
         }
     }
     [[nodiscard]] quint32 topicsOf(std::string_view word) const { return m_entries[indexOf(word)].topics; }
+    [[nodiscard]] const WordLists& lists() const { return m_lists; }
 
 private:
     struct Entry {
@@ -110,6 +77,24 @@ private:
         quint32 topics = 0;
     };
     static constexpr size_t capacity = 4096;
+
+    void addWords(QByteArrayView name, QByteArrayView words)
+    {
+        const auto isNamed = [name](const auto& row) { return row.first == name; };
+        const auto topic = std::ranges::find_if(topicsByName, isNamed);
+        const auto list = std::ranges::find_if(wordListsByName, isNamed);
+        while (!words.isEmpty()) {
+            const QByteArrayView word(words.begin(), std::ranges::find(words, ' '));
+            words = words.sliced(word.size()).trimmed();
+            if (topic != topicsByName.end()) {
+                const std::string_view text(word.data(), size_t(word.size()));
+                Entry& entry = m_entries[indexOf(text)];
+                entry = { text, entry.topics | quint32(topic->second) };
+            } else if (list != wordListsByName.end()) {
+                (m_lists.*list->second).add(word);
+            }
+        }
+    }
 
     /// The entry of the word, or the empty entry where it would go.
     [[nodiscard]] size_t indexOf(std::string_view word) const
@@ -122,15 +107,35 @@ private:
         return index;
     }
 
+    const QByteArray m_text; ///< all words point into it
     std::array<Entry, capacity> m_entries {};
+    WordLists m_lists;
 };
+
+const Vocabulary& vocabulary()
+{
+    // Never destroyed, because worker threads may still classify keys while the process exits.
+    static const Vocabulary* const instance = new Vocabulary;
+    return *instance;
+}
 
 } // namespace
 
-WordTopics topicsOfWord(std::string_view word)
+void WordList::add(QByteArrayView word)
 {
-    static const VocabularyTable table;
-    return WordTopics::fromInt(table.topicsOf(word));
+    m_words.push_back(word);
+    m_lengths[slotOf(word)] |= bitOf(word);
 }
+
+bool WordList::search(QByteArrayView word) const
+{
+    return any([word](QByteArrayView known) {
+        return known.size() == word.size() && known.compare(word, Qt::CaseInsensitive) == 0;
+    });
+}
+
+WordTopics topicsOfWord(std::string_view word) { return WordTopics::fromInt(vocabulary().topicsOf(word)); }
+
+const WordLists& wordLists() { return vocabulary().lists(); }
 
 } // namespace lockscope

@@ -14,25 +14,16 @@ namespace {
 
 using Word = std::string_view;
 
-bool standsAt(QByteArrayView key, qsizetype at, Word word)
+bool standsAt(QByteArrayView key, qsizetype at, QByteArrayView word)
 {
-    if (at < 0 || key.size() - at < qsizetype(word.size()))
+    if (at < 0 || key.size() - at < word.size())
         return false;
-    for (size_t i = 0; i < word.size(); ++i) {
-        if (lowered(key[at + qsizetype(i)]) != word[i])
+    for (qsizetype i = 0; i < word.size(); ++i) {
+        if (lowered(key[at + i]) != word[i])
             return false;
     }
     return true;
 }
-
-/// They end in `lock` and are none, or none that a program takes.
-constexpr auto otherLocks = std::to_array<Word>({ "airlock", "block", "capslock", "clock", "deadlock", "flock",
-    "gridlock", "hemlock", "livelock", "numlock", "padlock", "unlock", "warlock", "wedlock" });
-
-/// Compounds that libraries and programmers write as one word.
-constexpr WordSet lockCompounds(std::to_array<Word>({ "applock", "cachelock", "cronlock", "dblock", "distlock",
-    "distributedlock", "dlock", "filelock", "globallock", "joblock", "keylock", "mutexlock", "readlock", "redislock",
-    "redlock", "rlock", "rwlock", "spinlock", "synclock", "tasklock", "wlock", "writelock" }));
 
 /// `locked_by`, `lockedBy`
 bool isLockedBy(QByteArrayView key, qsizetype at)
@@ -44,14 +35,6 @@ bool isLockedBy(QByteArrayView key, qsizetype at)
     return standsAt(key, next, "by") && isWordBoundary(key, next) && isWordBoundary(key, next + 2);
 }
 
-/// Words that begin with `lock` and still refer to one.
-constexpr WordSet lockDerivatives(
-    std::to_array<Word>({ "lockid", "locking", "lockkey", "lockmanager", "lockname", "lockobj", "lockv" }));
-
-/// How other words begin: `lockout`, `lockscreen`.
-constexpr auto otherLockBeginnings = std::to_array<Word>({ "lockbox", "lockdown", "locke", "lockfile", "lockh",
-    "lockin", "lockout", "lockpick", "locks", "lockup", "lockwood" });
-
 /// Whether the longer word that begins with `lock` at `at` refers to a lock. Programs prepend `lock` to the name of a
 /// resource without a separator, so any unknown word counts at the start of the key.
 bool isLockDerivative(QByteArrayView key, qsizetype at)
@@ -60,14 +43,9 @@ bool isLockDerivative(QByteArrayView key, qsizetype at)
     while (!isWordBoundary(key, end))
         ++end;
     WordBuffer room {};
-    const auto isOther = [key](Word other) { return standsAt(key, 0, other); };
-    return lockDerivatives.contains(wordEndingAt(key, end, room))
-        || (at == 0 && std::none_of(otherLockBeginnings.begin(), otherLockBeginnings.end(), isOther));
-}
-
-bool isWordAt(QByteArrayView key, qsizetype at, Word word)
-{
-    return standsAt(key, at, word) && isWordBoundary(key, at) && isWordBoundary(key, at + qsizetype(word.size()));
+    const auto isOther = [key](QByteArrayView other) { return standsAt(key, 0, other); };
+    return wordLists().lockDerivatives.contains(wordEndingAt(key, end, room))
+        || (at == 0 && !wordLists().otherLockBeginnings.any(isOther));
 }
 
 /// `lock` stands at `at`, as a word or as a part of one.
@@ -81,56 +59,38 @@ LockWord lockAt(QByteArrayView key, qsizetype at)
     if (isWordBoundary(key, at))
         return LockWord::Lock;
     WordBuffer room {};
-    const Word word = wordEndingAt(key, end, room);
-    if (lockCompounds.contains(word))
+    const QByteArrayView word = wordEndingAt(key, end, room);
+    if (wordLists().lockCompounds.contains(word))
         return LockWord::Lock;
     const bool isOther
-        = std::any_of(otherLocks.begin(), otherLocks.end(), [word](Word other) { return word.ends_with(other); });
+        = wordLists().otherLockEndings.any([word](QByteArrayView other) { return word.endsWith(other); });
     return isOther ? LockWord::None : LockWord::Part;
-}
-
-/// Words of other languages, as keys have them; those that are written without blanks stand anywhere.
-constexpr auto foreignWords
-    = std::to_array<Word>({ "candado", "cerrojo", "kilit", "kunci", "sperre", "verrou", "zamek" });
-constexpr auto foreignParts = std::to_array<Word>({ "锁", "鎖", "ロック", "잠금", "блокировк" });
-
-bool isForeignLock(QByteArrayView key, qsizetype at)
-{
-    if (uchar(key[at]) >= 0x80)
-        return std::any_of(foreignParts.begin(), foreignParts.end(),
-            [&](Word word) { return key.sliced(at).startsWith(QByteArrayView(word.data(), qsizetype(word.size()))); });
-    const char first = lowered(key[at]);
-    return std::any_of(foreignWords.begin(), foreignWords.end(),
-        [&](Word word) { return word.front() == first && isWordAt(key, at, word); });
 }
 
 LockWord lockWordAt(QByteArrayView key, qsizetype at)
 {
-    switch (char(key[at] | 0x20)) {
-    case 'l':
-        if (standsAt(key, at, "lock"))
-            return lockAt(key, at);
-        if (isWordAt(key, at, "lck"))
-            return LockWord::Part;
-        if (!standsAt(key, at, "lease") || !isWordBoundary(key, at))
-            return LockWord::None;
-        return isWordBoundary(key, at + 5) || standsAt(key, at, "leases") ? LockWord::Lock : LockWord::None;
-    case 'm':
-        if (isWordAt(key, at, "mtx"))
-            return LockWord::Part;
-        return standsAt(key, at, "mutex") ? LockWord::Lock : LockWord::None;
-    case 's':
-        if (standsAt(key, at, "semaphore"))
-            return LockWord::Semaphore;
-        [[fallthrough]];
-    case 'c':
-    case 'k':
-    case 'v':
-    case 'z':
-        return isForeignLock(key, at) ? LockWord::Lock : LockWord::None;
-    default:
-        return uchar(key[at]) >= 0xd0 && isForeignLock(key, at) ? LockWord::Lock : LockWord::None;
+    if (uchar(key[at]) >= 0x80) {
+        const auto isThere = [rest = key.sliced(at)](QByteArrayView part) { return rest.startsWith(part); };
+        return wordLists().foreignParts.any(isThere) ? LockWord::Lock : LockWord::None;
     }
+    if (standsAt(key, at, "lock"))
+        return lockAt(key, at);
+    if (standsAt(key, at, "mutex"))
+        return LockWord::Lock;
+    if (standsAt(key, at, "semaphore"))
+        return LockWord::Semaphore;
+    if (!isWordBoundary(key, at))
+        return LockWord::None;
+    if (standsAt(key, at, "lease") && (isWordBoundary(key, at + 5) || standsAt(key, at, "leases")))
+        return LockWord::Lock;
+    qsizetype end = at + 1;
+    while (!isWordBoundary(key, end))
+        ++end;
+    const QByteArrayView word = key.sliced(at, end - at);
+    const WordLists& lists = wordLists();
+    if (lists.foreignWords.contains(word))
+        return LockWord::Lock;
+    return lists.lockAbbreviations.contains(word) ? LockWord::Part : LockWord::None;
 }
 
 bool isPluralLockWord(Word word)
@@ -149,14 +109,12 @@ bool endsInAttribute(QByteArrayView key)
 
 bool isOperation(WordTopics topics) { return topics.testFlag(WordTopic::Job) || topics.testFlag(WordTopic::Operation); }
 
-/// Whether `stem` is an operation without its suffix: `sync`, `updat(e)`, `scan(n)`.
+/// Whether `stem` is an operation without its suffix: `sync` or `updat(e)`.
 bool isOperationStem(Word stem)
 {
     WordBuffer verb {};
     *std::copy(stem.begin(), stem.end(), verb.begin()) = 'e';
-    const bool isDoubled = stem.back() == stem[stem.size() - 2];
-    return isOperation(topicsOfWord(stem)) || isOperation(topicsOfWord({ verb.data(), stem.size() + 1 }))
-        || (isDoubled && isOperation(topicsOfWord(stem.substr(0, stem.size() - 1))));
+    return isOperation(topicsOfWord(stem)) || isOperation(topicsOfWord({ verb.data(), stem.size() + 1 }));
 }
 
 /// The topics of a word in the vocabulary, or of a derived form: `imported`, `importing`, `importer`.
@@ -279,8 +237,6 @@ private:
         const WordTopics topics = topicsWithDerivedForms(word);
         if (m_wasIn && word == "progress")
             return WordTopic::Work;
-        if (m_wasApi && (word == "key" || word == "keys") && !m_key.sliced(end).startsWith('_'))
-            return topics | WordTopic::Secret;
         const bool isUnderWay = word == "active" && (isOperation(m_all) || m_all.testFlag(WordTopic::Activity));
         return isUnderWay ? topics | WordTopic::Activity : topics;
     }
@@ -295,7 +251,6 @@ private:
         // `sha256` is a word although digits follow it.
         const WordTopics counted = isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
         m_all |= counted;
-        m_sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
         if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))
             noteLastWord(counted, isLock);
         m_isMeasureResource = m_isMeasureResource && (!isMeasure || (isLockable && !m_isBesideLock));
@@ -311,7 +266,6 @@ private:
         m_sense.isLockOutermost = m_sense.isLockOutermost || (isLock && (m_isFirst || end == m_key.size()));
         m_previous = topics;
         m_wasIn = word == "in";
-        m_wasApi = word == "api";
         m_isBesideLock = isLock;
         m_wasMeasure = isMeasure;
         m_isFirst = false;
@@ -329,7 +283,6 @@ private:
         m_sense.endsInActivity = topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity);
         m_sense.endsInOperation = isOperation(topics);
         m_sense.endsInExclusion = topics.testFlag(WordTopic::Exclusion);
-        m_sense.endsInProperty = topics.testFlag(WordTopic::Property);
         m_sense.endsInLock = isLock;
     }
 
@@ -343,7 +296,6 @@ private:
     bool m_isBesideLock = false; ///< the previous word is one for a lock, and is joined to this one: `lock_timeout`
     bool m_wasMeasure = false;
     bool m_wasIn = false;
-    bool m_wasApi = false;
     bool m_isMeasureResource = true;
     bool m_isDataResource = true;
 };
@@ -366,21 +318,27 @@ bool hasWorkWord(QByteArrayView key)
 }
 
 /// The bytes with which lockWordAt() finds something.
-constexpr std::array<bool, 256> makeBeginnings()
+std::array<bool, 256> lockWordBeginnings()
 {
     std::array<bool, 256> beginnings {};
-    for (const char c : std::string_view("lmsckvz"))
-        beginnings[size_t(c)] = beginnings[size_t(c - 32)] = true;
-    for (size_t c = 0xd0; c < beginnings.size(); ++c)
-        beginnings[c] = true;
+    const auto add = [&beginnings](QByteArrayView word) {
+        beginnings[uchar(word.front())] = true;
+        if (isSmall(word.front()))
+            beginnings[uchar(word.front() - 'a' + 'A')] = true;
+    };
+    for (const char* word : { "lock", "lease", "mutex", "semaphore" })
+        add(word);
+    const WordLists& lists = wordLists();
+    for (const WordList* list : { &lists.foreignWords, &lists.foreignParts, &lists.lockAbbreviations })
+        std::ranges::for_each(list->words(), add);
     return beginnings;
 }
-constexpr std::array<bool, 256> beginnings = makeBeginnings();
 
 } // namespace
 
 LockWord lockWordIn(QByteArrayView key)
 {
+    static const std::array<bool, 256> beginnings = lockWordBeginnings();
     LockWord best = LockWord::None;
     for (qsizetype at = 0; at < key.size(); ++at) {
         if (!beginnings[uchar(key[at])])

@@ -21,7 +21,6 @@ enum class LockWord : quint8 {
 /// What else the words of a name speak of. Asked only for keys whose value leaves it open.
 struct NameSense {
     bool ofSecret = false; ///< an identifier or a secret that somebody presents: a session, a token, a checksum
-    bool ofChecksum = false; ///< the value is one: its last word says so
     bool ofMeasure = false; ///< not a lock but something about locks: a time limit, a count, a setting
     bool ofWork = false; ///< somebody is at it: running, in progress
     bool ofActivity = false; ///< a specific operation is under way: `importing`, `fetching`
@@ -47,7 +46,6 @@ struct NameSense {
     bool endsInActivity = false; ///< it is one of `ofWork` or `ofActivity`
     bool endsInOperation = false;
     bool endsInExclusion = false;
-    bool endsInProperty = false; ///< `sync_time`, `update_available`
     bool endsInLock = false;
 
     bool endsInAttribute = false; ///< an identifier and then a word: `task:42:callback`

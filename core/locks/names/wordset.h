@@ -5,7 +5,6 @@
 
 #include <QByteArrayView>
 
-#include <algorithm>
 #include <array>
 #include <string_view>
 
@@ -36,27 +35,5 @@ using WordBuffer = std::array<char, longestNameWord>;
         buffer[size_t(i - start)] = lowered(text[i]);
     return { buffer.data(), size_t(end - start) };
 }
-
-/// A constant set of lower-case ASCII words. The first letter and the length rule out most lookups without a search.
-template <size_t Size> class WordSet {
-public:
-    explicit constexpr WordSet(const std::array<std::string_view, Size>& words)
-        : m_words(words)
-    {
-        std::sort(m_words.begin(), m_words.end());
-        for (const std::string_view word : m_words)
-            m_lengths[size_t(word.front() - 'a')] |= 1U << word.size();
-    }
-    /// `word` is a result of wordEndingAt().
-    [[nodiscard]] bool contains(std::string_view word) const
-    {
-        return (m_lengths[size_t(word.front() - 'a')] >> word.size() & 1U) != 0
-            && std::binary_search(m_words.begin(), m_words.end(), word);
-    }
-
-private:
-    std::array<std::string_view, Size> m_words;
-    std::array<quint32, 26> m_lengths {};
-};
 
 } // namespace lockscope

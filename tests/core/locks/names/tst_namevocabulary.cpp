@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/names/namevocabulary.h"
+
+#include "base/config/confreader.h"
+#include "locks/names/wordset.h"
+#include "support/testsupport.h"
+
+#include <QResource>
+
+using namespace lockscope;
+
+class NameVocabularyTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void everyWordOfTheFileIsRead();
+    void listsMatchWholeWordsInAnyCase();
+};
+
+// The program skips a list whose name it does not know, so only this test finds a misspelled one.
+void NameVocabularyTest::everyWordOfTheFileIsRead()
+{
+    const WordLists& all = wordLists();
+    const std::array lists { &all.lockCompounds, &all.lockDerivatives, &all.lockAbbreviations, &all.otherLockEndings,
+        &all.otherLockBeginnings, &all.foreignWords, &all.foreignParts, &all.leaderParts, &all.auxiliaryPrefixes,
+        &all.auxiliaryParts, &all.auxiliarySuffixes, &all.holderFields, &all.lockFields, &all.contextFields,
+        &all.otherFields, &all.envelopeFields, &all.offValues, &all.markValues, &all.stateValues, &all.inUseValues,
+        &all.modeValues, &all.lockClasses };
+    qsizetype unaccounted = 0;
+    for (const WordList* list : lists) {
+        QVERIFY(!list->words().empty());
+        unaccounted += std::ssize(list->words());
+    }
+    const QByteArray text = QResource(QStringLiteral(":/families/words.conf")).uncompressedData();
+    bool isTopic = false;
+    QHash<QByteArray, WordTopics> sharedTopics; // of all words in a list
+    for (const auto& line : readConfLines(text)) {
+        QVERIFY2(line.kind != ConfLineKind::Malformed, line.text.toByteArray().constData());
+        if (line.kind == ConfLineKind::Header)
+            isTopic = line.text == QByteArrayView("[name-topics]");
+        if (line.kind != ConfLineKind::Entry)
+            continue;
+        const QByteArrayList words = line.value.toByteArray().simplified().split(' ');
+        if (!isTopic) {
+            unaccounted -= words.size();
+            continue;
+        }
+        const QByteArray name = line.key.toByteArray();
+        for (const QByteArray& word : words) {
+            QVERIFY2(word.size() <= longestNameWord && std::ranges::all_of(word, isSmall), word.constData());
+            sharedTopics[name] = sharedTopics.value(name, ~WordTopics()) & topicsOfWord(word.toStdString());
+            QVERIFY2(sharedTopics[name], word.constData());
+        }
+    }
+    QCOMPARE(unaccounted, 0);
+    QCOMPARE(sharedTopics.value("other-lock"), WordTopics(WordTopic::OtherLock));
+    QVERIFY(!topicsOfWord("giraffe"));
+}
+
+void NameVocabularyTest::listsMatchWholeWordsInAnyCase()
+{
+    const QByteArray longWord(40, 'a');
+    WordList list;
+    list.add("free");
+    list.add("0");
+    list.add(longWord);
+    for (const char* word : { "free", "FREE", "0", longWord.constData() })
+        QVERIFY2(list.contains(word), word);
+    for (const char* word : { "", "fre", "freed", "fret", "p", "\xe6ree" })
+        QVERIFY2(!list.contains(word), word);
+    QVERIFY(!list.contains(longWord.chopped(1)));
+}
+
+QTEST_GUILESS_MAIN(NameVocabularyTest)
+#include "tst_namevocabulary.moc"
