@@ -39,32 +39,33 @@ public:
     void endObject() { close('}'); }
     void beginArray() { open('['); }
     void endArray() { close(']'); }
-    template <class Name> void beginObject(const Name& fieldName)
+    template <class Name> Q_ALWAYS_INLINE void beginObject(const Name& fieldName)
     {
         name(fieldName);
         beginObject();
     }
-    template <class Name> void beginArray(const Name& fieldName)
+    template <class Name> Q_ALWAYS_INLINE void beginArray(const Name& fieldName)
     {
         name(fieldName);
         beginArray();
     }
 
     /// Writes one field. The C++ type of `value` selects the JSON type: bool, integer, floating point, or any text that
-    /// string() accepts. An empty optional is null. The name is a template parameter so that a literal keeps its size.
-    template <class Name, class Value> void field(const Name& fieldName, const Value& value)
+    /// string() accepts. An empty optional is null. The name is a template parameter so that a literal keeps its size,
+    /// and inlining is forced because a call for each field slows down the lock list measurably.
+    template <class Name, class Value> Q_ALWAYS_INLINE void field(const Name& fieldName, const Value& value)
     {
         name(fieldName);
         typed(value);
     }
     /// Writes null for an empty text.
-    template <class Name> void fieldOrNull(const Name& fieldName, const QString& text)
+    template <class Name> Q_ALWAYS_INLINE void fieldOrNull(const Name& fieldName, const QString& text)
     {
         name(fieldName);
         text.isEmpty() ? null() : string(text);
     }
     /// Writes a time as time() does, or null.
-    template <class Name> void timeField(const Name& fieldName, std::optional<qint64> epochMs)
+    template <class Name> Q_ALWAYS_INLINE void timeField(const Name& fieldName, std::optional<qint64> epochMs)
     {
         name(fieldName);
         epochMs ? time(*epochMs) : null();
@@ -105,7 +106,7 @@ public:
     void bytes(QByteArrayView fieldName, QByteArrayView bytes);
 
 private:
-    template <class Value> void typed(const Value& value)
+    template <class Value> Q_ALWAYS_INLINE void typed(const Value& value)
     {
         if constexpr (std::is_same_v<Value, bool>)
             boolean(value);
@@ -116,7 +117,10 @@ private:
         else
             string(value);
     }
-    template <class Value> void typed(const std::optional<Value>& value) { value ? typed(*value) : null(); }
+    template <class Value> Q_ALWAYS_INLINE void typed(const std::optional<Value>& value)
+    {
+        value ? typed(*value) : null();
+    }
     void typed(std::nullopt_t) { null(); }
     void separate()
     {
