@@ -48,9 +48,10 @@ inline constexpr auto ruleExamples = std::to_array<RuleExample>({
     { "import_file:shared", exampleUuid, 3600, Verdict::Possible },
     { "lock:metrics", "1798000000", 600, Verdict::Lock },
     { "lock:expiry", "1798000000", 600, Verdict::Possible },
-    // Tokens under the name of an operation.
-    { "flush:orders", "k3j4h5g6f7d", 60, Verdict::Lock },
+    // Holders and tokens under the name of an operation.
+    { "gc:blobs", "node-3", 600, Verdict::Lock },
     { "gc:images", "v3", 600, Verdict::None },
+    { "flush:orders", "k3j4h5g6f7d", 60, Verdict::Lock },
     { "flush:carts", "k3j4h5g6f7d", 600, Verdict::None },
     { "update:7:trace:9", "1798000000000-0.8187267423433155", 300, Verdict::Lock },
     { "trace:9", "1798000000000-0.8187267423433155", 300, Verdict::Possible },

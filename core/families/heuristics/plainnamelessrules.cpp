@@ -3,6 +3,7 @@
 #include "families/heuristics/plainrules.h"
 #include "families/model/bytetests.h"
 #include "families/model/elements.h"
+#include "locks/names/namevocabulary.h"
 
 #include <cmath>
 
@@ -59,6 +60,15 @@ bool isOfOwner(const StringEvidence& seen)
         && (last == QByteArrayView("owner") || last == QByteArrayView("holder"));
 }
 
+/// `worker-3`, `task_executor_0`
+bool namesWorker(const StringEvidence& seen)
+{
+    if (seen.value.kind != ValueKind::Holder || seen.value.isWrapped)
+        return false;
+    const QByteArray text = seen.sample.value.toLower();
+    return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
+}
+
 /// `import:running`, `importing:7`
 bool isUnderWay(const StringEvidence& seen, const NameSense& name)
 {
@@ -94,8 +104,9 @@ Recognition weighWork(const StringEvidence& seen, const NameSense& name)
     if (name.ofExclusion && (seen.value.isProcess || isRole))
         return { 0.55F, seen.hasTtl ? jobAndHolder : processAsValue };
     const bool isScheduled = name.ofSchedule && !name.ofAddress && (seen.isMark() || seen.isShaped());
-    const bool isJob
-        = isScheduled || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped);
+    const bool isJob = isScheduled
+        || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped)
+        || (name.ofJob && !name.endsInAttribute && !name.ofAddress && seen.isShortLived() && namesWorker(seen));
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
 }
 
@@ -126,7 +137,7 @@ Recognition weighOperation(const StringEvidence& seen, const NameSense& name)
         return seen.livesAtMost(longestWeakTokenMs) ? weakLock(operationAndTtl) : Recognition {};
     }
     const bool isShortToken = seen.isShaped() && seen.livesAtMost(longestBriefMs) && !seen.value.isWrapped;
-    if (!seen.isMark() && !seen.value.saysLocked && !isShortToken)
+    if (!seen.isMark() && !seen.value.saysLocked && !isShortToken && !namesWorker(seen))
         return {};
     if (!seen.livesAtMost(longestFlagMs))
         return { 0.2F, operationAndTtl, mayBeFlag, true };
@@ -179,8 +190,9 @@ Recognition weighFlag(const StringEvidence& seen, const NameSense& name)
         const bool isLock = seen.livesAtMost(longestBriefMs) && isNeutral(name);
         return isLock ? weakLock(jobAndHolder) : doubted(0.3F, jobAndHolder, mayBeFlag);
     }
-    // A time is nearly always that of an event.
-    const bool mayBeLock = seen.value.kind == ValueKind::Mark && seen.isShortLived() && isNeutral(name);
+    // A time is nearly always that of an event, and locks rarely store `x`.
+    const bool isFlag = seen.value.kind == ValueKind::Mark && seen.sample.value != "x";
+    const bool mayBeLock = isFlag && seen.isShortLived() && isNeutral(name);
     return mayBeLock ? doubted(0.2F, flagAndTtl, mayBeFlag) : Recognition {};
 }
 

@@ -55,6 +55,7 @@ constexpr auto wordListsByName = std::to_array<std::pair<QByteArrayView, WordLis
     { "in-use-values", &WordLists::inUseValues },
     { "mode-values", &WordLists::modeValues },
     { "lock-classes", &WordLists::lockClasses },
+    { "worker-parts", &WordLists::workerParts },
 });
 
 /// The topics are in a hash table with linear probing that is less than a third full.

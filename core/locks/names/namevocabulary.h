@@ -87,6 +87,7 @@ struct WordLists {
     WordList inUseValues;
     WordList modeValues;
     WordList lockClasses;
+    WordList workerParts;
 };
 [[nodiscard]] const WordLists& wordLists();
 
