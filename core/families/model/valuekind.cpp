@@ -283,6 +283,7 @@ ValueSense valueSenseOf(QByteArrayView value)
         const qsizetype time = isName && !isFileName ? timePartOf(text) : -1;
         sense.isStamped = time == 0;
         sense.hasRandomPart = time >= 0 || (isName && hasUuidPart(text));
+        sense.saysBusy = wordLists().busyValues.contains(text);
         sense.saysLocked = saysLocked(text) || wordLists().inUseValues.contains(text);
     }
     return sense;

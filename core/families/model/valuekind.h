@@ -34,6 +34,7 @@ struct ValueSense {
     bool hasRandomPart = false; ///< a UUID or a time in milliseconds with a prefix or a suffix: `web-1:UUID`
     bool isStamped = false; ///< `TIME-RANDOM`, which programs generate for tokens that need not be secret
     bool saysLocked = false; ///< `LOCK`, `locked`, `locked by …`, `acquired`
+    bool saysBusy = false; ///< `running`, `processing`, `in_progress`
 
     /// Whether the value identifies one holder so specifically that two programs do not pick it by chance.
     [[nodiscard]] bool isUnique() const { return kind == ValueKind::Random || isProcess || hasRandomPart; }

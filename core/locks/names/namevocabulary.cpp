@@ -53,6 +53,7 @@ constexpr auto wordListsByName = std::to_array<std::pair<QByteArrayView, WordLis
     { "mark-values", &WordLists::markValues },
     { "state-values", &WordLists::stateValues },
     { "in-use-values", &WordLists::inUseValues },
+    { "busy-values", &WordLists::busyValues },
     { "mode-values", &WordLists::modeValues },
     { "lock-classes", &WordLists::lockClasses },
     { "worker-parts", &WordLists::workerParts },

@@ -85,6 +85,7 @@ struct WordLists {
     WordList markValues;
     WordList stateValues;
     WordList inUseValues;
+    WordList busyValues;
     WordList modeValues;
     WordList lockClasses;
     WordList workerParts;

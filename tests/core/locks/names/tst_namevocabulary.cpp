@@ -25,7 +25,7 @@ void NameVocabularyTest::everyWordOfTheFileIsRead()
         &all.otherLockBeginnings, &all.foreignWords, &all.foreignParts, &all.leaderParts, &all.auxiliaryPrefixes,
         &all.auxiliaryParts, &all.auxiliarySuffixes, &all.holderFields, &all.lockFields, &all.contextFields,
         &all.otherFields, &all.envelopeFields, &all.offValues, &all.markValues, &all.stateValues, &all.inUseValues,
-        &all.modeValues, &all.lockClasses, &all.workerParts };
+        &all.busyValues, &all.modeValues, &all.lockClasses, &all.workerParts };
     qsizetype unaccounted = 0;
     for (const WordList* list : lists) {
         QVERIFY(!list->words().empty());
