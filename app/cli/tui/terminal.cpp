@@ -117,10 +117,6 @@ TerminalInput functionKey(wint_t key)
         return { Kind::Backspace };
     case KEY_DC:
         return { Kind::Delete };
-    case KEY_MOUSE: {
-        MEVENT event {};
-        return ::getmouse(&event) == OK ? clickOf(event) : TerminalInput {};
-    }
     default:
         return {};
     }
@@ -291,8 +287,17 @@ void Terminal::readKeys()
 {
     wint_t key = 0;
     int kind = ERR;
-    while ((kind = ::wget_wch(m_screen->keys, &key)) != ERR)
-        Q_EMIT pressed(kind == KEY_CODE_YES ? functionKey(key) : characterKey(key));
+    while ((kind = ::wget_wch(m_screen->keys, &key)) != ERR) {
+        if (kind != KEY_CODE_YES || key != KEY_MOUSE) {
+            Q_EMIT pressed(kind == KEY_CODE_YES ? functionKey(key) : characterKey(key));
+            continue;
+        }
+        // In ncurses 6.6, one KEY_MOUSE can stand for several events, including releases that were not requested.
+        for (MEVENT event {}; ::getmouse(&event) == OK;) {
+            if (const TerminalInput input = clickOf(event); input.kind != TerminalInput::Kind::Other)
+                Q_EMIT pressed(input);
+        }
+    }
     // A terminal that has gone is readable for ever; SIGHUP says the rest.
     pollfd input { STDIN_FILENO, POLLIN, 0 };
     if (::poll(&input, 1, 0) == 1 && (input.revents & (POLLHUP | POLLERR | POLLNVAL)))
