@@ -19,7 +19,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr rlim_t smallestLimit = 16; // bytes: not even a lock has place
 constexpr rlim_t killingLimit = 256; // a lock has place, and the beginning of the file
 
 void limitFiles(rlim_t bytes)
@@ -77,7 +76,7 @@ void SmallDisk::fill()
     if (!m_isMounted) {
         std::signal(SIGXFSZ, SIG_IGN);
         m_isLimited = true;
-        return limitFiles(smallestLimit);
+        return limitFiles(0);
     }
     const int filling
         = ::open(QFile::encodeName(path(QStringLiteral("filling"))).constData(), O_WRONLY | O_CREAT, 0600);
@@ -112,7 +111,8 @@ QString diskFault(const QString& name, const QByteArray& old, const Saving& save
         if (!writeFile(disk.path(name), old))
             return QStringLiteral("no file to begin with");
         disk.fill();
-        if (const QString fault = faultOf(disk, save(disk.path(name)), QStringLiteral("space")); !fault.isEmpty())
+        if (const QString fault = faultOf(disk, save(disk.path(name)), QString::fromLatin1(disk.fullCause()));
+            !fault.isEmpty())
             return fault;
     }
     {

@@ -21,6 +21,8 @@ public:
 
     [[nodiscard]] QString path(const QString& name) const { return m_folder.filePath(name); }
     void fill(); ///< until nothing more has place
+    /// The words by which an error names the cause after fill().
+    [[nodiscard]] const char* fullCause() const { return m_isMounted ? "space" : "file size limit"; }
     /// False where nothing can make it so: for root without the right to mount.
     [[nodiscard]] bool makeReadOnly();
 

@@ -160,7 +160,7 @@ void AuditStorageTest::aFullDiskAndAReadOnlyFolderAreNamed()
         else if (!disk.makeReadOnly())
             QSKIP("root can write into any folder, and may not mount one here");
         const auto written = AuditAppender(log.file()).appendIntents({ exampleIntent() });
-        QVERIFY2(isToldBy(written, isFull ? "space" : "read-only"),
+        QVERIFY2(isToldBy(written, isFull ? disk.fullCause() : "read-only"),
             written ? "written" : qPrintable(errorMessage(written.error())));
         // Reading goes on, and the file beside the log still says how far it has come.
         QCOMPARE(*log.count({}), 1);
