@@ -39,6 +39,7 @@ public:
     }
     void since(const char* name, SteadyTime time) { json.field(name, msSince(time, m_moment)); }
     void lock(const LockRecord& record);
+    void finding(const AlertSubject& subject, const AlertFinding& finding, const QString& rule, qint64 group);
 
     JsonWriter json;
 
@@ -85,6 +86,27 @@ void MemoryWriter::lock(const LockRecord& record)
         json.field("period_ms", rhythm->periodMs);
         json.field("overdue", rhythm->overdue);
     }
+    json.endObject();
+}
+
+void MemoryWriter::finding(const AlertSubject& subject, const AlertFinding& finding, const QString& rule, qint64 group)
+{
+    // What is not known now has stopped the time of what waits for its time.
+    const SteadyTime known = subject.unknownSince.value_or(m_moment.now);
+    json.beginObject();
+    json.field("rule", rule);
+    writeMoment(json, "since", finding.sinceMs);
+    json.field("ready", finding.isReady);
+    json.field("announced", finding.isAnnounced);
+    json.field("ready_ms", msUntil(finding.readyAt, known));
+    json.field("ends_ms", msUntil(finding.endsAt, m_moment.now));
+    json.field("waiters", finding.fewestWaiters);
+    json.field("evidence", finding.evidence);
+    if (finding.endedHoldMs)
+        json.field("ended_hold_ms", *finding.endedHoldMs);
+    json.field("group", group);
+    if (finding.lock && !hasSameHolder(*finding.lock, *subject.lock))
+        lock(*finding.lock);
     json.endObject();
 }
 
@@ -202,8 +224,6 @@ QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& sub
     json.endArray();
     json.beginArray("subjects");
     for (const auto& [name, subject] : subjects) {
-        // What is not known now has stopped the time of what waits for its time.
-        const SteadyTime known = subject.unknownSince.value_or(moment.now);
         json.beginObject();
         json.field("db", subject.database);
         json.field("key", latin(subject.key));
@@ -211,23 +231,8 @@ QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& sub
         if (subject.lock)
             to.lock(*subject.lock);
         json.beginArray("findings");
-        for (const AlertFinding& finding : subject.findings) {
-            json.beginObject();
-            json.field("rule", rules[finding.rule].name);
-            writeMoment(json, "since", finding.sinceMs);
-            json.field("ready", finding.isReady);
-            json.field("announced", finding.isAnnounced);
-            json.field("ready_ms", msUntil(finding.readyAt, known));
-            json.field("ends_ms", msUntil(finding.endsAt, moment.now));
-            json.field("waiters", finding.fewestWaiters);
-            json.field("evidence", finding.evidence);
-            if (finding.endedHoldMs)
-                json.field("ended_hold_ms", *finding.endedHoldMs);
-            json.field("group", numbers.value(finding.group, -1));
-            if (finding.lock && !hasSameHolder(*finding.lock, *subject.lock))
-                to.lock(*finding.lock);
-            json.endObject();
-        }
+        for (const AlertFinding& finding : subject.findings)
+            to.finding(subject, finding, rules[finding.rule].name, numbers.value(finding.group, -1));
         json.endArray();
         json.endObject();
     }
