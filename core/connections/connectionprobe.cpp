@@ -2,7 +2,6 @@
 #include "connections/connectionprobe.h"
 
 #include "base/errortext.h"
-#include "connections/probeadvice.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/linkoptions.h"
@@ -51,39 +50,14 @@ ProbePart partOf(const ConnectionSpec& spec, qsizetype masters)
 
 } // namespace
 
-QString probeStepTitle(ProbeStep::Kind kind)
-{
-    switch (kind) {
-    case Kind::Resolve:
-        return ConnectionText::tr("Resolve the address");
-    case Kind::Connect:
-        return ConnectionText::tr("Connect");
-    case Kind::Tls:
-        return ConnectionText::tr("Encrypt (TLS)");
-    case Kind::Login:
-        return ConnectionText::tr("Authenticate");
-    case Kind::Ping:
-        return ConnectionText::tr("Ping");
-    case Kind::Role:
-        return ConnectionText::tr("Role");
-    case Kind::Master:
-        return ConnectionText::tr("Find the master");
-    case Kind::Nodes:
-        return ConnectionText::tr("Find the nodes");
-    case Kind::Reading:
-        return ConnectionText::tr("Read locks");
-    case Kind::Capabilities:
-        return ConnectionText::tr("Change detection");
-    }
-    return {};
-}
-
 ConnectionProbe::ConnectionProbe(const QList<ConnectionSpec>& specs, Milliseconds timeout, QObject* parent)
     : QObject(parent)
     , m_server()
-    , m_masterName(specs.value(0).sentinelMaster.toUtf8())
     , m_first(specs.value(0))
     , m_timeout(timeout)
+    , m_log([this] { Q_EMIT changed(); })
+    , m_members(m_log, m_first)
+    , m_access(m_log)
 {
     for (const ConnectionSpec& spec : specs) {
         for (const Endpoint& endpoint : spec.endpoints) {
@@ -93,8 +67,6 @@ ConnectionProbe::ConnectionProbe(const QList<ConnectionSpec>& specs, Millisecond
             server.spec.sentinelMaster.clear();
             if (server.part == ProbePart::Sentinel)
                 server.spec = oneTrySentinelSpec(spec, endpoint);
-            if (server.part == ProbePart::ClusterNode)
-                m_nodes += endpoint;
             m_queue.append(server);
         }
     }
@@ -120,7 +92,7 @@ ProbeVerdict ConnectionProbe::verdict() const
     if (m_first.topology == Topology::Cluster) {
         const Tally& nodes = tally(ProbePart::ClusterNode);
         const Tally& masters = tally(ProbePart::ClusterMaster);
-        return judged(m_isCluster && nodes.passed + masters.passed > 0, nodes.failed + masters.failed);
+        return judged(m_members.hasFoundMaster() && nodes.passed + masters.passed > 0, nodes.failed + masters.failed);
     }
     const Tally& quorum = tally(ProbePart::QuorumMaster);
     if (const int masters = quorum.passed + quorum.failed; masters > 0)
@@ -140,16 +112,15 @@ void ConnectionProbe::nextServer()
     }
     m_server = m_queue.takeFirst();
     m_unproven.reset();
-    m_refused.clear();
-    m_absent.clear();
     const Endpoint endpoint = m_server.spec.endpoint();
+    m_log.setServer(endpoint.text());
     // What stands behind ssh is looked up over there.
     const bool isElsewhere = m_server.spec.link == LinkKind::Unix || !endpoint.via.isEmpty();
     if (isElsewhere || !QHostAddress(endpoint.host).isNull()) {
         connectServer();
         return;
     }
-    begin(Kind::Resolve);
+    m_log.begin(Kind::Resolve);
     m_lookup = QHostInfo::lookupHost(endpoint.host, this, &ConnectionProbe::resolved);
 }
 
@@ -164,13 +135,13 @@ void ConnectionProbe::resolved(const QHostInfo& info)
     QStringList addresses;
     for (const QHostAddress& address : info.addresses())
         addresses.append(address.toString());
-    end(StepState::Passed, addresses.join(QStringLiteral(", ")));
+    m_log.end(StepState::Passed, addresses.join(QStringLiteral(", ")));
     connectServer();
 }
 
 void ConnectionProbe::connectServer()
 {
-    begin(Kind::Connect);
+    m_log.begin(Kind::Connect);
     m_connection = std::make_unique<Connection>(
         m_server.spec, std::make_shared<const CommandGate>(true), oneTryOptions("lockscope", m_timeout));
     connect(m_connection.get(), &Connection::stateChanged, this, &ConnectionProbe::showState);
@@ -205,47 +176,73 @@ void ConnectionProbe::showState(Connection::State state)
     const Kind kind = kindOf(state);
     // A link through ssh counts as connected as soon as ssh has been started. That it got in shows with the first
     // answer.
-    if (!m_server.spec.endpoint().via.isEmpty() && m_steps.constLast().kind == Kind::Connect && !m_unproven) {
+    if (!m_server.spec.endpoint().via.isEmpty() && m_log.last().kind == Kind::Connect && !m_unproven) {
         m_unproven = kind;
         return;
     }
     proveLink();
-    if (m_steps.constLast().kind == kind)
+    if (m_log.last().kind == kind)
         return;
-    const bool isUnchecked = m_steps.constLast().kind == Kind::Tls && m_server.spec.tls.insecure;
+    const bool isUnchecked = m_log.last().kind == Kind::Tls && m_server.spec.tls.insecure;
     if (isUnchecked)
-        end(StepState::Warned, ConnectionText::tr("encrypted, but the server's identity is not verified"),
+        m_log.end(StepState::Warned, ConnectionText::tr("encrypted, but the server's identity is not verified"),
             ConnectionText::tr("Select the CA certificate and turn on certificate verification."));
     else
-        end(StepState::Passed, passedText(m_steps.constLast().kind));
-    begin(kind);
+        m_log.end(StepState::Passed, passedText(m_log.last().kind));
+    m_log.begin(kind);
 }
 
 void ConnectionProbe::proveLink()
 {
     if (!m_unproven)
         return;
-    end(StepState::Passed, passedText(Kind::Connect));
-    begin(*m_unproven);
+    m_log.end(StepState::Passed, passedText(Kind::Connect));
+    m_log.begin(*m_unproven);
     m_unproven.reset();
 }
 
 void ConnectionProbe::serverReady()
 {
     proveLink();
-    end(StepState::Passed, passedText(m_steps.constLast().kind));
+    m_log.end(StepState::Passed, passedText(m_log.last().kind));
+    const auto handler = [this](const Result<bool>& outcome) { takeMembers(outcome); };
     if (m_server.part == ProbePart::Sentinel)
-        askSentinel();
+        m_members.askSentinel(*m_connection, handler);
     else if (m_server.part == ProbePart::ClusterNode)
-        askNodes();
+        m_members.askClusterNode(*m_connection, handler);
     else
-        askFacts();
+        testAccess();
+}
+
+void ConnectionProbe::takeMembers(const Result<bool>& outcome)
+{
+    const bool isSentinel = m_server.part == ProbePart::Sentinel;
+    for (const Endpoint& master : m_members.takeMasters())
+        m_queue.append(serverAt(master, isSentinel ? ProbePart::SentinelMaster : ProbePart::ClusterMaster));
+    if (!isSentinel && outcome.value_or(false))
+        testAccess();
+    else
+        takeOutcome(outcome);
+}
+
+void ConnectionProbe::testAccess()
+{
+    m_access.start(*m_connection, m_first.topology == Topology::Cluster,
+        [this](const Result<bool>& outcome) { takeOutcome(outcome); });
+}
+
+void ConnectionProbe::takeOutcome(const Result<bool>& outcome)
+{
+    if (outcome)
+        serverDone(*outcome);
+    else
+        serverLost(outcome.error());
 }
 
 void ConnectionProbe::serverLost(const Error& error)
 {
     // The end of the test, or a loss that the step has told already.
-    if (error.kind == ErrorKind::Cancelled || m_steps.constLast().state != StepState::Running)
+    if (error.kind == ErrorKind::Cancelled || m_log.last().state != StepState::Running)
         return;
     const bool isOfServer
         = !error.serverCode.isEmpty() || error.kind == ErrorKind::Tls || error.kind == ErrorKind::Protocol;
@@ -254,7 +251,7 @@ void ConnectionProbe::serverLost(const Error& error)
     const bool hadCredentials = !m_server.spec.password.isEmpty() || !m_server.spec.user.isEmpty();
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
     if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
-        end(StepState::Warned, errorMessage(error),
+        m_log.end(StepState::Warned, errorMessage(error),
             ConnectionText::tr("Lockscope assumes that the credentials are meant for the master, and is reconnecting "
                                "to the Sentinel without them."));
         Server again = m_server;
@@ -279,34 +276,14 @@ void ConnectionProbe::serverDone(bool passed)
     QMetaObject::invokeMethod(this, &ConnectionProbe::nextServer, Qt::QueuedConnection);
 }
 
-void ConnectionProbe::begin(ProbeStep::Kind kind)
-{
-    ProbeStep step;
-    step.kind = kind;
-    step.server = m_server.spec.endpoint().text();
-    m_steps.append(step);
-    m_stepTime.start();
-    Q_EMIT changed();
-}
-
-void ConnectionProbe::end(ProbeStep::State state, const QString& text, const QString& hint)
-{
-    ProbeStep& step = m_steps.last();
-    step.state = state;
-    step.milliseconds = double(m_stepTime.nsecsElapsed()) / 1e6;
-    step.text = text;
-    step.hint = hint;
-    Q_EMIT changed();
-}
-
 void ConnectionProbe::endRefused(const Error& error)
 {
     // The server is the heading of its steps already.
     Error shown = error;
     shown.endpoint.clear();
-    const QString advice = probeAdvice(m_steps.constLast().kind, error, m_server.spec, m_server.part);
+    const QString advice = probeAdvice(m_log.last().kind, error, m_server.spec, m_server.part);
     const QString further = standInAdvice(m_server.part);
-    end(StepState::Failed, errorMessage(shown),
+    m_log.end(StepState::Failed, errorMessage(shown),
         further.isEmpty() ? advice : QString(advice + QLatin1Char(' ') + further));
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "connections/connectionprobe.h"
+#include "connections/probelog.h"
+#include "redis/connectionuri.h"
 
 namespace lockscope {
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What only a Sentinel or a node of a cluster is asked.
+#include "connections/memberprobe.h"
+
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
-#include "connections/connectionprobe.h"
-#include "connections/probeadvice.h"
 #include "connections/savedconnections.h"
 #include "redis/topology/clustertopology.h"
 
@@ -52,96 +51,103 @@ QStringList masterNames(ReplyView masters)
 
 } // namespace
 
-void ConnectionProbe::askSentinel()
+MemberProbe::MemberProbe(ProbeLog& log, const ConnectionSpec& spec)
+    : m_log(log)
+    , m_masterName(spec.sentinelMaster.toUtf8())
+    , m_nodes(spec.endpoints)
 {
-    begin(ProbeStep::Kind::Master);
-    m_connection->send({ "SENTINEL", "GET-MASTER-ADDR-BY-NAME", m_masterName }, [this](Result<ReplyView> reply) {
-        if (reply)
-            showMaster(*reply);
-        else if (reply.error().kind == ErrorKind::NotSupported || reply.error().kind == ErrorKind::Server) {
-            end(GroupState::Failed, ConnectionText::tr("the server is not a Sentinel"),
-                ConnectionText::tr(
-                    "Enter the Sentinel addresses (usually port 26379), or select Standalone as the connection type."));
-            serverDone(false);
-        } else {
-            serverLost(reply.error());
-        }
-    });
 }
 
-void ConnectionProbe::showMaster(ReplyView reply)
+void MemberProbe::askSentinel(Connection& connection, ProbeHandler handler)
 {
-    if (reply.size() != 2) {
-        listMasters();
-        return;
-    }
+    m_handler = std::move(handler);
+    m_log.begin(ProbeStep::Kind::Master);
+    connection.send(
+        { "SENTINEL", "GET-MASTER-ADDR-BY-NAME", m_masterName }, [this, &connection](Result<ReplyView> reply) {
+            if (reply && reply->size() == 2) {
+                showMaster(*reply, connection.spec().endpoint());
+            } else if (reply) {
+                listMasters(connection);
+            } else if (reply.error().kind == ErrorKind::NotSupported || reply.error().kind == ErrorKind::Server) {
+                m_log.end(GroupState::Failed, ConnectionText::tr("the server is not a Sentinel"),
+                    ConnectionText::tr("Enter the Sentinel addresses (usually port 26379), or select Standalone as the "
+                                       "connection type."));
+                finish(false);
+            } else {
+                finish(fail(reply.error()));
+            }
+        });
+}
+
+void MemberProbe::showMaster(ReplyView reply, const Endpoint& asked)
+{
     const Endpoint master { QString::fromUtf8(reply.at(0).bytes()), quint16(reply.at(1).toByteArray().toUShort()), {},
-        m_server.spec.endpoint().via };
-    end(GroupState::Passed, master.text());
-    if (!m_masterFound)
-        m_queue.append(serverAt(master, ProbePart::SentinelMaster));
-    m_masterFound = true;
-    serverDone(true);
+        asked.via };
+    m_log.end(GroupState::Passed, master.text());
+    if (!std::exchange(m_hasFoundMaster, true))
+        m_untested += master;
+    finish(true);
 }
 
-void ConnectionProbe::listMasters()
+void MemberProbe::listMasters(Connection& connection)
 {
-    m_connection->send({ "SENTINEL", "MASTERS" }, [this](Result<ReplyView> reply) {
+    connection.send({ "SENTINEL", "MASTERS" }, [this](Result<ReplyView> reply) {
         const QStringList names = reply ? masterNames(*reply) : QStringList();
-        end(GroupState::Failed,
+        m_log.end(GroupState::Failed,
             ConnectionText::tr("the Sentinel has no master named %1").arg(displayText(m_masterName, longestGroupWord)),
             !reply ? ConnectionText::tr("Run SENTINEL MASTERS in redis-cli to list the names.")
                 : names.isEmpty()
                 ? ConnectionText::tr("This Sentinel monitors no masters. Check that the address is correct.")
                 : ConnectionText::tr("Known masters: %1. Enter one of these as the master name.")
                       .arg(names.join(QStringLiteral(", "))));
-        serverDone(false);
+        finish(false);
     });
 }
 
-void ConnectionProbe::askNodes()
+void MemberProbe::askClusterNode(Connection& connection, ProbeHandler handler)
 {
-    begin(ProbeStep::Kind::Nodes);
-    m_connection->send({ "CLUSTER", "SLOTS" }, [this](Result<ReplyView> reply) {
+    m_handler = std::move(handler);
+    m_log.begin(ProbeStep::Kind::Nodes);
+    connection.send({ "CLUSTER", "SLOTS" }, [this, &connection](Result<ReplyView> reply) {
         if (reply) {
-            showNodes(*reply);
+            showNodes(*reply, connection.spec().endpoint());
         } else if (reply.error().detail.contains(QLatin1StringView("cluster support disabled"))) {
-            end(GroupState::Failed, ConnectionText::tr("the server is not a cluster node"),
+            m_log.end(GroupState::Failed, ConnectionText::tr("the server is not a cluster node"),
                 ConnectionText::tr(
                     "Select Standalone as the connection type, or enter the address of a cluster node."));
-            serverDone(false);
+            finish(false);
         } else {
-            serverLost(reply.error());
+            finish(fail(reply.error()));
         }
     });
 }
 
-void ConnectionProbe::showNodes(ReplyView reply)
+void MemberProbe::showNodes(ReplyView reply, const Endpoint& asked)
 {
-    const ClusterShape shape = shapeOf(reply, m_server.spec.endpoint());
+    const ClusterShape shape = shapeOf(reply, asked);
     const int missing = clusterSlotCount - shape.servedSlots;
     if (shape.masters.isEmpty()) {
-        end(GroupState::Failed, ConnectionText::tr("no node has any slots assigned"),
+        m_log.end(GroupState::Failed, ConnectionText::tr("no node has any slots assigned"),
             ConnectionText::tr("The node does not belong to a cluster. Run CLUSTER NODES in redis-cli for details."));
-        serverDone(false);
+        finish(false);
         return;
     }
     const QString masters = ConnectionText::tr("%Ln masters", nullptr, int(shape.masters.size()));
     if (missing > 0)
-        end(GroupState::Warned,
+        m_log.end(GroupState::Warned,
             ConnectionText::tr("%1; %2 slots are not served", nullptr, pluralCount(missing)).arg(masters).arg(missing),
             ConnectionText::tr("Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to "
                                "find the affected nodes."));
     else
-        end(GroupState::Passed, masters);
-    m_isCluster = true;
+        m_log.end(GroupState::Passed, masters);
+    m_hasFoundMaster = true;
     for (const Endpoint& master : shape.masters) {
         if (m_nodes.contains(master))
             continue;
         m_nodes += master;
-        m_queue.append(serverAt(master, ProbePart::ClusterMaster));
+        m_untested += master;
     }
-    askFacts();
+    finish(true);
 }
 
 } // namespace lockscope
