@@ -3,15 +3,11 @@
 
 #include "families/familyregistry.h"
 
-#include <QVariant>
-
 #include <algorithm>
 
 namespace lockscope {
 
 namespace {
-
-constexpr const char* fieldTtlRefused = "lockscopeFieldTtlRefused"; // a dynamic property of the connection
 
 bool isLockHash(const QByteArray& key, const StructureReading& hash)
 {
@@ -28,7 +24,7 @@ bool isLockHash(const QByteArray& key, const StructureReading& hash)
 void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
     UniqueFunction<void(StructureReading)> handler)
 {
-    if (connection.property(fieldTtlRefused).toBool() || !isLockHash(key, hash)) {
+    if (connection.hasRefused("HPTTL") || !isLockHash(key, hash)) {
         handler(std::move(hash));
         return;
     }
@@ -37,8 +33,8 @@ void readFieldTtls(Connection& connection, const QByteArray& key, StructureReadi
         words.append(field.name);
     if (asking)
         sendAsking(connection);
-    connection.send(Command(words),
-        [&connection, hash = std::move(hash), handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+    connection.send(
+        Command(words), [hash = std::move(hash), handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
             if (reply && size_t(reply->size()) == hash.elements.size()) {
                 auto field = hash.elements.begin();
                 for (const ReplyView ttl : *reply)
@@ -49,10 +45,6 @@ void readFieldTtls(Connection& connection, const QByteArray& key, StructureReadi
                 hash.size -= std::min<quint64>(hash.size, expired);
             } else if (!reply && isNoAnswer(reply.error())) {
                 hash.error = reply.error();
-            } else if (!reply) {
-                const ErrorKind kind = reply.error().kind;
-                connection.setProperty(
-                    fieldTtlRefused, kind == ErrorKind::NotSupported || kind == ErrorKind::Permission);
             }
             handler(std::move(hash));
         });

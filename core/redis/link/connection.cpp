@@ -84,6 +84,7 @@ public:
     ClosedCommands closedCommands;
     std::optional<ServerTraits> traits; ///< empty until the server has replied to HELLO on this link
     NoTouchMode noTouch;
+    QSet<QByteArray> refused; ///< command names, on this link
     bool isHelloQueued = false; ///< by greetBefore(), on this link
     bool awaitsHello = false; ///< later commands are held back until the reply shows how to send them
     std::unique_ptr<Connection> asideLink; ///< on which a closed command is tried again
@@ -95,6 +96,7 @@ void Connection::Private::linkReady()
 {
     traits.reset();
     noTouch = {};
+    refused.clear();
     isHelloQueued = awaitsHello = false;
     checkPulse(steadyNow(), {});
     Q_EMIT q->ready();
@@ -121,6 +123,8 @@ void Connection::Private::linkReplied(ReplyView reply)
         // In whatever words: who can do without the command must know.
         if (troubleOf(error) == Trouble::CommandMissing)
             error.kind = ErrorKind::NotSupported;
+        if (error.kind == ErrorKind::NotSupported || error.kind == ErrorKind::Permission)
+            refused.insert(answered.name);
         answered.handler(fail(std::move(error)));
     } else if (answered.handler) {
         answered.handler(reply);
@@ -386,6 +390,11 @@ bool Connection::findsClosedCommands() const { return d->link.options().findsClo
 std::optional<ServerTraits> Connection::traits() const { return isReady() ? d->traits : std::nullopt; }
 
 bool Connection::supportsNoTouch() const { return isReady() && d->noTouch.isSupported(); }
+
+bool Connection::hasRefused(const QByteArray& command) const
+{
+    return d->refused.contains(command) || d->closedCommands.isClosed(command);
+}
 
 TrafficCounters Connection::traffic() const { return d->link.traffic(); }
 

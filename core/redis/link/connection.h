@@ -98,6 +98,9 @@ public:
     [[nodiscard]] std::optional<ServerTraits> traits() const;
     /// Whether the traits allow CLIENT NO-TOUCH, and the server has not refused it.
     [[nodiscard]] bool supportsNoTouch() const;
+    /// Whether the server has rejected this command on the current link as unknown or not permitted. A caller that can
+    /// do without the command checks this first, so that the server's error counters and ACL log get only one entry.
+    [[nodiscard]] bool hasRefused(const QByteArray& command) const;
     [[nodiscard]] TrafficCounters traffic() const;
     /// Another one to the same server, through the same gate and with the same options; not open yet.
     [[nodiscard]] Connection* makeAnother(QObject* parent) const;
