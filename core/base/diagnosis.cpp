@@ -28,8 +28,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "this server is one node of a cluster and stores only some of the locks"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "only this node's locks are shown"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which "
-            "reach every node") },
+            "if this is a forwarded port, use --kube or ssh=HOST, which reach every node. Otherwise, connect to the "
+            "whole cluster: %2") },
     { "key_elsewhere",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),

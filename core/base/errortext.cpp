@@ -125,11 +125,34 @@ QString windowHintOfKind(ErrorKind kind)
     }
 }
 
+bool isWindowProgram()
+{
+    const QCoreApplication* program = QCoreApplication::instance();
+    return program && program->inherits("QApplication");
+}
+
+/// For a server that is reached through kubectl; empty where the usual hint applies.
+QString kubeHintOfKind(ErrorKind kind)
+{
+    if (kind == ErrorKind::Connect)
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "check that kubectl reaches the cluster and that Redis runs at this address. Write a service as svc/NAME, "
+            "and give another address or port in a URI"));
+    if (kind == ErrorKind::Timeout)
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "if kubectl is waiting for a login, run kubectl get pods in a terminal first. Otherwise, the server may be "
+            "blocked, or the timeout may be too short"));
+    if (kind == ErrorKind::Authentication && !isWindowProgram())
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "read the password from a Secret with --kube-secret NAME[:KEY], or provide it in the URI, in "
+            "$REDISCLI_AUTH or with --password-file"));
+    return {};
+}
+
 // NOLINTNEXTLINE(readability-function-size): one line a kind
 QString hintOfKind(ErrorKind kind)
 {
-    const QCoreApplication* program = QCoreApplication::instance();
-    if (const QString hint = windowHintOfKind(kind); !hint.isEmpty() && program && program->inherits("QApplication"))
+    if (const QString hint = windowHintOfKind(kind); !hint.isEmpty() && isWindowProgram())
         return hint;
     switch (kind) {
     case ErrorKind::Usage:
@@ -150,8 +173,8 @@ QString hintOfKind(ErrorKind kind)
             "known_hosts)"));
     case ErrorKind::Kube:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check that kubectl get pods works in this context and namespace and shows the target; docs/kubernetes.md "
-            "lists the required permissions"));
+            "check your kubectl login and the names of the target and the Secret; docs/kubernetes.md lists the "
+            "required permissions"));
     case ErrorKind::Authentication:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
@@ -249,9 +272,9 @@ QString errorHint(const Error& error)
             "this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with "
             "redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master"));
     const Diagnosis diagnosis = diagnose(error);
-    const bool isKubeFailure = error.kind == ErrorKind::Connect && error.endpoint.contains(u" via kube:");
+    const QString kubeHint = error.endpoint.contains(u" via kube:") ? kubeHintOfKind(error.kind) : QString();
     if (diagnosis.next.isEmpty())
-        return hintOfKind(isKubeFailure ? ErrorKind::Kube : error.kind);
+        return kubeHint.isEmpty() ? hintOfKind(error.kind) : kubeHint;
     QString text = diagnosis.works.isEmpty() ? QString() : QString(diagnosis.works + QStringLiteral("; "));
     text += diagnosis.next;
     if (!diagnosis.commands.isEmpty())

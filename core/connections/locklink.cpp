@@ -71,6 +71,17 @@ Status readLinkPart(LockLink& link, const QByteArray& name, const QByteArray& va
     return {};
 }
 
+/// Addresses do not count, because a server behind one target has many names, and its pod address changes.
+bool shareKubeTarget(const ConnectionSpec& given, const ConnectionSpec& saved)
+{
+    std::optional<KubeTarget> target = kubeTargetOf(given.endpoint());
+    const std::optional<KubeTarget> savedTarget = kubeTargetOf(saved.endpoint());
+    // A saved target without a context stands for whichever context is current.
+    if (target && savedTarget && savedTarget->context.isEmpty())
+        target->context.clear();
+    return target && target == savedTarget;
+}
+
 } // namespace
 
 QString LockLink::text() const
@@ -139,16 +150,9 @@ bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& 
 {
     for (const ConnectionSpec& ours : one) {
         for (const ConnectionSpec& theirs : other) {
-            const auto isShared = [&theirs](Endpoint endpoint) {
-                // A saved target without a context stands for whichever context is current.
-                std::optional<KubeTarget> target = kubeTargetOf(endpoint);
-                if (const auto saved = kubeTargetOf(theirs.endpoint()); target && saved && saved->context.isEmpty()) {
-                    target->context.clear();
-                    endpoint.via = target->via();
-                }
-                return theirs.endpoints.contains(endpoint);
-            };
-            if (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared))
+            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
+            if (shareKubeTarget(ours, theirs)
+                || (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared)))
                 return true;
         }
     }

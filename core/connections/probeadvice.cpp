@@ -165,7 +165,8 @@ QString standInAdvice(ProbePart part)
 QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSpec& spec, ProbePart part)
 {
     if (kubeTargetOf(spec.endpoint()) && (error.kind == ErrorKind::Kube || step == AdvisedStep::Connect))
-        return errorHint(makeError(ErrorKind::Kube));
+        return errorHint(
+            makeError(error.kind == ErrorKind::Kube ? error.kind : ErrorKind::Connect, {}, spec.endpoint().text()));
     const bool isThroughSsh = !spec.endpoint().via.isEmpty();
     if (error.kind == ErrorKind::Ssh || (isThroughSsh && step == AdvisedStep::Connect))
         return sshAdvice(error, spec);

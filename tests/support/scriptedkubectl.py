@@ -45,7 +45,8 @@ def forward(pod: dict[str, Any], port: str) -> NoReturn:
         try:
             server = socket.create_connection(("127.0.0.1", pod.get("realPort") or int(port)))
         except OSError:
-            refuse('E0101 00:00:00.000000 1 portforward.go:409] an error occurred forwarding: connection refused\n'
+            refuse('E0101 00:00:00.000000 1 portforward.go:424] "Unhandled Error" err=<\n'
+                   f"\tan error occurred forwarding 40000 -> {port}: connection refused\n >\n"
                    "error: lost connection to pod")
         for ends in ((client, server), (server, client)):
             ends[0].setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

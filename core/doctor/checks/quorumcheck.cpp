@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "redis/servertroubles.h"
 
 #include <QMap>
 
@@ -12,10 +13,13 @@ namespace {
 class QuorumCheck final : public Check {
 public:
     [[nodiscard]] QByteArray name() const override { return "quorum"; }
-    [[nodiscard]] QList<Words> needs(const NodeAnswers& /*node*/) const override { return { infoCommand() }; }
+    [[nodiscard]] QList<Words> needs(const NodeAnswers& node) const override
+    {
+        return { node.isCluster() ? Words { "CLUSTER", "INFO" } : infoCommand() };
+    }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
     {
-        if (!all.scope.isQuorumGroup)
+        if (!all.scope.isQuorumGroup || judgeClusterNodes(all, findings))
             return;
         judgeSize(all, findings);
         judgeTwins(all, findings);
@@ -23,6 +27,26 @@ public:
     }
 
 private:
+    /// Whether any master has only a part of a cluster's slots.
+    static bool judgeClusterNodes(const DeploymentAnswers& all, FindingList& findings)
+    {
+        QStringList names;
+        for (const NodeAnswers& node : all.nodes) {
+            if (node.failure || !node.isCluster())
+                continue;
+            if (const Result<KeptReply>& state = node.answer({ "CLUSTER", "INFO" });
+                !state || !isWholeCluster(state->bytes))
+                names += node.name();
+        }
+        if (names.isEmpty())
+            return false;
+        Finding& finding = findings.add(Severity::Serious,
+            DoctorText::tr("The masters of a cluster do not form a Redlock"), names.join(QStringLiteral(", ")));
+        finding.why = DoctorText::tr("A cluster stores each lock on one master, so no lock can reach a quorum.");
+        finding.mend = DoctorText::tr(
+            "Connect with one redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.");
+        return true;
+    }
     static void judgeSize(const DeploymentAnswers& all, FindingList& findings)
     {
         const qsizetype masters = qsizetype(all.nodes.size());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/quorumverdict.h"
 
+#include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/operationtext.h"
@@ -57,8 +58,22 @@ Error onlyFailure(const RoundAnswer& answer)
     return error;
 }
 
+/// Only a cluster node redirects a command, and independent masters never do.
+bool isRedirection(const Error& error) { return troubleOf(error) == Trouble::KeyElsewhere; }
+
+Error clusterAsRedlock(const Error& redirection)
+{
+    return makeTrouble(Trouble::KeyElsewhere,
+        QCoreApplication::translate("lockscope::Watch", "the masters of a cluster do not form a Redlock"),
+        redirection.endpoint);
+}
+
 Error noQuorum(const QStringList& nodes, const std::vector<RoundAnswer>& answers)
 {
+    for (const RoundAnswer& answer : answers) {
+        if (answer.error && isRedirection(*answer.error))
+            return clusterAsRedlock(*answer.error);
+    }
     const std::optional<Error>& first = answers.front().error;
     const bool alike = first && refusesAgain(first->kind)
         && std::all_of(answers.begin(), answers.end(), [&first](const RoundAnswer& answer) {
@@ -180,6 +195,8 @@ Result<LockInspection> quorumLook(const QStringList& nodes, std::vector<Result<L
     qsizetype failed = 0;
     for (size_t i = 0; i < looks.size(); ++i) {
         const Result<LockInspection>& look = looks[i];
+        if (!look && isRedirection(look.error()))
+            return fail(clusterAsRedlock(look.error()));
         seen.append(lookOf(nodes.at(qsizetype(i)), look));
         failed += !look;
         if (look && look->exists)

@@ -3,6 +3,7 @@
 
 #include "operations/model/quorumround.h"
 #include "operations/model/serveridentity.h"
+#include "redis/kube/kubetarget.h"
 #include "redis/topology/sentinelinquiry.h"
 
 #include <algorithm>
@@ -70,6 +71,20 @@ bool haveBeenReplaced(const QList<AuditServer>& then, const QList<ServerIdentity
     return others > 0 && others >= quorumOf(then.size());
 }
 
+/// A server behind one Kubernetes target has many names, so its identity decides.
+void compareWithinKubeTarget(const AuditEntry& entry, Connection& server, UniqueFunction<void(bool)> handler)
+{
+    const Endpoint endpoint = server.spec().endpoint();
+    const AuditServer then = entry.servers.value(0);
+    if (!kubeTargetOf(endpoint) || entry.servers.size() != 1 || then.runId.isEmpty()
+        || !then.node.endsWith(QStringLiteral(" via ") + endpoint.via))
+        return handler(false);
+    readIdentities({ &server }, [then, handler = std::move(handler)](const Result<QList<ServerIdentity>>& now) mutable {
+        handler(!now->first().runId.isEmpty()
+            && isSameServer({ then.node, then.runId, then.replicationId, {} }, now->first()));
+    });
+}
+
 void askSentinels(const FormerServers& now, const QString& server, QObject* parent, UniqueFunction<void(bool)> handler)
 {
     const SentinelInquiry::Question question { "REPLICAS",
@@ -103,8 +118,10 @@ void FormerServers::compare(const AuditEntry& entry, QObject* parent, UniqueFunc
                 const Result<QList<ServerIdentity>>& now) mutable { handler(!haveBeenReplaced(then, *now)); });
     if (sentinels)
         return askSentinels(*this, entry.server, parent, std::move(handler));
-    if (links.isEmpty() || links.first()->spec().memberOf != Topology::Cluster)
+    if (links.size() != 1)
         return handler(false);
+    if (links.first()->spec().memberOf != Topology::Cluster)
+        return compareWithinKubeTarget(entry, *links.first(), std::move(handler));
     links.first()->send({ "CLUSTER", "NODES" },
         [there = entry.server, via = links.first()->spec().endpoint().via, handler = std::move(handler)](
             const Result<ReplyView>& reply) mutable { handler(reply && isClusterNode(reply->bytes(), there, via)); });

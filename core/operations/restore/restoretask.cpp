@@ -7,6 +7,7 @@
 #include "operations/model/actanswer.h"
 #include "operations/model/restorable.h"
 #include "operations/restore/restoreoperation.h"
+#include "redis/servertroubles.h"
 
 #include <QCoreApplication>
 
@@ -120,11 +121,21 @@ void RestoreTask::onCompared(bool isOurs)
                             "the lock anyway, allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
-    finish(fail(ErrorKind::Usage,
+    const Error mismatch = makeError(ErrorKind::Usage,
         RestoreText::tr("entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the "
                         "original server, or allow restoring on another server (--on-other-server)")
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
-                QString::number(m_result.database))));
+                QString::number(m_result.database)));
+    Connection* server = m_target.servers.masters.size() == 1 ? m_target.servers.masters.first().data() : nullptr;
+    if (!server || server->spec().staysThere || entry.database != m_result.database)
+        return finish(fail(mismatch));
+    // The address may be that of a Sentinel or a cluster node, from which the force-release went on to the master.
+    server->send({ "INFO" }, [self = QPointer(this), spec = server->spec(), mismatch](const Result<ReplyView>& reply) {
+        const Error first = serverTroubles(reply ? reply->bytes() : QByteArrayView(), spec).value(0);
+        const bool leadsOn = first.trouble == Trouble::Sentinel || first.trouble == Trouble::ClusterNode;
+        if (self)
+            self->finish(fail(leadsOn ? first : mismatch));
+    });
 }
 
 void RestoreTask::askAll(const Send& send, void (RestoreTask::*next)())

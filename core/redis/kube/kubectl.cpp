@@ -24,16 +24,20 @@ bool mentionsAny(const QByteArray& words, std::initializer_list<const char*> sig
     return std::ranges::any_of(signs, [&words](const char* sign) { return words.contains(sign); });
 }
 
-/// The last line that gives a cause, without the header of a log line.
+/// The last line that gives a cause, without the header of a log line. If a login plugin failed, it is the first line,
+/// which has the plugin's own message or says that the plugin is missing.
 QString kubectlCause(const QByteArray& words)
 {
     static const QRegularExpression logHeader(QStringLiteral("^[EWIF]\\d{4} [^\\]]*\\] |^error: "));
+    const bool isPluginFailure = words.contains("getting credentials");
     QString cause;
     for (const QByteArray& line : words.split('\n')) {
-        const bool isRemark
-            = line.trimmed().isEmpty() || line.startsWith("Defaulted container") || line.startsWith("Warning:");
+        // A log entry of several lines is enclosed in `err=<` and `>`.
+        const bool isBracket = line.trimmed().endsWith("err=<") || line.trimmed() == ">" || line.startsWith(" > ");
+        const bool isRemark = isBracket || line.trimmed().isEmpty() || line.startsWith("Defaulted container")
+            || line.startsWith("Warning:");
         const bool isSummary = mentionsAny(line, { "lost connection to pod", "command terminated with exit code" });
-        if (!isRemark && (!isSummary || cause.isEmpty()))
+        if (!isRemark && (cause.isEmpty() || (!isSummary && !isPluginFailure)))
             cause = QString::fromUtf8(line.trimmed()).remove(logHeader);
     }
     return cause.isEmpty() ? cause : displayText(cause.toUtf8(), longestKubectlLine);
@@ -121,7 +125,11 @@ std::optional<Error> errorOfKubectl(const QByteArray& words, bool carried)
     const auto refusal = [&cause](const QString& text) { return makeError(ErrorKind::Kube, text.arg(cause)); };
     if (mentionsAny(words, { "Unauthorized", "must be logged in", "provide credentials", "getting credentials" }))
         return refusal(RedisText::tr("the Kubernetes login is missing or has expired: %1"));
-    if (mentionsAny(words, { "(Forbidden)", "is forbidden" }))
+    const bool isForbidden = mentionsAny(words, { "(Forbidden)", "is forbidden" });
+    if (isForbidden && words.contains("pods/exec"))
+        return refusal(RedisText::tr("the address is not that of a pod or service in this namespace, so the pod must "
+                                     "relay the connection, but a Kubernetes permission is missing: %1"));
+    if (isForbidden)
         return refusal(RedisText::tr("a Kubernetes permission is missing: %1"));
     if (mentionsAny(words, { noRelayMarker.data(), "executable file not found" }))
         return makeError(ErrorKind::Kube,
@@ -131,7 +139,12 @@ std::optional<Error> errorOfKubectl(const QByteArray& words, bool carried)
             { "context was not found", "error: context \"", "current-context is not set", "error loading config",
                 "invalid configuration", "x509:", "secrets \"" }))
         return makeError(ErrorKind::Kube, cause);
-    return makeError(carried ? ErrorKind::ConnectionLost : ErrorKind::Connect, QStringLiteral("kubectl: ") + cause);
+    static const QRegularExpression refusedPort(
+        QStringLiteral("error occurred forwarding \\d+ -> (\\d+):.*[Rr]efused"));
+    const QString port = refusedPort.match(QString::fromUtf8(words)).captured(1);
+    return makeError(carried ? ErrorKind::ConnectionLost : ErrorKind::Connect,
+        port.isEmpty() ? QString(QStringLiteral("kubectl: ") + cause)
+                       : RedisText::tr("nothing listens on port %1 in the pod").arg(port));
 }
 
 Error missingKubectlError()

@@ -213,7 +213,7 @@ const KubePort* redisPortOf(const QList<KubePort>& ports)
     const auto rankOf = [](const KubePort& port) {
         if (port.number == usualRedisPort)
             return 3;
-        if (redisName.match(port.name).hasMatch())
+        if (redisName.match(port.name).hasMatch() || port.target.toUShort() == usualRedisPort)
             return 2;
         return port.number == usualSentinelPort || port.name.contains(u"sentinel") ? 1 : 0;
     };

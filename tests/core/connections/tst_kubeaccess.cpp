@@ -25,6 +25,7 @@ private Q_SLOTS:
     void untrustedTextSuppliesNoSecret();
     void addressesAreRouted_data();
     void addressesAreRouted();
+    void theRedisPortIsRecognizedByItsTarget();
     void damagedInventoriesGiveSafeRoutes();
     void suggestedCommandsCarryTheContext();
     void finishedAndDeletedPodsNameNoClient();
@@ -180,6 +181,12 @@ void KubeAccessTest::addressesAreRouted()
         ? u"%1:%2"_s.arg(route->pod).arg(route->port) + (route->isRelayed ? u" relayed"_s : QString())
         : QString(errorName(route.error().kind));
     QTEST(text, "route");
+}
+
+void KubeAccessTest::theRedisPortIsRecognizedByItsTarget()
+{
+    const QList<KubePort> ports { { u"metrics"_s, 9121, {} }, { u"client"_s, 7000, u"6379"_s } };
+    QCOMPARE(redisPortOf(ports), &ports.at(1));
 }
 
 void KubeAccessTest::damagedInventoriesGiveSafeRoutes()

@@ -31,6 +31,7 @@ private Q_SLOTS:
     void tlsStaysEndToEnd();
     void failuresAreExplained_data();
     void failuresAreExplained();
+    void aClosedPortIsExplained();
     void marksRecordingsAndUndoBelongToTheContext();
     void aTraceNamesTheRunningPod();
     void theRecorderUsesASavedTarget();
@@ -105,6 +106,7 @@ void CliKubeTest::aSecretIsReadAndLeftNowhere()
     const SecretSearch search("c0rrect-h0rse-9481");
     m_servers->run(0, { "CONFIG", "SET", "requirepass", "c0rrect-h0rse-9481" });
     m_cli->setEnvironment(u"REDISCLI_AUTH"_s, u"for-another-server"_s);
+    QVERIFY(run(u"--kube shop/svc/redis list"_s).err.contains("--kube-secret"));
     const QString target = u"--kube shop/svc/redis --kube-secret redis "_s;
     const CliResult list = run(target + u"list --json --verbose"_s);
     QCOMPARE(keysOf(list), QStringList { u"lock:0"_s });
@@ -197,6 +199,10 @@ void CliKubeTest::aClusterThatAnnouncesPodNamesIsFollowed()
             last, QLatin1StringView(token)));
     QVERIFY2(released.status == 0, released.err.constData());
     QCOMPARE(cluster.servers().run(2, { "EXISTS", last.toUtf8() }).number, 0);
+    const qint64 entry = run(u"audit --json"_s).lines().value(0)[u"id"].toInteger();
+    const CliResult restored = run(u"--kube shop/svc/cluster restore %1 --yes"_s.arg(entry));
+    QVERIFY2(restored.status == 0, restored.err.constData());
+    QCOMPARE(cluster.servers().run(2, { "EXISTS", last.toUtf8() }).number, 1);
 }
 
 void CliKubeTest::aSentinelFailoverIsFollowed()
@@ -275,8 +281,13 @@ void CliKubeTest::failuresAreExplained_data()
     add("no kubectl, pinned", "PATH", "", "staging/shop/svc/redis", 3, "kubectl is not installed");
     add("login", "failure", "error: You must be logged in to the server (Unauthorized)", "shop/svc/redis", 3,
         "has expired");
+    add("login plugin", "failure",
+        "The SSO token has expired\nUnable to connect to the server: getting credentials: exec: executable aws failed",
+        "shop/svc/redis", 3, "The SSO token has expired");
     add("forward", "forbidden", "pods/portforward", "shop/svc/redis", 3, "permission is missing");
     add("secret", "forbidden", "secrets", "shop/svc/redis --kube-secret redis", 3, "secrets is forbidden");
+    add("relay", "forbidden", "pods/exec", "shop/redis-0 --uri redis://127.0.0.2", 3, "must relay the connection");
+    add("service without svc/", "failure", "", "shop/redis", 3, "svc/NAME");
     add("services are optional", "forbidden", "services", "shop/redis-0", 0, "");
     add("key", "failure", "", "shop/svc/redis --kube-secret redis:wrong", 3, "other, password");
     add("context", "failure", "", "other/shop/svc/redis", 3, "does not exist");
@@ -301,6 +312,14 @@ void CliKubeTest::failuresAreExplained()
     QTEST(result.status, "status");
 }
 
+void CliKubeTest::aClosedPortIsExplained()
+{
+    m_kube->setCluster({ kubePod(u"billing-1"_s, u"10.0.0.7"_s, freeLoopbackPort()) });
+    const CliResult list = run(u"--kube shop/billing-1 list"_s);
+    QCOMPARE(list.status, 3);
+    QVERIFY2(list.err.contains("nothing listens on port 6380"), list.err.constData());
+}
+
 void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
 {
     // Both clusters use the same names and pod addresses, and even the same server.
@@ -314,6 +333,11 @@ void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
     const QString restore = u"restore %1 --reason test --yes"_s.arg(entry[u"id"].toInteger());
     QCOMPARE(run(there + restore).status, 2);
     QCOMPARE(m_servers->run(0, { "EXISTS", "lock:0" }).number, 0);
+    // Another name of the same server will do, but not another server behind the same target.
+    QCOMPARE(run(here + restore + u" --uri redis://10.0.0.5 --dry-run"_s).status, 0);
+    addServer();
+    m_kube->setCluster(shop(0) + kubePod(u"cache-0"_s, u"10.0.0.6"_s, m_servers->server(1).port()));
+    QCOMPARE(run(here + u"--uri redis://10.0.0.6 "_s + restore).status, 2);
     QCOMPARE(run(here + restore).status, 0);
     QCOMPARE(m_servers->run(0, { "EXISTS", "lock:0" }).number, 1);
 
@@ -324,6 +348,7 @@ void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
     QCOMPARE(run(here + u"connections add shop --environment production"_s).status, 0);
     const QString acquire = u"acquire lock:new --ttl 1s"_s;
     QVERIFY(run(here + acquire).err.contains("production connection"));
+    QVERIFY(run(here + acquire + u" --uri redis://10.0.0.5"_s).err.contains("production connection"));
     QVERIFY(!run(there + acquire).err.contains("production connection"));
 
     for (const QString& target : { here, there })
@@ -375,6 +400,12 @@ void CliKubeTest::forwardedClusterMastersAreNoRedlock()
     QVERIFY2(list.err.contains("do not form a Redlock") && list.err.contains("--kube"), list.err.constData());
     const CliResult show = run(uris + u"show --json "_s + QString::fromUtf8(key));
     QVERIFY2(show.status == 3 && !show.out.contains("minority"), QByteArray(show.out + show.err).constData());
+    for (const QString& command : { u"acquire lock:new --ttl 60s"_s, u"wait lock:new --for 1s"_s, u"doctor"_s }) {
+        const CliResult result = run(uris + command);
+        const QByteArray output = result.out + result.err;
+        QVERIFY2(result.status != 0 && output.contains("do not form a Redlock"), output.constData());
+    }
+    QCOMPARE(cluster.servers().run(cluster.ownerOf("lock:new"), { "EXISTS", "lock:new" }).number, 0);
 }
 
 QTEST_GUILESS_MAIN(CliKubeTest)
