@@ -249,7 +249,8 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
     m_keyCount = facts.keysInDatabase;
     m_probed = true;
     m_roleCheck.begin(facts);
-    m_passes.allowSplit(m_options.maySplitScan && suitsSplitScan(facts));
+    const bool isSplitWanted = m_options.maySplitScan && facts.roundTrip >= slowLinkRoundTrip;
+    m_passes.allowSplit(isSplitWanted ? facts.traits().scanCursor() : ScanCursor::Opaque);
     m_isNoTouchOn = false;
     requestNoTouch(m_connection, facts, [this](bool isOn) {
         m_isNoTouchOn = isOn;

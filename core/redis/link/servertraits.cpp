@@ -27,4 +27,15 @@ bool ServerTraits::isNoTouchSafe() const
     return mode == "cluster" && version >= (flavour == "redis" ? QVersionNumber(8, 4) : QVersionNumber(9));
 }
 
+ScanCursor ServerTraits::scanCursor() const
+{
+    const int newestKnown = flavour == "valkey" ? 9 : 8;
+    if (!isRedisOrValkey() || version.majorVersion() < 5 || version.majorVersion() > newestKnown)
+        return ScanCursor::Opaque;
+    // From Redis 7.4, whose release candidates are numbered 7.3, and Valkey 8, each slot has its own table.
+    if (mode == "cluster")
+        return version < QVersionNumber(7, 3) ? ScanCursor::Bucket : ScanCursor::SlotAndBucket;
+    return mode == "standalone" ? ScanCursor::Bucket : ScanCursor::Opaque;
+}
+
 } // namespace lockscope

@@ -7,6 +7,13 @@
 
 namespace lockscope {
 
+/// What a server's SCAN cursor consists of. See docs/adr/0017-split-scan.md.
+enum class ScanCursor : quint8 {
+    Opaque, ///< unknown, as the SCAN manual leaves it
+    Bucket, ///< a bucket number that advances in bit-reversed order
+    SlotAndBucket, ///< the hash slot in the low 14 bits, and above it the bucket in that slot's table
+};
+
 /// Which server a connection leads to, and the quirks that follow from that. A value; what the server has not said is
 /// empty.
 struct ServerTraits {
@@ -26,6 +33,8 @@ struct ServerTraits {
     /// migrates the key's slot. The affected patch releases are not documented, so a cluster node needs Redis 8.4 or
     /// Valkey 9. False if the version or the mode is unknown.
     [[nodiscard]] bool isNoTouchSafe() const;
+    /// Opaque unless the source of this kind and version of server has been read.
+    [[nodiscard]] ScanCursor scanCursor() const;
 };
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "watch/scanning/passrunner.h"
 
 #include "base/errortext.h"
+#include "redis/serverfacts.h"
 
 namespace lockscope {
 
@@ -214,7 +215,14 @@ void PassRunner::count()
 {
     Connection& connection = m_link ? m_link->connection() : m_connection;
     m_scanner.setConnection(connection);
-    m_scanner.allowSplit(m_isSplitAllowed && !m_link); // the replica may run another version
+    m_scanner.allowSplit(m_link ? ScanCursor::Opaque : m_masterCursor);
+    if (m_link && m_thorough && m_masterCursor != ScanCursor::Opaque) {
+        // The replica may run another version.
+        connection.send({ "INFO", "server" }, [this, pass = m_pass](const Result<ReplyView>& reply) {
+            if (reply && pass == m_pass)
+                m_scanner.allowSplit(factsIn(reply->bytes()).traits().scanCursor());
+        });
+    }
     if (m_link) {
         VerifyQueue& queue = m_link->queue();
         queue.setExplicitMatch(!m_isEveryKeyWanted);

@@ -34,8 +34,8 @@ public:
     /// unheard since the last thorough one.
     /// `deep`: large groups are not sampled.
     void start(Pace pace, bool thorough, bool deep = false);
-    /// Whether the master suits a split scan; see Scanner::allowSplit().
-    void allowSplit(bool isAllowed) { m_isSplitAllowed = isAllowed; }
+    /// The master's kind of cursor; see Scanner::allowSplit(). Opaque also prevents a split on a replica.
+    void allowSplit(ScanCursor kind) { m_masterCursor = kind; }
     /// Stops the backfill, too.
     void abort();
     /// What a read on the master does to eviction; see KeySelector::setReadEffect().
@@ -91,7 +91,7 @@ private:
     quint32 m_pass = 0;
     bool m_thorough = true;
     bool m_deep = false;
-    bool m_isSplitAllowed = false;
+    ScanCursor m_masterCursor = ScanCursor::Opaque;
     bool m_areSmallGroupsRead = false;
     bool m_arePostponedRead = false;
     bool m_isRescan = false; ///< a second SCAN, for groups whose lock was found after keys had been skipped

@@ -41,7 +41,10 @@ void Scanner::start(Pace pace, quint64 keysExpected, bool isAwaited)
     m_answeredAt = m_clock.now();
     m_cursor = "0";
     m_keysScanned = m_keysReturned = 0;
-    m_isSplitDecided = !m_isSplitAllowed || m_isSplitRejected || isMatchedByServer();
+    // For a glob with a hash tag, a cluster node scans only the table of that slot.
+    const bool isOneSlot
+        = m_cursorKind == ScanCursor::SlotAndBucket && isMatchedByServer() && m_globs.first().contains('{');
+    m_isSplitDecided = m_isSplitRejected || isOneSlot;
     m_keysExpected = keysExpected;
     m_running = true;
     m_heldBack = false;
@@ -74,11 +77,12 @@ void Scanner::sendNext()
     m_waiting = !range; // for the next reply
     if (!range)
         return;
-    const Call call { m_run, *range, m_times.lastCount, m_clock.now() };
+    const bool isFiltered = isMatchedByServer() && !(m_split && m_split->needsAllKeys(*range));
+    const Call call { m_run, *range, m_times.lastCount, m_clock.now(), isFiltered };
     const QByteArray cursor = m_split ? m_split->cursorOf(*range) : m_cursor;
     const QByteArray count = QByteArray::number(call.count);
-    const Command command = isMatchedByServer() ? Command { "SCAN", cursor, "MATCH", m_globs.first(), "COUNT", count }
-                                                : Command { "SCAN", cursor, "COUNT", count };
+    const Command command = isFiltered ? Command { "SCAN", cursor, "MATCH", m_globs.first(), "COUNT", count }
+                                       : Command { "SCAN", cursor, "COUNT", count };
     const bool isMeasured = m_measured && !m_isTimeRefused && m_measured->wantsMeasurement();
     if (m_split)
         m_pause.start(m_stagger);
@@ -110,10 +114,9 @@ void Scanner::sendTime(bool isEnd)
 
 bool Scanner::isWanted(QByteArrayView key) const
 {
-    if (m_globs.size() < 2)
-        return true;
-    return std::any_of(
-        m_globs.cbegin(), m_globs.cend(), [&](const QByteArray& glob) { return globMatches(glob, key); });
+    return m_globs.isEmpty() || std::any_of(m_globs.cbegin(), m_globs.cend(), [&](const QByteArray& glob) {
+        return globMatches(glob, key);
+    });
 }
 
 void Scanner::receive(const Call& call, const Result<ReplyView>& reply)
@@ -167,11 +170,11 @@ bool Scanner::takePage(const Call& call, const ReplyView& reply)
         if (!key.isTooLong())
             keys.push_back(key.bytes());
     }
-    if (m_split && !m_split->takeReply(call.range, m_cursor, keys))
+    if (m_split && !m_split->takeReply(call.range, m_cursor, keys, call.isFiltered ? call.count : 0))
         return false;
     m_page.resize(0);
     for (const QByteArrayView key : keys) {
-        if (isWanted(key))
+        if (call.isFiltered || isWanted(key))
             m_pageEnds.push_back(m_page.append(key).size());
     }
     return true;
@@ -199,8 +202,10 @@ void Scanner::scheduleNext(const Call& call)
     ScanStep next = m_measured
         ? m_measured->next(call.count, m_times.last, now - std::max(call.sentAt, m_deliveredAt), cycle)
         : nextScan(m_pace, m_keysExpected, m_times);
-    if (m_measured && m_measured->isLinkSlow() && !std::exchange(m_isSplitDecided, true))
-        m_split = ScanSplit::from(m_cursor, m_keysReturned, m_keysExpected);
+    if (m_measured && m_measured->isLinkSlow() && !std::exchange(m_isSplitDecided, true)) {
+        const quint64 examined = call.isFiltered ? m_keysScanned : m_keysReturned;
+        m_split = ScanSplit::from(m_cursorKind, m_cursor, examined, m_keysExpected);
+    }
     if (m_measured && m_split) {
         next = m_measured->staggered(next);
         m_stagger = std::exchange(next.pause, {});

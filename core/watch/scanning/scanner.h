@@ -27,9 +27,9 @@ public:
     void setConnection(Connection& connection) { m_connection = &connection; }
     /// Likewise.
     void setGlobs(QList<QByteArray> globs) { m_globs = std::move(globs); }
-    /// Lets an awaited scan at Pace::Auto keep several calls in flight over a slow link (ScanSplit). Has no effect with
-    /// a glob that is left to the server, because filtered replies cannot be verified, or after `splitRejected`.
-    void allowSplit(bool isAllowed) { m_isSplitAllowed = isAllowed; }
+    /// Lets an awaited scan at Pace::Auto keep several calls in flight over a slow link (ScanSplit), unless `kind` is
+    /// opaque. Has no effect after `splitRejected`.
+    void allowSplit(ScanCursor kind) { m_cursorKind = kind; }
     /// Tells, during the call of the key handler, what type the key does not have.
     [[nodiscard]] TypeProbe& types() { return m_types; }
 
@@ -53,6 +53,7 @@ private:
         size_t range = 0; ///< of a split scan
         int count = 0;
         SteadyTime sentAt {};
+        bool isFiltered = false; ///< by the server
     };
 
     [[nodiscard]] bool isMatchedByServer() const;
@@ -87,7 +88,7 @@ private:
     std::optional<ScanSplit> m_split;
     Milliseconds m_stagger { 0 }; ///< between the calls of a split scan
     TypeProbe m_types;
-    bool m_isSplitAllowed = false;
+    ScanCursor m_cursorKind = ScanCursor::Opaque;
     bool m_isSplitRejected = false;
     bool m_isSplitDecided = false; ///< for this scan
     bool m_running = false;

@@ -82,10 +82,14 @@ ScanStep MeasuredPace::next(int count, Duration roundTrip, Duration waited, Dura
 
 ScanStep MeasuredPace::staggered(ScanStep step) const
 {
-    const int count = int(std::clamp<qint64>(800us / timePerKey(), autoCountLeast, 2 * autoCountMost));
+    // Two calls that the network bunches must still take less than a millisecond. Small pages also keep the comparison
+    // of neighboring ranges sensitive to a small gap.
+    constexpr int leastCount = 100;
+    constexpr int mostCount = 500;
+    const int count = int(std::clamp<qint64>(400us / timePerKey(), leastCount, mostCount));
     // Half of the server's time stays free. The pause of a sequential scan is shared among the calls in flight.
     const auto gap = std::chrono::ceil<Milliseconds>(2 * count * timePerKey());
-    return { count, std::clamp(std::max(gap, step.pause / 4), 2ms, longestPause) };
+    return { count, std::clamp(std::max(gap, step.pause / 4), 1ms, longestPause) };
 }
 
 } // namespace lockscope

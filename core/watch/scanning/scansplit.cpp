@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scansplit.h"
 
-#include "watch/scanning/scanpace.h"
-
-#include <QVersionNumber>
+#include "redis/topology/topologymap.h"
 
 #include <algorithm>
 #include <bit>
@@ -13,14 +11,17 @@ namespace lockscope {
 
 namespace {
 
-/// Every range takes several calls, so that the overlap at its end is a small part of it.
-constexpr quint64 leastKeysPerRange = 8000;
+/// A range is halved only if it needs this many more calls, so that the overlap at its end is a small part of it.
+constexpr quint64 leastCallsToHalve = 12;
 /// DBSIZE also counts expired keys, which SCAN leaves out, and keys are deleted during the scan.
 constexpr double leastShareOfKeys = 0.75;
 /// Standard deviations; hashing spreads the keys at random.
 constexpr double chanceDeviations = 5;
 /// A call always ends with a whole bucket that is not empty.
 constexpr double mostKeysPerBucket = 16;
+constexpr int cursorSlotBits = 14;
+/// A position has the slot in its highest bits.
+constexpr int positionSlotShift = 64 - cursorSlotBits;
 
 quint64 reversedBits(quint64 value)
 {
@@ -30,51 +31,53 @@ quint64 reversedBits(quint64 value)
     return reversed;
 }
 
-std::optional<quint64> scanPositionOf(QByteArrayView cursor)
+std::optional<quint64> scanPositionOf(ScanCursor kind, QByteArrayView cursor)
 {
     bool isNumber = false;
     const quint64 number = cursor.toULongLong(&isNumber);
-    return isNumber ? std::optional(reversedBits(number)) : std::nullopt;
+    if (!isNumber || kind == ScanCursor::Opaque)
+        return {};
+    if (kind == ScanCursor::Bucket)
+        return reversedBits(number);
+    return number << positionSlotShift | reversedBits(number >> cursorSlotBits) >> cursorSlotBits;
 }
 
 double shareOfScan(quint64 position) { return std::ldexp(double(position), -64); }
 
+bool isPlausibleKeyCount(quint64 keys, double expected)
+{
+    const double chance = chanceDeviations * std::sqrt(expected);
+    return double(keys) >= leastShareOfKeys * expected - chance
+        && double(keys) <= 2 * expected + chance + mostKeysPerBucket;
+}
+
+/// `end` is 0 for the end of the iteration.
+bool areInSlotsBetween(const std::vector<QByteArrayView>& keys, quint64 begin, quint64 end)
+{
+    return std::all_of(keys.begin(), keys.end(), [begin, end](QByteArrayView key) {
+        const quint64 slot = clusterSlotOf(key);
+        return slot >= begin >> positionSlotShift && slot <= (end - 1) >> positionSlotShift;
+    });
+}
+
 } // namespace
 
-bool suitsSplitScan(const ServerFacts& facts)
-{
-    const bool isValkey = facts.flavour == "valkey";
-    const QVersionNumber version = facts.traits().version;
-    const bool isKnown = facts.traits().isRedisOrValkey() && version.majorVersion() >= 5
-        && version.majorVersion() <= (isValkey ? 9 : 8);
-    // From Redis 7.4 and Valkey 8, a cluster node has one table for each slot, and the slot is part of the cursor.
-    const bool hasOneTable = facts.mode == "standalone" || (facts.mode == "cluster" && version < QVersionNumber(7, 3));
-    return isKnown && hasOneTable && facts.roundTrip >= slowLinkRoundTrip;
-}
-
-ScanSplit::ScanSplit(size_t ranges, quint64 keysExpected)
-    : m_ranges(ranges)
+ScanSplit::ScanSplit(ScanCursor kind, quint64 keysExpected)
+    : m_kind(kind)
+    , m_ranges(1)
     , m_keysExpected(keysExpected)
-    , m_unfinished(ranges)
 {
-    for (size_t i = 0; i < ranges; ++i) {
-        m_ranges[i].begin = m_ranges[i].position = quint64(i) << (64 - std::countr_zero(ranges));
-        // From the last to the first, so that each range's successor has its first page before the range can end.
-        m_due.push_front(i);
-    }
 }
 
-std::optional<ScanSplit> ScanSplit::from(QByteArrayView cursor, quint64 keysSeen, quint64 keysExpected)
+std::optional<ScanSplit> ScanSplit::from(ScanCursor kind, QByteArrayView cursor, quint64 keysSeen, quint64 keysExpected)
 {
-    const auto ranges = size_t(std::bit_floor(std::min<quint64>(keysExpected / leastKeysPerRange, mostRanges)));
-    const std::optional<quint64> position = scanPositionOf(cursor);
-    if (ranges < 2 || !position)
-        return {};
-    ScanSplit split(ranges, keysExpected);
-    if (*position >= split.m_ranges[1].begin || !split.isPlausible(keysSeen, shareOfScan(*position)))
+    const std::optional<quint64> position = scanPositionOf(kind, cursor);
+    ScanSplit split(kind, keysExpected);
+    if (!position || !split.isPlausible(keysSeen, shareOfScan(*position)))
         return {};
     split.m_ranges[0].position = *position;
     split.m_ranges[0].keys = keysSeen;
+    split.m_ranges[0].needsAllKeys = false;
     return split;
 }
 
@@ -89,51 +92,95 @@ std::optional<size_t> ScanSplit::takeDue()
 
 QByteArray ScanSplit::cursorOf(size_t range) const
 {
-    return QByteArray::number(reversedBits(m_ranges[range].position));
+    const quint64 position = m_ranges[range].position;
+    return QByteArray::number(m_kind == ScanCursor::Bucket
+            ? reversedBits(position)
+            : reversedBits(position << cursorSlotBits) << cursorSlotBits | position >> positionSlotShift);
 }
 
-/// Whether this share of the iteration can have so many keys.
+/// Whether this share of the iteration can have so many keys. Slots can have any number.
 bool ScanSplit::isPlausible(quint64 keys, double share) const
 {
-    const double expected = share * double(m_keysExpected);
-    const double chance = chanceDeviations * std::sqrt(expected);
-    return double(keys) >= leastShareOfKeys * expected - chance
-        && double(keys) <= 2 * expected + chance + mostKeysPerBucket;
+    return m_kind == ScanCursor::SlotAndBucket || isPlausibleKeyCount(keys, share * double(m_keysExpected));
 }
 
 /// A range that runs past its end returns the same keys as the beginning of the next range.
-bool ScanSplit::meetsNext(size_t range, double end, std::vector<QByteArrayView>& keys)
+bool ScanSplit::meetsNext(Range& range, double end, std::vector<QByteArrayView>& keys)
 {
-    Range& next = m_ranges[range + 1];
+    Range& next = m_ranges[*range.next];
     const QSet<QByteArray> page = std::exchange(next.firstPage, {});
     const size_t shared = std::erase_if(
         keys, [&page](QByteArrayView key) { return page.contains(QByteArray::fromRawData(key.data(), key.size())); });
-    return next.firstPageEnd > 0 && isPlausible(shared, std::min(end, next.firstPageEnd) - shareOfScan(next.begin));
+    if (next.firstPageEnd == 0)
+        return false;
+    if (m_kind == ScanCursor::Bucket)
+        return isPlausible(shared, std::min(end, next.firstPageEnd) - shareOfScan(next.begin));
+    const quint64 nextSlot = next.begin >> positionSlotShift;
+    const size_t beyond
+        = shared + std::erase_if(keys, [nextSlot](QByteArrayView key) { return clusterSlotOf(key) >= nextSlot; });
+    range.keys -= beyond;
+    return isPlausibleKeyCount(shared, end <= next.firstPageEnd ? double(beyond) : double(page.size()));
 }
 
-bool ScanSplit::takeReply(size_t range, QByteArrayView cursor, std::vector<QByteArrayView>& keys)
+/// `advance` is how far the range's last call got.
+void ScanSplit::halve(size_t range, quint64 advance)
+{
+    const Range& state = m_ranges[range];
+    // The last range ends at 2^64, which wraps around to 0.
+    const quint64 remaining = (state.next ? m_ranges[*state.next].begin : 0) - state.position;
+    // The new range begins at a round position, which is the beginning of a bucket or slot.
+    const quint64 unit = std::bit_floor(remaining / 4);
+    const bool isWithinSlot = m_kind == ScanCursor::SlotAndBucket && unit >> positionSlotShift == 0;
+    if (m_unfinished == mostRanges || remaining / leastCallsToHalve < advance || isWithinSlot)
+        return;
+    const quint64 middle = (state.position + remaining / 2 + unit / 2) / unit * unit;
+    const size_t added = m_ranges.size();
+    m_ranges.push_back({ middle, middle, 0, state.next });
+    m_ranges[range].next = added;
+    // Before the halved range's next call, so that the first page is known when that range ends.
+    m_due.push_back(added);
+    ++m_unfinished;
+}
+
+bool ScanSplit::takeReply(size_t range, QByteArrayView cursor, std::vector<QByteArrayView>& keys, int filteredCount)
 {
     Range& state = m_ranges[range];
-    const std::optional<quint64> position = scanPositionOf(cursor);
-    if (!position || (*position != 0 && *position <= state.position))
+    const std::optional<quint64> position = scanPositionOf(m_kind, cursor);
+    if (!position || (*position != 0 && *position <= state.position)
+        || (m_kind == ScanCursor::SlotAndBucket && !areInSlotsBetween(keys, state.position, *position)))
         return false;
-    const double end = *position == 0 ? 1 : shareOfScan(*position);
-    if (range > 0 && state.firstPageEnd == 0) {
-        state.firstPageEnd = end;
-        for (const QByteArrayView key : keys)
-            state.firstPage.insert(key.toByteArray());
-    }
-    state.position = *position;
-    state.keys += keys.size();
-    if (!isPlausible(state.keys, end - shareOfScan(state.begin)))
-        return false;
-    const bool isLast = range + 1 == m_ranges.size();
-    if (*position != 0 && (isLast || *position < m_ranges[range + 1].begin)) {
+    const bool hasEnded = *position == 0 || (state.next && *position >= m_ranges[*state.next].begin);
+    if (hasEnded && state.next && filteredCount > 0) {
+        // The same call is sent again without MATCH, so that its keys can be compared with those of the next range.
+        state.needsAllKeys = true;
+        keys.clear();
         m_due.push_back(range);
         return true;
     }
-    --m_unfinished;
-    return isLast || meetsNext(range, end, keys);
+    const double end = *position == 0 ? 1 : shareOfScan(*position);
+    if (range > 0 && state.firstPageEnd == 0) {
+        state.firstPageEnd = end;
+        state.needsAllKeys = false;
+        for (const QByteArrayView key : keys)
+            state.firstPage.insert(key.toByteArray());
+    }
+    const quint64 advance = *position - std::exchange(state.position, *position);
+    state.keys += filteredCount > 0 ? quint64(filteredCount) : keys.size();
+    if (!isPlausible(state.keys, end - shareOfScan(state.begin)))
+        return false;
+    if (!hasEnded) {
+        halve(range, advance);
+        m_due.push_back(range);
+        return true;
+    }
+    if (state.next && !meetsNext(state, end, keys))
+        return false;
+    if (--m_unfinished > 0)
+        return true;
+    quint64 total = 0;
+    for (const Range& finished : m_ranges)
+        total += finished.keys;
+    return isPlausibleKeyCount(total, double(m_keysExpected));
 }
 
 } // namespace lockscope

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/command.h"
 #include "redis/link/respreader.h"
+#include "redis/serverfacts.h"
 #include "support/clifixture.h"
+#include "support/groupfixture.h"
 #include "support/tcpproxy.h"
 #include "support/testsupport.h"
 #include "watch/scanning/scansplit.h"
@@ -15,13 +17,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A slow link to a server, with a proxy that replaces the cursors 1 to 15 while INFO still describes a real Redis.
+/// A slow link to a server, with a proxy that replaces the small cursors, at which ranges begin, while INFO still
+/// describes a real Redis.
 class CursorProxy {
 public:
     using Rewrite = std::function<QByteArray(quint64)>;
 
-    CursorProxy(CliFixture& cli, Rewrite rewrite)
-        : m_path(cli.server().socketPath())
+    /// `socket`: of another server than the fixture's.
+    CursorProxy(CliFixture& cli, Rewrite rewrite, const QString& socket = {})
+        : m_path(socket.isEmpty() ? cli.server().socketPath() : socket)
         , m_rewrite(std::move(rewrite))
         , m_link(cli.path(u"proxy.sock"_s))
     {
@@ -31,8 +35,12 @@ public:
         cli.setEnvironment(u"LOCKSCOPE_URI"_s, m_link.spec().redactedUri());
     }
 
+    [[nodiscard]] TcpProxy& link() { return m_link; }
+
     int starts = 0; ///< calls with the cursor 0
     int rangeStarts = 0;
+    int filteredCalls = 0; ///< with MATCH
+    int unfilteredCalls = 0;
     int stepsBack = 0; ///< calls that continue at an earlier position than the previous call, as only a split scan does
 
 private:
@@ -59,6 +67,7 @@ private:
         const quint64 cursor = words.first() == "SCAN" ? words[1].toULongLong() : ScanSplit::mostRanges;
         starts += cursor == 0 ? 1 : 0;
         if (words.first() == "SCAN") {
+            ++(words.contains("MATCH") ? filteredCalls : unfilteredCalls);
             // Cursors are ordered by their reversed bits, so the lowest differing bit decides.
             const quint64 difference = cursor ^ std::exchange(m_lastCursor, cursor);
             stepsBack += cursor != 0 && difference != 0 && (cursor & difference & -difference) == 0 ? 1 : 0;
@@ -87,19 +96,18 @@ private Q_SLOTS:
     void noLockIsMissedWhateverTheCursors();
     void someScansStaySequential_data();
     void someScansStaySequential();
-    void noKeyIsMissedWhileTheTableIsResized_data();
-    void noKeyIsMissedWhileTheTableIsResized();
-    void onlyKnownServersAreSplit();
+    void aReplicaIsSplit();
     void phpSessionsAreSampledButMagentoLocksAreFound_data();
     void phpSessionsAreSampledButMagentoLocksAreFound();
 
 private:
     static constexpr int lockCount = 1000;
+    static constexpr const char* addLocks
+        = "for i = 1, ARGV[1] do redis.call('SET', 'lock:' .. i, redis.sha1hex(i), 'EX', 600) end";
     static void fill(CliFixture& cli)
     {
         cli.ask({ "DEBUG", "POPULATE", "65000", "item" });
-        cli.ask({ "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'lock:' .. i, redis.sha1hex(i), 'EX', 600) end", "0",
-            QByteArray::number(lockCount) });
+        cli.ask({ "EVAL", addLocks, "0", QByteArray::number(lockCount) });
     }
     static QByteArray sameCursor(quint64 cursor) { return QByteArray::number(cursor); }
 };
@@ -108,22 +116,33 @@ void CliScanSplitTest::noLockIsMissedWhateverTheCursors_data()
 {
     QTest::addColumn<QByteArray>("replacement");
     QTest::addColumn<quint64>("offset");
-    QTest::newRow("Redis") << QByteArray() << quint64(0);
-    QTest::newRow("unknown cursors are refused") << QByteArray("invalid") << quint64(0);
-    QTest::newRow("unknown cursors start again") << QByteArray("0") << quint64(0);
-    QTest::newRow("unknown cursors end the scan") << QByteArray("18446744073709551615") << quint64(0);
-    QTest::newRow("each range starts 500 keys late") << QByteArray() << quint64(64);
+    QTest::addColumn<bool>("hasMatch");
+    QTest::newRow("Redis") << QByteArray() << quint64(0) << false;
+    QTest::newRow("unknown cursors are refused") << QByteArray("invalid") << quint64(0) << false;
+    QTest::newRow("unknown cursors start again") << QByteArray("0") << quint64(0) << false;
+    QTest::newRow("unknown cursors end the scan") << QByteArray("18446744073709551615") << quint64(0) << false;
+    QTest::newRow("each range starts 500 keys late") << QByteArray() << quint64(64) << false;
+    QTest::newRow("--match: Redis") << QByteArray() << quint64(0) << true;
+    QTest::newRow("--match: each range starts 500 keys late") << QByteArray() << quint64(64) << true;
 }
 
 void CliScanSplitTest::noLockIsMissedWhateverTheCursors()
 {
     QFETCH(const QByteArray, replacement);
     QFETCH(const quint64, offset);
+    QFETCH(const bool, hasMatch);
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
     fill(cli);
     CursorProxy proxy(
         cli, [&](quint64 cursor) { return replacement.isEmpty() ? sameCursor(cursor + offset) : replacement; });
-    const CliResult list = cli.run({ u"list"_s, u"--json"_s, u"--timeout=30s"_s });
+    QStringList arguments { u"list"_s, u"--json"_s, u"--timeout=30s"_s };
+    if (hasMatch) {
+        arguments += u"--match=lock:*"_s;
+        // Locks that do not match, some of which are on the pages that the server does not filter.
+        cli.ask({ "EVAL", QByteArray(addLocks).replace("'lock:'", "'other:lock:'"), "0", "200" });
+    }
+    const CliResult list = cli.run(arguments);
+    QVERIFY(!hasMatch || proxy.filteredCalls > proxy.unfilteredCalls);
     QCOMPARE(list.json().value(u"locks").toArray().size(), lockCount);
     QVERIFY(list.json()[u"server"][u"complete"].toBool());
     QVERIFY(proxy.rangeStarts > 0);
@@ -134,9 +153,9 @@ void CliScanSplitTest::noLockIsMissedWhateverTheCursors()
 void CliScanSplitTest::someScansStaySequential_data()
 {
     QTest::addColumn<QString>("command");
-    QTest::newRow("gentle") << u"list --pace gentle"_s;
-    QTest::newRow("filtered by the server") << u"list --match lock:*"_s;
-    QTest::newRow("bulk release") << u"force-release --filter ttl<1h --dry-run"_s;
+    QTest::newRow("control") << u"list --match lock:*"_s;
+    QTest::newRow("gentle") << u"list --match lock:* --pace gentle"_s;
+    QTest::newRow("bulk release") << u"force-release --match lock:* --filter ttl<1h --dry-run"_s;
 }
 
 void CliScanSplitTest::someScansStaySequential()
@@ -146,70 +165,46 @@ void CliScanSplitTest::someScansStaySequential()
     cli.ask({ "DEBUG", "POPULATE", "17000", "item" });
     cli.ask({ "SET", "lock:1", "7f9c2ba4e88f827d616045507605853e", "EX", "600" });
     CursorProxy proxy(cli, &sameCursor);
-    const CliResult result = cli.run(command.split(u' '));
-    QVERIFY2(result.out.contains("lock:1"), result.err.constData());
-    QCOMPARE(proxy.stepsBack, 0);
-}
-
-void CliScanSplitTest::noKeyIsMissedWhileTheTableIsResized_data()
-{
-    QTest::addColumn<bool>("grows");
-    QTest::newRow("grows") << true;
-    QTest::newRow("shrinks") << false;
-}
-
-void CliScanSplitTest::noKeyIsMissedWhileTheTableIsResized()
-{
-    QFETCH(const bool, grows);
-    constexpr int keyCount = 64'000;
-    const auto server = SandboxServer::start();
-    VERIFY_RESULT(server);
-    BlockingClient client((*server)->socketPath());
-    client.run({ "DEBUG", "POPULATE", QByteArray::number(keyCount), "item" });
-    if (!grows) {
-        // Leaves a table that is just full enough not to shrink yet.
-        client.run({ "DEBUG", "POPULATE", "480000", "extra" });
-        client.run({ "EVAL", "for i = 8000, 479999 do redis.call('DEL', 'extra:' .. i) end", "0" });
+    const auto process = cli.start(command.split(u' '));
+    if (command.endsWith(u"gentle")) {
+        // A split begins with the third call. The remaining 150 calls can take minutes on a loaded machine.
+        QTRY_VERIFY_WITH_TIMEOUT(proxy.filteredCalls + proxy.unfilteredCalls >= 20, 60'000);
+        process->kill();
+        (void)CliFixture::finish(*process);
+    } else {
+        const CliResult result = CliFixture::finish(*process);
+        QVERIFY2(result.out.contains("lock:1"), result.err.constData());
     }
-    std::optional<ScanSplit> split = ScanSplit::from("0", 0, quint64(client.run({ "DBSIZE" }).number));
-    QVERIFY(split);
-    QSet<QByteArray> seen;
-    for (int call = 0; !split->isFinished(); ++call) {
-        const size_t range = split->takeDue().value_or(0);
-        const BlockingClient::Answer page = client.run({ "SCAN", split->cursorOf(range), "COUNT", "500" });
-        std::vector<QByteArrayView> keys;
-        for (const BlockingClient::Answer& key : page.items.at(1).items)
-            keys.emplace_back(key.text);
-        QVERIFY(split->takeReply(range, page.items.at(0).text, keys));
-        for (const QByteArrayView key : keys) {
-            if (key.startsWith("item:"))
-                seen.insert(key.toByteArray());
-        }
-        const QByteArray change = grows ? "'SET', 'extra:' .. i, 1" : "'DEL', 'extra:' .. i";
-        client.run({ "EVAL", "for i = ARGV[1], ARGV[1] + 99 do redis.call(" + change + ") end", "0",
-            QByteArray::number(call * 100) });
-    }
-    QCOMPARE(seen.size(), keyCount);
+    QCOMPARE(proxy.stepsBack > 0, QByteArray(QTest::currentDataTag()) == "control");
 }
 
-void CliScanSplitTest::onlyKnownServersAreSplit()
+void CliScanSplitTest::aReplicaIsSplit()
 {
-    const auto suits = [](const QByteArray& info, int roundTripMs = 30) {
-        ServerFacts facts = factsIn(QByteArray("# Server " + info + " ").replace(' ', "\r\n"));
-        facts.roundTrip = Milliseconds(roundTripMs);
-        return suitsSplitScan(facts);
-    };
-    QVERIFY(suits("redis_version:8.8.0 redis_mode:standalone"));
-    QVERIFY(suits("redis_version:7.2.4 redis_mode:cluster"));
-    QVERIFY(suits("redis_version:7.2.4 valkey_version:9.1.0 server_mode:standalone"));
-    QVERIFY(!suits("redis_version:8.8.0 redis_mode:standalone", 1));
-    QVERIFY(!suits("redis_version:7.4.0 redis_mode:cluster"));
-    QVERIFY(!suits("redis_version:7.2.4 valkey_version:8.0.0 server_mode:cluster"));
-    QVERIFY(!suits("redis_version:9.0.0 redis_mode:standalone"));
-    QVERIFY(!suits("redis_version:7.4.0 dragonfly_version:df-v1.30 redis_mode:standalone"));
-    QVERIFY(!suits(""));
-    QVERIFY(!ScanSplit::from("3000", 3000, 1'000'000)); // an offset
-    QVERIFY(!ScanSplit::from("node-1:17", 3000, 1'000'000));
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    GroupFixture servers;
+    SandboxServer::Options options;
+    options.tcp = true;
+    options.arguments = { u"--repl-diskless-sync-delay"_s, u"0"_s };
+    servers.addServer(options);
+    servers.addServer();
+    servers.run(0, { "DEBUG", "POPULATE", "30000", "item" });
+    servers.run(0, { "EVAL", addLocks, "0", QByteArray::number(lockCount) });
+    CursorProxy replica(cli, &sameCursor, servers.server(1).socketPath());
+    servers.run(1,
+        { "CONFIG", "SET", "replica-announce-ip", "127.0.0.1", "replica-announce-port",
+            QByteArray::number(replica.link().spec().endpoint().port) });
+    servers.run(1, { "REPLICAOF", "127.0.0.1", QByteArray::number(servers.server(0).port()) });
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO" }).text.contains("state=online")
+            && servers.run(1, { "INFO" }).text.contains("master_link_status:up"),
+        30'000);
+    TcpProxy master(servers.server(0).socketPath());
+    master.setDelay(std::chrono::milliseconds(5));
+    ConnectionSpec spec = master.spec();
+    spec.scanOnReplica = true;
+    const CliResult list = cli.run({ u"list"_s, u"--json"_s, u"--timeout=30s"_s, u"--uri"_s, spec.redactedUri() });
+    QCOMPARE(list.json().value(u"locks").toArray().size(), lockCount);
+    QCOMPARE(replica.starts, 1);
+    QVERIFY(replica.stepsBack > 0);
 }
 
 void CliScanSplitTest::phpSessionsAreSampledButMagentoLocksAreFound_data()

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void fewKeysNeedNoPause();
     void gentleAndFull();
     void measuredCallsFitTheServersSpeed();
+    void onlyASlowLinkIsSplitIntoShortCalls();
     void measuredScanLeavesAQuarterFree();
     void measuredScanBacksOffFromABusyServer();
 };
@@ -81,6 +82,20 @@ void TestScanPace::measuredCallsFitTheServersSpeed()
     QCOMPARE(countAt(500ns, 100us), 1400);
     QCOMPARE(countAt(2us, 100us), 350);
     QCOMPARE(countAt(2us, 30ms), 1000);
+}
+
+void TestScanPace::onlyASlowLinkIsSplitIntoShortCalls()
+{
+    MeasuredPace pace;
+    pace.noteWork(2ms, 1000);
+    (void)pace.next(1000, 32ms, 32ms, 32ms);
+    QVERIFY(!pace.isLinkSlow());
+    const ScanStep step = pace.staggered(pace.next(1000, 32ms, 32ms, 32ms));
+    QVERIFY(pace.isLinkSlow());
+    QCOMPARE(step.count, 200);
+    QCOMPARE(step.pause, 1ms);
+    (void)pace.next(1000, 3ms, 3ms, 3ms);
+    QVERIFY(!pace.isLinkSlow());
 }
 
 void TestScanPace::measuredScanLeavesAQuarterFree()
