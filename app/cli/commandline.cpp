@@ -141,7 +141,7 @@ Status checkValues(const QCommandLineParser& parser, const Command& command, con
     if (parser.values(QStringLiteral("match")).contains(QString()))
         return usage(Cli::tr("--match requires a pattern; use '*' to select all locks"));
     if (parser.values(QStringLiteral("filter")).size() > 1)
-        return usage(Cli::tr("--filter can be given only once; put all conditions into one filter"));
+        return usage(Cli::tr("--filter can be specified only once; combine all conditions in one filter"));
     return {};
 }
 

@@ -108,13 +108,13 @@ QString filterHelp()
         { "orders", Cli::tr("the key, token or holder contains the text") },
         { "key:orders:*", Cli::tr("the key matches the pattern, or contains the text if it has no * or ?") },
         { "holder:web-3", Cli::tr("the token or holder contains the text") },
-        { "holder:=web-3", Cli::tr("the whole token or holder matches, ignoring case") },
+        { "holder:=web-3", Cli::tr("the token or holder matches this text exactly (case-insensitive)") },
         { "key==orders:42", Cli::tr("the key matches this text exactly (case-sensitive)") },
         { "state:no_ttl", Cli::tr("the lock has this state; family:, mode: and type: work the same way") },
         { "ttl<5s held>10m", Cli::tr("compare the remaining TTL or the age, in ms, s, m, h or d") },
         { "waiters>0", Cli::tr("compare a count: waiters, renewals, missed (renewals) or db") },
         { "stuck:", Cli::tr("the lock is possibly stuck") },
-        { "!session", Cli::tr("the term does not match") },
+        { "!session", Cli::tr("the lock does not match the term") },
     };
     QString lines;
     for (const auto& [term, meaning] : terms)

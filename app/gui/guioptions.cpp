@@ -76,7 +76,7 @@ void addOptions(QCommandLineParser& parser)
     add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Command timeout in milliseconds."), "MS");
     add("enable-notifications",
         QT_TRANSLATE_NOOP(
-            "lockscope::GuiOptions", "Enable the server's keyspace notifications, which Lockscope needs."));
+            "lockscope::GuiOptions", "Enable the keyspace notifications that Lockscope needs on the server."));
     add("password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
     add("password-command",

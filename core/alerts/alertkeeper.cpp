@@ -257,7 +257,8 @@ void AlertKeeper::finishTrace(const QString& failure)
         notice.trace = current->trace;
     }
     if (!failure.isEmpty())
-        notice.evidence += u' ' + AlertText::tr("The rule's trace did not complete: %1").arg(failure);
+        notice.evidence
+            += u' ' + AlertText::tr("The rule triggered a trace, but the trace did not complete: %1").arg(failure);
     send({ notice });
 }
 

@@ -102,7 +102,7 @@ QList<AlertRule> shippedAlertRules()
     expired.keep = 10min;
     rules += expired;
     AlertRule polled = shippedRule("polled",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "is being polled by other clients, and its holder does not change"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is being polled by other clients, and its holder has not changed"),
         AlertCondition::Polled);
     polled.wait = 2min;
     rules += polled;

@@ -50,9 +50,9 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and have been held for a long time") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires without being released"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire without being released") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are probably waiting for %1, and its holder does not change"),
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are probably waiting for %1, and its holder has not changed"),
         QT_TRANSLATE_NOOP(
-            "lockscope::Alerts", "clients are probably waiting for %1 locks whose holders do not change") },
+            "lockscope::Alerts", "clients are probably waiting for %1 locks whose holders have not changed") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is part of a deadlock"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
 };
@@ -292,7 +292,7 @@ void NoticeWriter::writeCause()
     else if (m_cause.kind == AlertCause::Kind::Server)
         cause = m_cause.name;
     else if (m_cause.kind == AlertCause::Kind::Crowd)
-        cause = AlertText::tr("many holders at once");
+        cause = AlertText::tr("multiple holders affected");
     else if (m_cause.kind == AlertCause::Kind::Rule && countsLocks(leading().condition))
         cause = leading().name;
     m_notice.cause = cause.isEmpty() ? what : cause + QStringLiteral(": ") + what;

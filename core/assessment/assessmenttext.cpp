@@ -158,7 +158,7 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
 QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyTime now)
 {
     if (verdict.waiters < 0 && verdict.isContended)
-        return AssessmentText::tr("Probably: other clients keep accessing the key while the lock does not change.");
+        return AssessmentText::tr("Probably: other clients keep accessing the key, but the lock has not changed.");
     if (verdict.waiters <= 0)
         return verdict.waiters < 0 ? QString() : AssessmentText::tr("No waiters detected.");
     const HoldEvidence* evidence = record.extras->evidence.get();
@@ -211,11 +211,13 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (!evidence)
         return texts;
     if (verdict.isAgeInferred && verdict.problem) {
-        texts += AssessmentText::tr("The age assumes that the holder requested the same TTL as the other clients (%1).")
+        texts += AssessmentText::tr(
+            "The lock's age is estimated by assuming that the holder requested the same TTL as the other clients (%1).")
                      .arg(durationText(evidence->lease));
     }
     if (evidence->isExtendedByOthers)
-        texts += AssessmentText::tr("Refused clients appear to be extending the TTL, so the lock will not expire.");
+        texts += AssessmentText::tr(
+            "Clients that fail to acquire the lock appear to be extending its TTL, so the lock will not expire.");
     if (verdict.waiters > 0 && evidence->doWaitersOnlyRead)
         texts += AssessmentText::tr("The waiters only check the key. None of them tried to acquire the lock.");
     if (evidence->holders.size() == 1 && !evidence->holders.first().isConnected.value_or(true)

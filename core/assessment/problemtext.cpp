@@ -109,7 +109,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
         return name.isEmpty() ? ProblemText::tr("One process, known only by its tokens. %1").arg(liveness)
-                              : ProblemText::tr("One process: %1. %2").arg(name, liveness);
+                              : ProblemText::tr("A single process: %1. %2").arg(name, liveness);
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);

@@ -95,7 +95,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "writes are paused (for example, during a failover), so no lock can be acquired or released until the "
             "pause ends"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait, or cancel the pause"), "CLIENT UNPAUSE" },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait for the pause to end, or cancel the pause"), "CLIENT UNPAUSE" },
     { "loading", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server is loading its data"), nullptr,
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "wait until loading finishes; acquire --wait does this automatically") },
@@ -148,7 +148,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         nullptr },
     { "closed_at_command",
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "%1 is not available: sending this command causes the connection to be closed"),
+            "lockscope::Diagnosis", "%1 is not available: the connection closes when this command is sent"),
         nullptr, nullptr },
     { "file_in_use", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file is in use"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file can still be read"),

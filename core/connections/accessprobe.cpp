@@ -87,7 +87,7 @@ void AccessProbe::showReading()
             ConnectionText::tr("the user is not permitted to run %1").arg(m_refused.join(comma)),
             grantAdvice(m_connection->spec(), m_refused));
     else if (m_facts.mode == "cluster" && !m_isOfCluster)
-        m_log.end(FactState::Warned, ConnectionText::tr("only this node's part of the cluster is visible"),
+        m_log.end(FactState::Warned, ConnectionText::tr("only the keys on this cluster node are visible"),
             ConnectionText::tr(
                 "This server is a cluster node. Select Cluster as the connection type to see all locks."));
     else

@@ -116,8 +116,8 @@ QString connectAdvice(const Error& error, const ConnectionSpec& spec, ProbePart 
             "The servers direct clients to this address, so it must be reachable from this machine. If the address is "
             "internal, connect through SSH or configure the servers to announce a different address.");
     if (error.kind == ErrorKind::Timeout)
-        return ConnectionText::tr(
-            "There is no reply. Check that the address is correct and that no firewall is dropping the connection.");
+        return ConnectionText::tr("The server did not reply. Check that the address is correct and that no firewall is "
+                                  "dropping the connection.");
     return ConnectionText::tr(
         "Check that the server is running, listens on this address and port, and is not blocked by a firewall.");
 }

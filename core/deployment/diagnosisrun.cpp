@@ -59,8 +59,8 @@ void DiagnosisRun::noteExpiries(const LockDelta& delta)
         TraceFinding finding;
         finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
         finding.evidence = QCoreApplication::translate("lockscope::Assessment",
-            "Several holds in a row expired without being released. A throttle that is meant to expire looks the "
-            "same.");
+            "The lock expired several times in a row without being released. A rate-limit key that is meant to expire "
+            "behaves the same way.");
         finding.fix = traceKindFix(finding.kind);
         Problem& problem = m_shortLease.emplace();
         problem.kind = ProblemKind::LeaseTooShort;

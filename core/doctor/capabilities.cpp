@@ -189,7 +189,7 @@ void addActing(Capabilities& list, const NodeAnswers& node)
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
         DoctorText::tr(
-            "locks whose library uses Pub/Sub cannot be force-released, because waiters cannot be notified"));
+            "waiters cannot be notified, so locks from libraries that use Pub/Sub cannot be force-released"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
         DoctorText::tr("the audit log cannot save the deleted value, so a force-release cannot be undone"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),

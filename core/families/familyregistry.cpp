@@ -27,9 +27,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the contents of a serialized value");
-constexpr const char* lacksOnlyTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "the key would be a lock if it had a TTL; without one, it may be ordinary data");
-constexpr const char* lostTtlRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the name and value of a lock, but no TTL");
+constexpr const char* lacksOnlyTtl
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key looks like a lock but has no TTL, so it may be ordinary data");
+constexpr const char* lostTtlRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name and value, but no TTL");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 

@@ -184,7 +184,7 @@ public:
     {
         return { m_script,
             QT_TRANSLATE_NOOP(
-                "lockscope::Recipes", "Removes this holder if it is still there. All other elements are kept.") };
+                "lockscope::Recipes", "Removes this holder if it is still present. All other elements are kept.") };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& /*key*/) const override
     {

@@ -308,7 +308,7 @@ void ReportMaker::addAdapterNotes(StressReport& report) const
     if (report.oracle.lateGrants > 0)
         report.notes.append(
             StressText::tr("%1 of %2 sections were not checked, because the lock may already have expired when the "
-                           "adapter reported acquiring it. Use a longer TTL or fewer clients.")
+                           "adapter reported the acquisition. Use a longer TTL or fewer clients.")
                 .arg(report.oracle.lateGrants)
                 .arg(report.counters.sections));
     if (report.verdict() == StressVerdict::Held && report.counters.refused == 0)

@@ -162,7 +162,7 @@ QString gapText(const RecordedGap& gap)
     case GapReason::Damaged:
         break;
     }
-    return RecordingText::tr("unknown: the recording is corrupt %1").arg(when);
+    return RecordingText::tr("unknown: the data recorded %1 is corrupt").arg(when);
 }
 
 } // namespace lockscope

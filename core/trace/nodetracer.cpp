@@ -346,7 +346,7 @@ Coverage NodeTracer::coverage() const
         } else if (trouble.trouble == Trouble::ReadOnlyReplica || trouble.trouble == Trouble::ReplicaWithoutData
             || trouble.trouble == Trouble::ReplicaCutOff) {
             coverage.add({ BlindSpot::Kind::Replica,
-                tr("%1 is a replica, which does not see clients or failed attempts; trace its master instead")
+                tr("%1 is a replica, which does not show clients or failed attempts; trace its master instead")
                     .arg(m_load.node) });
         }
     }

@@ -111,8 +111,8 @@ void addOverrunFindings(
         for (const PeerRef& waiter : overruns->waiters.all())
             addFindingName(finding.victims, describeTracedPeer(*summary.node, *waiter, names));
         finding.evidence = TraceFindingText::tr(
-            "%1 repeatedly expired after its TTL of %2 while other clients were waiting. The holders did not release "
-            "the lock, so they were probably still working when the next client acquired it.")
+            "%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, "
+            "so they were probably still working when the next client acquired it.")
                                .arg(tracedKeyText(summary.lock.key), tracedSpanText(overruns->leaseUs));
     }
 }

@@ -397,7 +397,7 @@
     </message>
     <message>
         <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
-        <translation>原连接接受任何证书。除非关闭校验，否则 Lockscope 会校验证书。</translation>
+        <translation>原连接接受任何证书。除非关闭验证，否则 Lockscope 会验证证书。</translation>
     </message>
     <message>
         <source>The export contains these embedded items: %1. Save each one to a file, and select the file in the connection settings.</source>
@@ -461,7 +461,7 @@
     </message>
     <message>
         <source>The servers direct clients to this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
-        <translation>服务器会将客户端引导到此地址，因此本机必须能访问它。如果是内网地址，请通过 SSH 连接，或让服务器公布其他地址。</translation>
+        <translation>服务器会将客户端引导到此地址，因此本机必须能访问它。如果是内网地址，请通过 SSH 连接，或将服务器配置为通告其他地址。</translation>
     </message>
     <message>
         <source>Lockscope can get the cluster layout from other nodes. If this node was removed permanently, delete its address from the list.</source>
@@ -1475,7 +1475,7 @@
     </message>
     <message>
         <source>the task keeps running, and another worker can start it or use its resources</source>
-        <translation>任务继续运行，另一个 worker 可以启动它或使用其资源</translation>
+        <translation>任务继续运行，另一个工作进程可以启动该任务或使用其资源</translation>
     </message>
     <message>
         <source>the job keeps running, and the same query can be queued again</source>
@@ -1507,7 +1507,7 @@
     </message>
     <message>
         <source>the fetch continues, but its result is not stored</source>
-        <translation>获取继续进行，但其结果不会保存</translation>
+        <translation>数据拉取继续进行，但其结果不会保存</translation>
     </message>
     <message>
         <source>the holder keeps running; waiters detect the release within 3 s</source>
@@ -1579,7 +1579,7 @@
     </message>
     <message>
         <source>the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum</source>
-        <translation>持有者继续运行；之后续期或释放锁时将无法达到法定多数</translation>
+        <translation>持有者继续运行；之后延长或释放锁时将无法达到法定多数</translation>
     </message>
     <message>
         <source>the holder keeps running. If another client acquires the same token, the original holder&apos;s `unlock` call still returns that token to the pool, which admits an extra holder</source>
@@ -1643,7 +1643,7 @@
     </message>
     <message>
         <source>the lock may reappear: unless another client has acquired it, the holder recreates the key at its next renewal, after half of the TTL</source>
-        <translation>锁可能重新出现：除非已被其他客户端获取，持有者会在 TTL 过半时的下次续期中重建该键</translation>
+        <translation>锁可能重新出现：除非已被其他客户端获取，否则持有者会在下次续期（TTL 过半）时重建该键</translation>
     </message>
     <message>
         <source>the lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s</source>
@@ -2699,7 +2699,7 @@
     </message>
     <message>
         <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时进入。</translation>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
         <source>Check whether the holder is still running. If it is not, release the lock.</source>
@@ -4782,7 +4782,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
-        <translation>每秒最多 N 个锁；Ctrl+C 会在处理完当前锁后停止</translation>
+        <translation>速率限制：每秒最多 N 个锁；Ctrl+C 会在处理完当前锁后停止</translation>
     </message>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
@@ -5126,7 +5126,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>to be restored on %1, database %2; remaining %3</source>
-        <translation>将恢复 %1，数据库 %2；剩余 %3</translation>
+        <translation>将恢复到 %1 的数据库 %2；剩余 %3</translation>
     </message>
     <message>
         <source>left alone: the key exists and has a holder</source>
@@ -5474,7 +5474,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>exit with code 5 if there is a warning or a critical finding</source>
-        <translation>存在警告或严重发现时以退出码 5 退出</translation>
+        <translation>发现警告或严重问题时，退出码为 5</translation>
     </message>
     <message>
         <source>--duration and --max-size apply to a live trace, not to --in</source>
@@ -5804,7 +5804,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2</source>
-        <translation>%1 被用作锁，但扫描无法识别。要列出它，请运行：%2</translation>
+        <translation>%1 被用作锁，但扫描无法识别。要将此键加入锁列表，请运行：%2</translation>
     </message>
     <message>
         <source>%1: still held by %3 after %2</source>
@@ -5936,7 +5936,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>undo the last force-release by restoring its locks</source>
-        <translation>撤销：恢复上次强制释放的锁</translation>
+        <translation>撤销上次强制释放，恢复相应的锁</translation>
     </message>
     <message>
         <source>move back or forward ten seconds (use &lt; and &gt; to move one minute)</source>
@@ -6158,7 +6158,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>watch demo locks on a temporary local server</source>
-        <translation>在临时的本地服务器上查看演示锁</translation>
+        <translation>在临时的本地服务器上监视演示锁</translation>
     </message>
     <message>
         <source>--holder can match part of a token only if the recording was made with the --token-prefix option</source>
@@ -6458,7 +6458,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>also save the report to this file (HTML if the name ends in .html, otherwise JSON)</source>
-        <translation>同时保存报告：文件名以 .html 结尾时为 HTML，否则为 JSON</translation>
+        <translation>同时将报告保存到此文件（文件名以 .html 结尾时为 HTML，否则为 JSON）</translation>
     </message>
     <message>
         <source>the truncated key matches %1 locks; use list --json to see the full keys</source>
@@ -6565,7 +6565,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
         <translation>
-            <numerusform>%2 个锁中有 %1 个的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</numerusform>
+            <numerusform>%2 个锁中有 %1 个的等待者未知，因为大多数锁库不在 Redis 中记录等待者。请使用 trace 命令查找。</numerusform>
         </translation>
     </message>
     <message>
@@ -7719,7 +7719,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This setting is saved for this server. Production is read-only unless you enable writes.</source>
-        <translation>此设置会为该服务器保存。除非启用写入，生产环境为只读。</translation>
+        <translation>此设置会针对该服务器保存。除非启用写入，否则生产环境为只读。</translation>
     </message>
     <message>
         <source>&amp;Save and connect</source>
@@ -7946,7 +7946,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Uses this machine&apos;s ssh client, your SSH agent and ~/.ssh/config.</source>
-        <translation>使用本机的 ssh 客户端、您的 SSH 代理和 ~/.ssh/config。</translation>
+        <translation>使用本机的 ssh 客户端、您的 SSH agent 和 ~/.ssh/config。</translation>
     </message>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope notifies you and scans the master instead.</source>
@@ -8405,7 +8405,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>only one master of the quorum was scanned</source>
-        <translation>只扫描了仲裁组中的一个主节点</translation>
+        <translation>只扫描了法定多数组中的一个主节点</translation>
     </message>
 </context>
 <context>
@@ -8798,7 +8798,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
-        <translation>为锁续期以及释放大多数锁都需要脚本：请绕过代理，直接连接服务器</translation>
+        <translation>为锁续期以及释放大多数类型的锁都需要脚本。请绕过代理，直接连接服务器</translation>
     </message>
     <message>
         <source>the command has been renamed or is blocked by a proxy. Allow the command, or connect to the server directly</source>
@@ -9427,7 +9427,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The quorum requires a majority of the masters. Each unreachable master increases the risk that no lock can be acquired.</source>
-        <translation>法定多数要求过半数的主节点可用。每多一个无法访问的主节点，无法获取任何锁的风险就更高。</translation>
+        <translation>法定多数要求过半数的主节点可用。无法访问的主节点越多，无法获取任何锁的风险就越高。</translation>
     </message>
     <message>
         <source>Locks on this server cannot be acquired or released.</source>
@@ -9935,7 +9935,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a Lua script could send forged replies to other users who share the same connection</source>
-        <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
+        <translation>Lua 脚本可能向共用同一连接的其他用户发送伪造的响应</translation>
     </message>
     <message>
         <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
@@ -9951,7 +9951,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the master&apos;s, locks expire early or late by that amount.</source>
-        <translation>副本以绝对时间戳保存过期时间。如果提升了时钟不同的副本，锁会按时钟差提前或推迟过期。</translation>
+        <translation>副本以绝对时间戳保存过期时间。如果被提升的副本与主节点时钟不一致，锁会按时钟差提前或推迟过期。</translation>
     </message>
     <message>
         <source>Authentication for the default user</source>
@@ -9989,11 +9989,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sync every lock to disk before granting it, or wait longer than the longest TTL before restarting a crashed master.</source>
-        <translation>请在授予每个锁之前将其同步到磁盘，或在重启崩溃的主节点之前等待超过最长 TTL 的时间。</translation>
+        <translation>请在授予每个锁之前将其同步到磁盘，或在主节点崩溃后，等待时间超过最长 TTL 再重启。</translation>
     </message>
     <message>
         <source>Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.</source>
-        <translation>请启用 AOF 持久化，或在重启崩溃的服务器之前等待超过最长 TTL 的时间。</translation>
+        <translation>请启用 AOF 持久化，或在服务器崩溃后，等待时间超过最长 TTL 再重启。</translation>
     </message>
     <message>
         <source>No action is needed if you can tolerate locks being unavailable while the server is down.</source>
@@ -10288,7 +10288,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the key name does not indicate a lock</source>
-        <translation>名称未表明这是锁</translation>
+        <translation>键名未表明这是锁</translation>
     </message>
     <message>
         <source>no field of the hash identifies a holder</source>
@@ -10752,7 +10752,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in connections.json</source>
-        <translation>未发送任何内容；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 connections.json 中设置 &quot;read_only&quot;: false</translation>
+        <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 connections.json 中设置 &quot;read_only&quot;: false</translation>
     </message>
     <message>
         <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
@@ -10835,7 +10835,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Search by library, family name or key</source>
-        <translation>按库、锁库名称或键搜索</translation>
+        <translation>按锁库、锁库声明名称或键搜索</translation>
     </message>
     <message>
         <source>All libraries</source>
@@ -13385,7 +13385,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Acquire p50 / p99</source>
-        <translation>加锁 p50 / p99</translation>
+        <translation>获取 p50 / p99</translation>
     </message>
     <message>
         <source>Wait p50 / p99</source>
@@ -13745,7 +13745,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
-        <translation>两个客户端获得了同一个锁。请确认代码检查了加锁的返回值，并且只有持有者才能释放锁。</translation>
+        <translation>两个客户端获得了同一个锁。请确认代码检查了加锁命令的响应，并且只有持有者才能释放锁。</translation>
     </message>
     <message>
         <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.</source>
@@ -15143,7 +15143,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 of %2 masters did not reply</source>
-        <translation>%2 台主节点中有 %1 台未响应</translation>
+        <translation>%2 个主节点中有 %1 个未响应</translation>
     </message>
     <message>
         <source>only %1 of %2 masters accepted the new token, so the lock is not held with that token</source>
@@ -15670,11 +15670,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The incident was saved as %1.</source>
-        <translation>事故报告已保存为 %1。</translation>
+        <translation>故障报告已保存为 %1。</translation>
     </message>
     <message>
         <source>The file omits operator actions: %1</source>
-        <translation>文件中缺少操作记录：%1</translation>
+        <translation>文件中缺少操作员的操作：%1</translation>
     </message>
 </context>
 <context>
@@ -15882,7 +15882,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restores the previous token and its remaining TTL if the lock still has your token. If the original holder has already detected the loss, it will not renew the lock, and the lock will expire.</source>
-        <translation>如果锁仍为您的令牌，则恢复原令牌及其剩余 TTL。如果原持有者已发现锁丢失，它不会再续期，锁将过期。</translation>
+        <translation>如果锁仍保存您的令牌，则恢复原令牌及其剩余 TTL。如果原持有者已发现锁丢失，它不会再续期，锁将过期。</translation>
     </message>
     <message>
         <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
@@ -15894,7 +15894,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍为此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。持有者不会收到通知，可能仍以为自己持有该锁。</translation>
+        <translation>如果键仍保存此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。持有者不会收到通知，可能仍以为自己持有该锁。</translation>
     </message>
     <message>
         <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
@@ -16073,7 +16073,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>overlapping holders %1: %2, then %3</source>
-        <translation>%1持有者重叠：先是 %2，然后是 %3</translation>
+        <translation>持有者重叠（%1）：先是 %2，然后是 %3</translation>
     </message>
     <message>
         <source>the key %1</source>
@@ -16109,19 +16109,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: no recorder was running %1</source>
-        <translation>未知：%1 期间没有录制器在运行</translation>
+        <translation>未知：没有录制器在运行（%1）</translation>
     </message>
     <message>
         <source>unknown: changes could not be received from the server %1</source>
-        <translation>未知：%1无法从服务器接收变更</translation>
+        <translation>未知：无法从服务器接收变更（%1）</translation>
     </message>
     <message>
         <source>unknown: the recording could not be written %1</source>
-        <translation>未知：%1无法写入录制文件</translation>
+        <translation>未知：无法写入录制文件（%1）</translation>
     </message>
     <message>
         <source>short holds may be missing: the event buffer overflowed %1</source>
-        <translation>可能缺少短暂的持有：%1事件缓冲区溢出</translation>
+        <translation>可能缺少短暂的持有：事件缓冲区溢出（%1）</translation>
     </message>
     <message>
         <source>%1 is not a recording</source>
@@ -16173,7 +16173,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a recording keeps only the first %1 bytes of a key</source>
-        <translation>记录文件只保留键的前 %1 个字节</translation>
+        <translation>录制文件只保留键的前 %1 个字节</translation>
     </message>
     <message>
         <source>no hold of that holder was recorded</source>
@@ -16777,7 +16777,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 keys have this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
-        <translation>有 %1 个键具有此令牌和过期时间，但每次操作的上限为 %2 个。如只释放此键，请用筛选条件或模式选择它</translation>
+        <translation>有 %1 个键具有此令牌和过期时间，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选择它</translation>
     </message>
     <message>
         <source>Outcome unknown: %1.</source>
@@ -17245,7 +17245,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The name must be unique and can have up to 40 letters, digits, hyphens, underscores or periods.</source>
-        <translation>名称最多 40 个字符，可用字母、数字、-、_ 和 .，且不能与其他规则重名。</translation>
+        <translation>名称必须唯一，最多包含 40 个字母、数字、连字符、下划线或句点。</translation>
     </message>
     <message>
         <source>E&amp;nabled</source>
@@ -18608,7 +18608,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 keys/s and %2/s for verification</source>
-        <translation>验证速率：每秒 %1 个键、%2/秒</translation>
+        <translation>校验速率：每秒 %1 个键、%2/秒</translation>
     </message>
     <message>
         <source>Server details</source>
@@ -18700,7 +18700,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Time from sending a command to receiving its reply</source>
-        <translation>从发送命令到收到回复的时间</translation>
+        <translation>从发送命令到收到响应的时间</translation>
     </message>
     <message>
         <source>No known lock scripts were cached when Lockscope connected.</source>
@@ -18708,7 +18708,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>outdated: no reply for %1</source>
-        <translation>已过时：%1 无响应</translation>
+        <translation>已过时：已有 %1 未收到响应</translation>
     </message>
 </context>
 <context>
@@ -19185,7 +19185,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter acquires a free lock.</source>
-        <translation>能够获取空闲的锁。</translation>
+        <translation>适配器能够获取空闲的锁。</translation>
     </message>
     <message>
         <source>The adapter uses only %1 of the %2 servers.</source>
@@ -19209,15 +19209,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A second process cannot acquire the lock while it is held.</source>
-        <translation>锁被持有期间，第二个进程会被拒绝。</translation>
+        <translation>锁被持有期间，第二个进程无法获取该锁。</translation>
     </message>
     <message>
         <source>The adapter failed to extend a lock that it held.</source>
-        <translation>未能为持有的锁续期。</translation>
+        <translation>适配器未能为其持有的锁续期。</translation>
     </message>
     <message>
         <source>The adapter extends a lock that it holds.</source>
-        <translation>能够为持有的锁续期。</translation>
+        <translation>适配器能够为其持有的锁续期。</translation>
     </message>
     <message>
         <source>The adapter failed to release a lock that it held.</source>
@@ -19241,7 +19241,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the adapter failed its check in a sandbox, so it was not run on your server. %1</source>
-        <translation>沙箱检查未通过，因此没有在您的服务器上运行适配器。%1</translation>
+        <translation>适配器未通过沙箱中的检查，因此没有在您的服务器上运行。%1</translation>
     </message>
     <message>
         <source>Acquire the lock with one command: SET key token NX PX milliseconds.</source>
@@ -19365,7 +19365,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter reported an error in %1</source>
-        <translation>适配器报告了错误，%1</translation>
+        <translation>适配器在以下操作中报告了错误：%1</translation>
     </message>
     <message>
         <source>queues waiters on the server and serves them in order of arrival</source>
@@ -19477,7 +19477,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>recover from a holder that crashes before it sends EXPIRE: the lock is never released</source>
-        <translation>从持有者在发送 EXPIRE 前崩溃中恢复：锁永远不会释放</translation>
+        <translation>在持有者发送 EXPIRE 前崩溃后恢复：锁永远不会释放</translation>
     </message>
     <message>
         <source>nothing after the TTL has elapsed</source>
@@ -19707,7 +19707,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter reported success, but the lock&apos;s TTL was not extended on the server. Reset the TTL to &quot;ttl_ms&quot; before replying.</source>
-        <translation>适配器报告成功，但服务器上锁的 TTL 并未延长。请在回复前将 TTL 重置为 &quot;ttl_ms&quot;。</translation>
+        <translation>适配器报告成功，但服务器上锁的 TTL 并未延长。请在响应前将 TTL 重置为 &quot;ttl_ms&quot;。</translation>
     </message>
     <message>
         <source>The fault %1 was never injected, because the run ended first. Use a longer run or an earlier at= time.</source>
@@ -20265,7 +20265,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The holder is alive: it renewed the lock after you selected it.</source>
-        <translation>持有者存活：在您选择该锁之后续期过。</translation>
+        <translation>持有者仍在运行：它在您选择该锁之后进行了续期。</translation>
     </message>
     <message>
         <source>Check now</source>
@@ -20285,7 +20285,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
-        <translation>选择之后此锁已续期：持有者或其看门狗仍在运行。</translation>
+        <translation>您选择该锁之后，锁已被续期。持有者或其看门狗仍在运行。</translation>
     </message>
     <message>
         <source>Checking</source>
@@ -20872,7 +20872,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>If this machine freezes or loses its network connection, the server may keep buffering the MONITOR output.</source>
-        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲输出。</translation>
+        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲 MONITOR 输出。</translation>
     </message>
     <message>
         <source>Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
@@ -20888,7 +20888,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Use a unique token for each acquisition, and release the lock only after acquiring it successfully. Release it with a script that checks the token before deleting the key.</source>
-        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
+        <translation>请为每次获取使用唯一令牌，并且只在获取成功后才释放锁。释放时请使用先校验令牌再删除键的脚本。</translation>
     </message>
     <message>
         <source>Set a TTL that is longer than the work ever takes, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
@@ -20904,7 +20904,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>This finding assumes that each connection is used by a single thread. If several threads share a connection, confirm the finding with thread dumps.</source>
-        <translation>此发现假定每个连接只由一个线程使用。如果多个线程共用一个连接，请用线程转储确认。</translation>
+        <translation>此结论假定每个连接只由一个线程使用。如果多个线程共用一个连接，请用线程转储确认。</translation>
     </message>
     <message>
         <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
@@ -20944,7 +20944,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时进入。</translation>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
         <source>Abandoned</source>
@@ -21179,7 +21179,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
-        <translation>追踪会显示每个锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
+        <translation>追踪会显示每个锁的持有者和等待者，并检测死锁等加锁缺陷。</translation>
     </message>
     <message>
         <source>Additional findings: %1. Save the report to see all findings.</source>

@@ -34,7 +34,7 @@ QString restoreOutcomeText(const RestoreResult& result)
                 "lockscope::Audit", "The lock is unchanged, so its previous TTL can be restored.");
         if (result.isOneHolder)
             return QCoreApplication::translate(
-                "lockscope::Audit", "This holder can be restored without affecting the other holders.");
+                "lockscope::Audit", "This holder's lock can be restored without affecting the other holders.");
         return result.ttlMs < 0 ? QCoreApplication::translate(
                    "lockscope::Audit", "The key is free. The lock will be restored without a TTL.")
                                 : QCoreApplication::translate(
@@ -68,7 +68,7 @@ QString undoReason(const QString& reason)
 QString whyNoRestore(const AuditEntry& entry)
 {
     if (entry.action == QLatin1StringView(auditaction::writeArmed))
-        return QCoreApplication::translate("lockscope::Audit", "This action deleted nothing");
+        return QCoreApplication::translate("lockscope::Audit", "This action did not delete anything");
     if (entry.restoredBy > 0)
         return QCoreApplication::translate("lockscope::Audit", "Already restored by entry %1").arg(entry.restoredBy);
     switch (entry.oldValueState) {
@@ -85,7 +85,7 @@ QString whyNoRestore(const AuditEntry& entry)
     const bool mayHaveEnded = entry.outcome.isEmpty() || entry.outcome == QLatin1StringView("outcome_unknown");
     if (mayHaveEnded || auditOutcomeTone(entry.outcome) == Tone::Positive)
         return {};
-    return QCoreApplication::translate("lockscope::Audit", "The action changed nothing");
+    return QCoreApplication::translate("lockscope::Audit", "The action did not change anything");
 }
 
 } // namespace lockscope

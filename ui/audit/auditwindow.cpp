@@ -234,7 +234,7 @@ void AuditWindow::setServers(const QList<ConnectionSpec>& masters)
     }
     m_scope->setItemText(0, m_hasMovingMasters ? tr("This environment") : tr("This deployment"));
     m_scope->setToolTip(m_hasMovingMasters
-            ? tr("Entries may name a former master, so all servers of this environment are included.")
+            ? tr("Entries may refer to a former master, so all servers in this environment are included.")
             : QString());
     m_scope->setCurrentIndex(0);
     m_scope->setHidden(m_nodes.isEmpty());

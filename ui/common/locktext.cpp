@@ -27,7 +27,7 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
-    return QCoreApplication::translate("lockscope::LockText", "The key exists. %1 of its %2 TTL remains.")
+    return QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 of %2.")
         .arg(durationText(record.remaining(now)), durationText(record.lease));
 }
 
@@ -132,7 +132,8 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
             "unavailable. Checking again.")
             .arg(since);
     return QCoreApplication::translate("lockscope::LockText",
-        "The connection is lost. The server last confirmed this lock %1 ago, so it may be gone or have a new holder.")
+        "The connection is lost. The server last confirmed this lock %1 ago, so the lock may be gone or have a new "
+        "holder.")
         .arg(since);
 }
 

@@ -337,7 +337,8 @@ void ConnectionsDialog::copySecret(const QString& from, const QString& to)
 {
     const auto complain = [this](const Error& error) {
         m_undoButton->hide();
-        m_notice->showMessage(Tone::Warning, tr("The copied connection has no password."), error.detail);
+        m_notice->showMessage(
+            Tone::Warning, tr("The password could not be copied to the new connection."), error.detail);
     };
     m_secrets.read(from, this, [this, to, complain](const Result<Secret>& secret) {
         if (!secret) {

@@ -203,7 +203,8 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
 
 void Connector::refuseLink(const QString& servers)
 {
-    m_notice.showMessage(Tone::Warning, tr("This link leads to %1, which is neither open nor saved.").arg(servers),
+    m_notice.showMessage(Tone::Warning,
+        tr("This link points to %1, which is not an open or saved connection.").arg(servers),
         tr("Links do not start kubectl. Connect with --kube or the connection form, then open the link again."));
 }
 

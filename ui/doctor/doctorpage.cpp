@@ -265,7 +265,7 @@ void DoctorPage::addSection(Severity severity)
 void DoctorPage::addCapabilities()
 {
     QLayout* layout = m_area->widget()->layout();
-    layout->addWidget(headingLabel(tr("Your permissions, and the features they affect")));
+    layout->addWidget(headingLabel(tr("Permissions and affected features")));
     for (const NodeCapabilities& node : std::as_const(m_report->nodes))
         layout->addWidget(new CapabilityCard(node));
 }

@@ -304,7 +304,7 @@ void FamiliesDialog::save()
     m_file.load();
     if (m_file.isGood())
         m_message->showMessage(
-            Tone::Positive, tr("Saved. %Ln of your families are active.", nullptr, int(m_file.families())));
+            Tone::Positive, tr("Saved. %Ln custom families are active.", nullptr, int(m_file.families())));
     else if (m_file.error())
         m_message->showError(*m_file.error());
     updateButtons();

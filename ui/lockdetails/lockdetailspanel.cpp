@@ -210,7 +210,7 @@ QWidget* LockDetailsPanel::buildRhythm()
 QWidget* LockDetailsPanel::buildSuspicions()
 {
     m_suspicionBox = new QWidget;
-    m_suspicions->setAccessibleName(tr("Evidence that it may be stuck"));
+    m_suspicions->setAccessibleName(tr("Evidence that the lock may be stuck"));
     auto* layout = new QVBoxLayout(m_suspicionBox);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
@@ -457,8 +457,8 @@ QString LockDetailsPanel::goneText() const
                 .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next ? tr("This holder no longer has the lock, which has since been acquired again (%1). Select the "
-                             "new row to see the current holder.")
+            return next ? tr("This holder no longer holds the lock. The lock has since been acquired again (%1). "
+                             "Select the new row to see the current holder.")
                               .arg(wallTimeText(next->atMs))
                         : tr("The lock is gone. Last event: %1 at %2.")
                               .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));

@@ -255,7 +255,7 @@ void GroupsPanel::showSummary(const LockGroups& groups)
     if (groups.ungrouped.locks > 0)
         text += QStringLiteral(", ")
             + (grouping() == LockGrouping::Holder
-                    ? tr("%Ln without a readable holder", nullptr, int(groups.ungrouped.locks))
+                    ? tr("%Ln with an unknown holder", nullptr, int(groups.ungrouped.locks))
                     : tr("%Ln without a prefix", nullptr, int(groups.ungrouped.locks)));
     m_summary->setText(text);
 }

@@ -98,7 +98,7 @@ void ViewsMenu::askToSave(const SavedView& present)
         save->setEnabled(SavedViews::isUsable(text) && !isFull);
         note->setText(isTaken                           ? tr("Replaces the existing view with this name.")
                 : isFull                                ? tr("There are too many saved views; delete one first.")
-                : !text.isEmpty() && !save->isEnabled() ? tr("This name belongs to a built-in view.")
+                : !text.isEmpty() && !save->isEnabled() ? tr("This name is reserved for a built-in view.")
                                                         : QString());
     };
     connect(name, &QLineEdit::textChanged, dialog, check);

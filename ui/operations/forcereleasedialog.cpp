@@ -239,7 +239,7 @@ QLayout* ForceReleaseDialog::buildButtons()
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
     m_tryAgain->setToolTip(tr("Reads the lock again and asks for confirmation before sending anything"));
-    m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock with your token"));
+    m_handBack->setToolTip(tr("Restores the previous token if the lock still has your token"));
     m_missing->setWordWrap(true);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_missing, 1);

@@ -29,7 +29,7 @@ QString doneText(const ForceReleaseResult& result)
             .arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::TakeOver:
         return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                        "You hold the lock for %1 with the token %2. You can hand it back before it expires."))
+                        "You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires."))
             .arg(durationText(Milliseconds(result.target.ttlMs)),
                 tokenText(result.target.newToken, maximumTokenCharacters));
     case LockAct::HandBack:

@@ -61,7 +61,7 @@ void RecordingSign::refresh()
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),
-            tr("Lock events are being recorded for history. This window has been recording since %1.").arg(since)
+            tr("Lock events are being recorded. This window has been recording since %1.").arg(since)
                 + QLatin1Char('\n') + presentable(status->file));
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),

@@ -97,8 +97,8 @@ QLayout* ProblemPanel::buildStatusLine(QAction* exportAction)
     m_offer->setAutoRaise(false);
     m_offer->setIcon(themedIcon(QStringLiteral("trace")));
     m_offer->setText(tr("Run MONITOR to diagnose"));
-    m_offer->setToolTip(tr("Starts a trace now. MONITOR slows the server and shows Lockscope all commands. If the "
-                           "safety check finds a risk, Lockscope asks first."));
+    m_offer->setToolTip(tr("Starts a trace now. MONITOR slows the server and streams every command to Lockscope. If "
+                           "the safety check finds a risk, Lockscope asks for confirmation."));
     m_export->setDefaultAction(exportAction);
     connect(m_offer, &QToolButton::clicked, this, &ProblemPanel::diagnoseNow);
     connect(m_next, &QToolButton::clicked, this, [this] {
@@ -241,7 +241,7 @@ void ProblemPanel::showStatusLine(qsizetype shownProblems)
     if (report.otherSuspects > 0)
         summary += u' ' + tr("Other locks that are possibly stuck: %L1 (Ctrl+4).").arg(report.otherSuspects);
     if (offersTrace && !report.problems.empty())
-        m_summary->setText(tr("A trace of up to 45 s names holders and waiters, but slows the server."));
+        m_summary->setText(tr("A trace of up to 45 s identifies holders and waiters, but slows the server."));
     else if (report.coverage.isComplete() || limits.isEmpty())
         m_summary->setText(summary);
     else

@@ -159,8 +159,8 @@ QWidget* ServerPage::buildLibraries()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
-    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS). A script "
-                           "does not identify the version of its library."));
+    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts "
+                           "do not identify the library version."));
     layout->addWidget(heading);
     layout->addWidget(m_libraries);
     return section;

@@ -31,7 +31,7 @@ constexpr std::array violationSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted a lock held by the first client."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client extended a lock that it no longer held."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "A new fencing token was not greater than a previously issued token."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock that had no holder did not expire at the end of its lease."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "An orphaned lock did not expire at the end of its lease."),
 };
 
 constexpr std::array causeTitles {
@@ -51,7 +51,7 @@ constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The cause could not be determined."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The server refused the lock, but the client continued."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The work took longer than the lease."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client was paused until after its lease expired."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client resumed from a pause after its lease had expired."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Another client had deleted the lock without checking the token."),
     QT_TRANSLATE_NOOP(

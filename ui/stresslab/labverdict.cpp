@@ -56,7 +56,7 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
         return LabVerdict::tr("A client kept working after its lease expired. Raise the TTL, or renew the lock.");
     case ViolationCause::RefusalIgnored:
         return LabVerdict::tr(
-            "A client continued although the server refused the lock. Check the reply to the acquire.");
+            "A client continued although the server refused the lock. Check the reply to the acquire command.");
     case ViolationCause::ClockJumped:
         return LabVerdict::tr("A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock "
                               "and fencing tokens.");
@@ -92,7 +92,7 @@ QString verdictSentence(const StressReport& report)
 {
     switch (report.verdict()) {
     case StressVerdict::NotTested:
-        return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
+        return LabVerdict::tr("The lock was not tested, because no critical section was checked.");
     case StressVerdict::Stalled:
         return report.stallText();
     case StressVerdict::Held:

@@ -96,7 +96,7 @@ RunView::RunView(QWidget* parent)
     m_body->addWidget(below, 1);
     auto* empty = new QLabel(
         tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients against the lock, injects "
-           "the faults that you select, and checks the safety and speed of every critical section."));
+           "the faults that you select, and checks the safety and performance of every critical section."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);
@@ -341,7 +341,7 @@ void RunView::showVerdict(const StressProgress& progress)
         m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);
     else
         m_verdict->showMessage(
-            Tone::Danger, tr("Safety was violated: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
+            Tone::Danger, tr("Safety violation: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
 }
 
 void RunView::showVerdict(const StressReport& report)
@@ -351,9 +351,8 @@ void RunView::showVerdict(const StressReport& report)
     QStringList details;
     const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
     if (isDisordered)
-        details.append(
-            tr("These operations cannot be put in any order that is consistent with the lock service's replies: %1.")
-                .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
+        details.append(tr("No ordering of these operations is consistent with the lock service's replies: %1.")
+                           .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
         details.append(tr("Fencing blocked %1 stale writes.", nullptr, pluralCount(report.oracle.staleWritesBlocked))
                            .arg(countText(double(report.oracle.staleWritesBlocked))));
@@ -369,7 +368,7 @@ void RunView::showVerdict(const StressReport& report)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
     if (report.oracle.violations() > 0)
-        details.prepend(tr("Safety was violated: %1 in %2.").arg(oracleText(report.oracle), sections));
+        details.prepend(tr("Safety violation: %1 in %2.").arg(oracleText(report.oracle), sections));
     const Tone tone = verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() ? Tone::Positive
         : verdict == StressVerdict::Violated                                               ? Tone::Danger
                                                                                            : Tone::Warning;

@@ -70,7 +70,7 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::Preferences, Group::Connection, "preferences",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Preferences…"), "preferences", "Ctrl+,",
         QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Settings for language, theme, recording, server load and the safety limit") },
+            "lockscope::ActionRegistry", "Configure the language, theme, recording, server load and safety limit") },
     { ActionId::CloseTab, Group::Connection, "closeTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Close &tab"),
         "close", "Ctrl+W", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Stop watching this deployment") },
     { ActionId::Quit, Group::Connection, "quit", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Quit"), "quit",
@@ -88,7 +88,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Trace all locks for up to 45 seconds, and list the problems") },
     { ActionId::FocusProblems, Group::Lock, "focusProblems",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Go to the &problems"), "warning", "Shift+F7",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Move the focus to the worst problem") },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Move the focus to the most severe problem") },
     { ActionId::ExportIncident, Group::Lock, "exportIncident",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Export incident…"), "", "Ctrl+Alt+E",
         QT_TRANSLATE_NOOP(

@@ -84,7 +84,7 @@ void DetailsControl::wireCopying()
     const auto copyWhole = [this](ActionId id, auto text) {
         withLock(id, [text](const LockRecord& lock) {
             if (Presentation::isOn())
-                copyText(tr("Tokens and hosts are hidden: presentation mode is on."));
+                copyText(tr("Tokens and hosts are hidden in presentation mode."));
             else
                 text(lock);
         });

@@ -71,7 +71,8 @@ void LockShare::copyLink(const LockRecord& lock)
 {
     const QString link = linkTo(lock);
     if (link.isEmpty()) {
-        m_notice.showMessage(Tone::Info, tr("You cannot link to a sandbox, because it stops when its tab closes."));
+        m_notice.showMessage(
+            Tone::Info, tr("You cannot link to a sandbox, because the sandbox stops when its tab closes."));
         return;
     }
     copyText(link);

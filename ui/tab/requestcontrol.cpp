@@ -136,7 +136,8 @@ void RequestControl::release(const LockSubject& subject)
     }
     locks = locks.mid(0, subject.mostReleased);
     if (locks.isEmpty())
-        m_context.notice.showMessage(Tone::Info, tr("There is nothing to release: no such lock is listed now."));
+        m_context.notice.showMessage(
+            Tone::Info, tr("There is nothing to release: no matching lock is currently listed."));
     else
         m_operations.release(locks);
 }

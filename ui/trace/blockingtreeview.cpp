@@ -154,7 +154,7 @@ QTreeWidgetItem* BlockingTreeView::addLock(QTreeWidgetItem* above, const TraceRe
         return item;
     };
     if (row.closesCycle) {
-        QTreeWidgetItem* item = add(tr("Holder of %1, which closes the cycle").arg(key), nullptr);
+        QTreeWidgetItem* item = add(tr("Holder of %1 (completes the deadlock cycle)").arg(key), nullptr);
         item->setFirstColumnSpanned(true);
         return item;
     }

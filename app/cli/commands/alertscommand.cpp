@@ -263,7 +263,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         return session.exitStatus(0);
     }
     session.noteCoverage(coverageOf(historyOf(*recording, period), period));
-    session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
+    session.note(Cli::tr("alerts that would have fired as of %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

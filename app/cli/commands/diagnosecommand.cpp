@@ -59,22 +59,22 @@ private:
 
 DiagnoseCommand::DiagnoseCommand()
     : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
-        Cli::tr("find the problem lock, its holder, and what to do"),
+        Cli::tr("find the lock that is causing a problem, identify its holder, and suggest a fix"),
         { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
               Cli::tr("list, watch and trace all locks, and report the problems") },
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),
                 Cli::tr("diagnose one lock without running MONITOR") } } })
 {
-    add({ "duration", "DURATION", Cli::tr("the longest time to observe (default: 45s; at most 5m)"),
+    add({ "duration", "DURATION", Cli::tr("maximum observation time (default: 45s; at most 5m)"),
         duration(m_limit, { 1000ms, 1000ms, longestTraceDuration }) });
     add({ "yes", "", Cli::tr("run MONITOR without asking for confirmation"), flag(invocation().yes) });
     add({ "no-trace", "", Cli::tr("do not run MONITOR"), flag(m_isPassive) });
-    add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
+    add({ "force", "", Cli::tr("start even if high traffic, CPU usage or memory usage makes MONITOR risky"),
         flag(m_request.force) });
     add({ "names", "FILE", Cli::tr("look up host or pod names in this file, which uses the /etc/hosts format"),
         text(m_names) });
     add({ "out", "FILE",
-        Cli::tr("also save the incident to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
+        Cli::tr("also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
         text(m_output) });
     add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
         flag(m_failsOnFindings) });

@@ -21,7 +21,7 @@ public:
     {
         invocation().isForOwnLock = true;
         add(tokenOptions(invocation(), m_token));
-        add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, counted from now")));
+        add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, starting from now")));
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));

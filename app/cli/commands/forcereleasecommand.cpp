@@ -223,11 +223,11 @@ ForceReleaseCommand::ForceReleaseCommand()
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
-    add({ "unproven-age", "", Cli::tr("let an age condition match the listed age, even if that age is unproven"),
+    add({ "unproven-age", "", Cli::tr("evaluate age conditions against the listed age, even if that age is unproven"),
         flag(m_unprovenAge) });
     add(deepOption(invocation()));
     add({ "expect-token", "TOKEN",
-        Cli::tr("release only if the lock is still held with this token; give one for all keys, or one for each key"),
+        Cli::tr("release only if the lock is still held with this token; specify once for all keys, or once per key"),
         texts(m_expectTokens), true });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
@@ -299,7 +299,7 @@ Status ForceReleaseCommand::checkSelection() const
         return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
     // With a single key, the last --expect-token counts, as for any other option.
     if (const qsizetype keys = invocation().arguments.size(); keys > 1 && tokens > 1 && tokens != keys)
-        return usage(Cli::tr("%1 keys require one --expect-token for all keys or one for each key, but %2 were given")
+        return usage(Cli::tr("specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)")
                          .arg(keys)
                          .arg(tokens));
     if (m_unprovenAge && !m_filter)

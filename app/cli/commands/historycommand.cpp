@@ -187,7 +187,7 @@ HistoryCommand::HistoryCommand()
     add({ "since", "WHEN", Cli::tr("start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_until) });
     add(recordingOption(m_file));
-    add({ "stats", "", Cli::tr("show totals instead of individual holds, longest first"), flag(m_statistics) });
+    add({ "stats", "", Cli::tr("show totals (longest first) instead of individual holds"), flag(m_statistics) });
     add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups the holds (default: lock)"),
         oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
     add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });

@@ -63,7 +63,7 @@ Result<int> runHookTest(Session& session, const QList<AlertHook>& hooks, const Q
             names += known.name;
         return usage(names.isEmpty()
                 ? Cli::tr("the rules file has no hooks")
-                : Cli::tr("there is no hook '%1'; the hooks are: %2").arg(name, names.join(QStringLiteral(", "))));
+                : Cli::tr("no hook is named '%1'; available hooks: %2").arg(name, names.join(QStringLiteral(", "))));
     }
     QEventLoop loop;
     HookRunner runner;

@@ -39,7 +39,7 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
 {
     QStringList texts;
     if (const QByteArray pattern = invocation.key(); !pattern.isEmpty() && !pattern.contains('*'))
-        texts += Cli::tr("a pattern must match the whole key. To search within keys, use '*%1*'")
+        texts += Cli::tr("a pattern must match the whole key. To match part of a key, use '*%1*'")
                      .arg(displayText(pattern));
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
         texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
@@ -186,7 +186,8 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         parts.insert(1, Cli::tr("skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
     session.note(parts.join(QStringLiteral(" - ")));
     if (m_stuck && !isWatched())
-        session.note(Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to observe them first"));
+        session.note(
+            Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing"));
     const auto problems
         = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
     if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
@@ -266,7 +267,7 @@ Result<int> ListCommand::run(Session& session)
     };
     if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
-            Cli::tr("keys that contain … are truncated. show KEY accepts a truncated key and prints the full one"));
+            Cli::tr("keys that contain … are truncated. To see a full key, pass the truncated key to show KEY"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -121,7 +121,7 @@ TraceCommand::TraceCommand()
     add({ "max-size", "MIB", Cli::tr("stop after this many MiB of MONITOR output (default: 256)"),
         number(m_maxMebibytes, 1, 65'536) });
     add({ "yes", "", Cli::tr("start without asking for confirmation"), flag(invocation().yes) });
-    add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
+    add({ "force", "", Cli::tr("start even if high traffic, CPU usage or memory usage makes MONITOR risky"),
         flag(m_request.force) });
     add({ "in", "FILE",
         Cli::tr("analyze saved output of redis-cli MONITOR instead of tracing a server (use - for standard input)"),

@@ -28,10 +28,12 @@ constexpr ClientOptionHelp clientOptionTable[] = {
     { "--no-auth-warning", "", QT_TRANSLATE_NOOP("lockscope::Cli", "do not warn about -a") },
     { "--tls", "", QT_TRANSLATE_NOOP("lockscope::Cli", "connect with TLS") },
     { "--cacert", "FILE", QT_TRANSLATE_NOOP("lockscope::Cli", "CA certificate for verifying the server") },
-    { "--cert", "FILE", QT_TRANSLATE_NOOP("lockscope::Cli", "client certificate; --key then names its private key") },
+    { "--cert", "FILE",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "client certificate; use --key to specify its private key") },
     { "--sni", "HOST", QT_TRANSLATE_NOOP("lockscope::Cli", "server name for TLS") },
     { "--insecure", "", QT_TRANSLATE_NOOP("lockscope::Cli", "do not verify the server's certificate") },
-    { "-o", "json|wide", QT_TRANSLATE_NOOP("lockscope::Cli", "print JSON, or do not fit the list to the terminal") },
+    { "-o", "json|wide",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "output format: json, or wide to ignore the terminal width") },
 };
 
 /// One option as it was typed, under the name that the table or Lockscope has for it.
@@ -247,7 +249,7 @@ Status ClientOptions::applyTo(ConnectionSpec& spec) const
     if (tls != TlsOptions() && spec.link != LinkKind::Tls)
         return usage(Cli::tr("--cacert, --cert, --sni and --insecure require --tls"));
     if (tls.certificateFile.isEmpty() != tls.keyFile.isEmpty())
-        return usage(Cli::tr("--cert requires --key with the private key's file"));
+        return usage(Cli::tr("--cert requires --key to specify the private key file"));
     for (const auto text : { &TlsOptions::caCertificateFile, &TlsOptions::certificateFile, &TlsOptions::keyFile,
              &TlsOptions::serverName }) {
         if (!(tls.*text).isEmpty())

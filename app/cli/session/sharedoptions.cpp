@@ -181,8 +181,8 @@ void noteSavedProduction(Invocation& invocation)
 {
     const Result<SavedConnections> book = SavedConnectionsFile().load();
     if (const SavedConnection* saved = book ? savedProductionFor(invocation.deployment.specs, *book) : nullptr)
-        invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but its protection "
-                                      "applies only with --connection or --environment production")
+        invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but production "
+                                      "safeguards apply only with --connection or --environment production")
                                   .arg(cleanLine(saved->name));
 }
 

@@ -96,7 +96,7 @@ constexpr std::array keyHelps {
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
     KeyHelp { ">20 m <20 m",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock has been held for at least (>) or at most (<) this long") },
+        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least (>) or at most (<) the value shown") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },

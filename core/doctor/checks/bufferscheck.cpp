@@ -71,7 +71,7 @@ private:
             return;
         }
         Finding& finding = findings.add(isEndless ? Severity::Info : Severity::Warning,
-            isTight         ? DoctorText::tr("Subscribers are disconnected too easily")
+            isTight         ? DoctorText::tr("Subscriber buffer limits are too low")
                 : isEndless ? DoctorText::tr("Stalled subscribers are never disconnected")
                             : DoctorText::tr("Clients were disconnected for reading too slowly"),
             evidence);

@@ -138,7 +138,7 @@ private:
     {
         const QString name = registry.name(family);
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("%1 has a known defect").arg(name),
-            byScript ? DoctorText::tr("its script is in the server's script cache")
+            byScript ? DoctorText::tr("the library's script was found in the server's script cache")
                      : DoctorText::tr("locks in this library's format were found"));
         finding.why = DoctorText::tr("%1 %2.").arg(name, DoctorText::tr(defect));
         finding.mend = DoctorText::tr("Make sure that the work finishes well within the TTL, and switch to a library "

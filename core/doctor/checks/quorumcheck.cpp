@@ -64,7 +64,7 @@ private:
             Finding& finding
                 = findings.add(Severity::Warning, DoctorText::tr("The quorum has an even number of masters"), evidence);
             finding.why = DoctorText::tr(
-                "%1 masters tolerate no more failures than %2 masters do, and an even number allows tied votes.")
+                "%1 masters provide no more fault tolerance than %2, and an even number allows tied votes.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -106,8 +106,9 @@ private:
         for (auto host = byHost.cbegin(); host != byHost.cend(); ++host) {
             if (host.value() <= int(all.nodes.size()) / 2)
                 continue;
-            Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Most masters are on one machine"),
-                DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
+            Finding& finding
+                = findings.add(Severity::Warning, DoctorText::tr("A majority of the masters run on one machine"),
+                    DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
             finding.why = DoctorText::tr("These masters share a single point of failure. If that machine restarts, a "
                                          "majority of the masters lose their locks at once.");
             finding.mend = DoctorText::tr("Run the masters on machines that fail independently.");

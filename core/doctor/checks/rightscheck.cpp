@@ -87,8 +87,7 @@ private:
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("This user lacks the permissions needed to watch locks"),
                 DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
-        finding.why
-            = DoctorText::tr("Without these permissions, locks, holders or releases may be missing from the list.");
+        finding.why = DoctorText::tr("Without these permissions, Lockscope may miss locks, holders or releases.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }

@@ -71,7 +71,7 @@ private:
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel in the URI is unreachable"),
             DoctorText::tr("%1: %2").arg(sentinel.name, refusalText(sentinel.words.error())));
         finding.why = DoctorText::tr("Clients configured with the same addresses must rely on the other Sentinels, and "
-                                     "one fewer Sentinel can vote on a failover.");
+                                     "this Sentinel cannot vote on a failover.");
         finding.mend = DoctorText::tr("Bring the Sentinel back online, or correct the address.");
     }
 };

@@ -81,8 +81,9 @@ private:
             return;
         }
         Finding& finding = findings.add(coverage.isComplete() ? Severity::Info : Severity::Unknown,
-            DoctorText::tr("Not every key was checked for a missing TTL"), evidence);
-        finding.why = DoctorText::tr("The keys that were read include no lock without a TTL, but the other keys may.");
+            DoctorText::tr("Some keys were not checked for a missing TTL"), evidence);
+        finding.why = DoctorText::tr(
+            "No locks without a TTL were found in the keys that were read, but the remaining keys may include some.");
         if (coverage.isComplete() || sample.isCutShort)
             finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
     }

@@ -23,8 +23,8 @@ constexpr const char* otherToken
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "In a declared family, only locks that store their token in a string key can be modified. Other locks can only be "
     "released.");
-constexpr const char* declaredNoHolder = QT_TRANSLATE_NOOP(
-    "lockscope::FamilyFile", "no holder was found at the location in the key that the family specifies");
+constexpr const char* declaredNoHolder
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no holder in the declared location");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long for a token");

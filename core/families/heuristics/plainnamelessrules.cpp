@@ -27,7 +27,7 @@ constexpr const char* operationAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates an operation, and the key has a TTL");
 
 constexpr const char* recordOfLock
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is a record of who acquired a lock, or when");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value records who acquired a lock, or when");
 constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
 constexpr const char* storesDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires");

@@ -51,8 +51,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::String, nextcloudReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes one reader or the writer if the value has not changed. Other readers keep the lock. Lockscope "
-                "cannot tell which client was removed.") };
+                "Removes the writer or one reader if the value has not changed. Other readers keep the lock. Lockscope "
+                "cannot determine which client was removed.") };
     }
 };
 

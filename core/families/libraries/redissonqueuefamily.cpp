@@ -30,8 +30,8 @@ end
 return {'released', waiters[1]}
 )";
 
-constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock has no holder. The first waiter holds only a place in the queue, so there is no TTL to change.");
+constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP(
+    "lockscope::Recipes", "This lock has no holder. The first waiter is only queued, so there is no TTL to change.");
 
 class RedissonQueue final : public LockFamily {
 public:

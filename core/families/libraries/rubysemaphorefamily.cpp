@@ -28,8 +28,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores the tokens that are in use and must not have a TTL. If the semaphore's keys expired, it would be "
-    "recreated while its tokens were still in use.");
+    "The key stores the tokens that are in use and must not have a TTL. If the semaphore's keys expired, the semaphore "
+    "would be recreated while its tokens were still in use.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)

@@ -89,7 +89,7 @@ std::unique_ptr<Fault> makeLatencyFault()
 std::unique_ptr<Fault> makePartitionFault()
 {
     return makeModeFault("partition",
-        QT_TRANSLATE_NOOP("lockscope::Stress", "holds back all traffic, then delivers it (default: for=1s)"),
+        QT_TRANSLATE_NOOP("lockscope::Stress", "buffers all traffic, then delivers it (default: for=1s)"),
         FaultProxy::Mode::Stall, 1s);
 }
 

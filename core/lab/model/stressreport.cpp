@@ -107,8 +107,8 @@ StressVerdict StressReport::verdict() const
 
 QString StressReport::stallText() const
 {
-    return StressText::tr("The run stopped making progress: clients waited for %n locks for up to %1, and nobody "
-                          "acquired them again.",
+    return StressText::tr(
+        "The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.",
         nullptr, pluralCount(stalledKeys))
         .arg(durationText(Milliseconds(longestStall / 1'000'000)));
 }

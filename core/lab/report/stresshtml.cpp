@@ -177,8 +177,7 @@ QString orderText(const StressReport& report)
         text = StressText::tr("All %1 operations are linearizable.").arg(verdict.operations);
         break;
     case LinearizabilityVerdict::Kind::Violated:
-        text = StressText::tr(
-            "These operations cannot be put in any order that is consistent with the server's replies:");
+        text = StressText::tr("No ordering of these operations is consistent with the server's replies:");
         break;
     case LinearizabilityVerdict::Kind::Undecided:
         text = StressText::tr("The check was inconclusive.");

@@ -34,8 +34,8 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Set a TTL that is longer than the work ever takes, or renew the lock while the "
-            "work runs. Use a fencing token if overlapping work can corrupt data.") },
+            "Set a TTL longer than the worst-case duration of the work, or renew the lock while the work runs. Use a "
+            "fencing token if overlapping work can corrupt data.") },
     { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
         QT_TRANSLATE_NOOP("lockscope::Trace",

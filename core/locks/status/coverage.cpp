@@ -58,7 +58,7 @@ BlindSpot unfinishedScanSpot(const WatchStatus& status)
     if (status.gapOpen)
         return { BlindSpot::Kind::Gap,
             QCoreApplication::translate(
-                "lockscope::Coverage", "changes may have been missed, and the keys have not been scanned again yet") };
+                "lockscope::Coverage", "changes may have been missed, and the keys have not been rescanned yet") };
     return { BlindSpot::Kind::ScanUnfinished,
         QCoreApplication::translate("lockscope::Coverage", "the scan has not finished") };
 }
@@ -121,7 +121,7 @@ QList<BlindSpot> Coverage::blindSpots() const
     QList<BlindSpot> spots = m_spots;
     if (!m_isAssessed)
         spots.append({ BlindSpot::Kind::NotAssessed,
-            QCoreApplication::translate("lockscope::Coverage", "it is not known whether this result is complete") });
+            QCoreApplication::translate("lockscope::Coverage", "the result may be incomplete") });
     std::stable_partition(spots.begin(), spots.end(), [](const BlindSpot& spot) { return spot.couldChangeAnswer; });
     return spots;
 }

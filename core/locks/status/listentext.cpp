@@ -32,7 +32,7 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
             "Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be "
-            "missed unless they have a lock-like name. Select them with --match, or declare their family.");
+            "missed unless they have a lock-like name. Select these locks with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))

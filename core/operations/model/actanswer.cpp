@@ -143,8 +143,8 @@ Error splitError(const QList<QByteArray>& others)
         names.append(displayText(key, 80));
     Error error = makeError(ErrorKind::NotSupported,
         OperationText::tr("these related keys are in other cluster slots, so they cannot be updated atomically with "
-                          "the lock: %1. You can apply the action to just the lock's own key, but the related keys "
-                          "will be left unchanged and waiters will not be notified")
+                          "the lock: %1. You can apply the action to the lock key only, but the related keys will be "
+                          "left unchanged and waiters will not be notified")
             .arg(names.join(QStringLiteral(", "))));
     error.serverCode = "CROSSSLOT";
     return error;

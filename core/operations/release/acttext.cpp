@@ -230,7 +230,7 @@ QString sharedTokenText(FamilyId family, const QByteArray& token)
     if (!familyOf(family).isSharedToken(token))
         return {};
     return ImpactText::tr("Every holder of this lock writes the same token, so the token check cannot tell a dead "
-                          "holder from a live successor. Make sure that no other client has acquired the lock.");
+                          "holder from a new one. Make sure that no other client has acquired the lock.");
 }
 
 ImpactLines impactLines(const ReleaseImpact& impact)
@@ -359,7 +359,8 @@ QString nextHolderText(const NextHolder& next)
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Unidentified:
-        return ImpactText::tr("A client acquired the lock after %1. The token does not show which one.").arg(after);
+        return ImpactText::tr("A client acquired the lock after %1. The token does not identify the client.")
+            .arg(after);
     case NextHolder::Kind::Restored:
         return ImpactText::tr("The release was undone after %1.").arg(after);
     case NextHolder::Kind::Nobody:

@@ -320,9 +320,8 @@ void ForceReleaseBatch::checkForFailover()
             result.metFailover = true;
             result.canRestore = false;
             result.error = makeError(ErrorKind::OutcomeUnknown,
-                OperationText::tr(
-                    "a failover is replacing the master that confirmed this action, so the new master may "
-                    "still have the lock unchanged"));
+                OperationText::tr("a failover is replacing the master that confirmed this action, so the lock may be "
+                                  "unchanged on the new master"));
         }
         complete();
     });

@@ -195,8 +195,9 @@ void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
             else if (writes == Writes::Unknown && target.guard->needsWatch)
                 handler(guardResult(target, ReleaseOutcome::Refused,
                     makeError(ErrorKind::Usage,
-                        OperationText::tr("the age of the lock is unproven: its token may be reused, and the key could "
-                                          "not be watched (WATCH). Release the lock without an age condition"))));
+                        OperationText::tr(
+                            "the age of the lock is unproven: its token may have been reused, and the key could not be "
+                            "watched (WATCH). Release the lock without an age condition"))));
             else
                 handler(std::nullopt);
         });

@@ -45,7 +45,7 @@ QString firstKeysText(const QByteArrayList& keys)
 BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
 {
     return { BlindSpot::Kind::NotChecked,
-        SelectionText::tr("these locks have too many holders to read, and the unread holders keep them: %1")
+        SelectionText::tr("these locks have too many holders to read, so the unread holders are not released: %1")
             .arg(firstKeysText(keys)) };
 }
 
@@ -75,7 +75,7 @@ bool dependsOnUnmeasuredCount(const LockFilter& filter, const LockRecord& lock, 
 
 QString unprovenAgeReason(AgeDoubt doubt)
 {
-    return doubt == AgeDoubt::None ? SelectionText::tr("only a bound of the age is known") : ageDoubtText(doubt);
+    return doubt == AgeDoubt::None ? SelectionText::tr("only a minimum or maximum age is known") : ageDoubtText(doubt);
 }
 
 } // namespace
@@ -115,7 +115,8 @@ ReleaseSelection ReleaseSelection::ofListing(
     selection.noteOmissions();
     if (!unmeasured.isEmpty()) {
         selection.m_coverage.add({ BlindSpot::Kind::NotChecked,
-            SelectionText::tr("these locks were skipped because one scan cannot count their renewals or waiters: %1")
+            SelectionText::tr(
+                "these locks were skipped because a single scan cannot count their renewals or waiters: %1")
                 .arg(firstKeysText(unmeasured)) });
     }
     return selection;

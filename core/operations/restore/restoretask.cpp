@@ -79,8 +79,8 @@ Status RestoreTask::checkEntry() const
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
-        why = RestoreText::tr("this action did not remove the lock, and its holder may have released it since then. "
-                              "Restoring it could leave a lock with no holder");
+        why = RestoreText::tr("this action did not remove the lock, and the holder may have released the lock since "
+                              "then. A restore could leave a lock with no holder");
     if (!why.isEmpty())
         return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};

@@ -75,8 +75,8 @@ public:
             return fail(ErrorKind::Kube, RedisText::tr("the output of kubectl is too large"));
         if (state() == NotRunning && exitStatus() == NormalExit && exitCode() == 0)
             return m_output;
-        const QString silence = state() == NotRunning ? RedisText::tr("%1 exited").arg(u"kubectl")
-                                                      : RedisText::tr("kubectl did not finish in time");
+        const QString silence
+            = state() == NotRunning ? RedisText::tr("%1 exited").arg(u"kubectl") : RedisText::tr("kubectl timed out");
         return fail(errorOfKubectl(m_errors, false).value_or(makeError(ErrorKind::Connect, silence)));
     }
 
@@ -133,8 +133,8 @@ std::optional<Error> errorOfKubectl(const QByteArray& words, bool carried)
         return refusal(RedisText::tr("a Kubernetes permission is missing: %1"));
     if (mentionsAny(words, { noRelayMarker.data(), "executable file not found" }))
         return makeError(ErrorKind::Kube,
-            RedisText::tr("the address is not that of a pod or service in this namespace, and the pod cannot relay "
-                          "the connection. Name a pod that has sh and one of socat, bash or nc"));
+            RedisText::tr("the address does not belong to a pod or service in this namespace, and the target pod "
+                          "cannot relay the connection. Specify a pod that has sh and one of socat, bash or nc"));
     if (mentionsAny(words,
             { "context was not found", "error: context \"", "current-context is not set", "error loading config",
                 "invalid configuration", "x509:", "secrets \"" }))

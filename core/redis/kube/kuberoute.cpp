@@ -120,8 +120,8 @@ Result<const KubePod*> KubeRouter::podOf(const KubeService& service) const
 {
     if (service.selector.isEmpty())
         return fail(ErrorKind::Kube,
-            RedisText::tr("the service %1 selects no pods. Name a pod as the target, and give the service's address "
-                          "in the URI")
+            RedisText::tr(
+                "the service %1 selects no pods. Specify a pod as the target, and put the service's address in the URI")
                 .arg(service.name));
     const KubePod* pod = runningPod([&service](const KubePod& one) { return isSelectedBy(one, service); });
     return pod ? Result<const KubePod*>(pod) : noPod(QStringLiteral("svc/") + service.name);
@@ -142,8 +142,8 @@ Result<KubePort> KubeRouter::defaultPort(const QList<KubePort>& ports) const
     if (ports.size() <= 1)
         return ports.value(0, { {}, usualRedisPort, {} });
     return fail(ErrorKind::Kube,
-        RedisText::tr("%1 has several ports, and none is named for Redis. Give the port in a URI, such as "
-                      "redis://%2:%3")
+        RedisText::tr(
+            "%1 has several ports, and none has a Redis port name. Specify the port in a URI, such as redis://%2:%3")
             .arg(m_target.resource(), m_host, QString::number(ports.first().number)));
 }
 

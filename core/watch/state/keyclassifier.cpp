@@ -17,14 +17,14 @@ namespace lockscope {
 namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "similar keys exist for longer than locks usually do, so they probably store identifiers");
+    "lockscope::Doubts", "similar keys live longer than typical locks, so they probably store identifiers");
 constexpr const char* othersAreData
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too numerous or too long-lived to be locks");
 constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key matches this lock format, but other data can have the same format");
 
 constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "the key is renewed regularly like a lock, but its name and value do not suggest a lock");
+    "lockscope::Doubts", "the key is renewed regularly, but its name and value are not typical of a lock");
 
 constexpr float confidenceByBehaviour = 0.6F;
 constexpr float confidenceByRenewalOnly = 0.3F;
