@@ -5,6 +5,7 @@
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
@@ -355,5 +356,4 @@ void FamiliesDialog::reject()
 
 } // namespace lockscope
 
-#include "common/widgets/labels.h"
 #include "moc_familiesdialog.cpp"
