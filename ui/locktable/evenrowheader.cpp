@@ -15,7 +15,8 @@ EvenRowHeader::EvenRowHeader(QWidget* parent)
 void EvenRowHeader::setModel(QAbstractItemModel* model)
 {
     QHeaderView::setModel(model);
-    if (!model)
+    // From Qt 6.9 on, a header keeps no data for rows that are all alike, and initializeSections() cannot shorten it.
+    if (!model || QT_VERSION >= QT_VERSION_CHECK(6, 9, 0))
         return;
     disconnect(model, &QAbstractItemModel::rowsInserted, this, nullptr);
     disconnect(model, &QAbstractItemModel::rowsAboutToBeRemoved, this, nullptr);
