@@ -189,6 +189,14 @@ void ConnectionEditor::layOutFields()
     body->setSpacing(roomBetween);
     body->setContentsMargins(12, 12, 12, 0);
     body->addWidget(m_fields);
+    if (!m_secrets.isSupported()) {
+        auto* note = new QLabel(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
+                                   "the password when you connect, or use a password command."),
+            this);
+        note->setWordWrap(true);
+        note->setForegroundRole(QPalette::PlaceholderText);
+        body->addWidget(note);
+    }
     body->addLayout(head);
     body->addWidget(m_more, 0, Qt::AlignLeading);
     body->addWidget(advanced);
@@ -437,11 +445,6 @@ void ConnectionEditor::showPasswordRows()
             : !takesOne                                          ? m_source->currentText()
             : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
-    if (takesOne && !m_secrets.isSupported()) {
-        m_sourceNote->setText(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
-                                 "the password when you connect, or use a password command."));
-        return;
-    }
     switch (chosen) {
     case PasswordSource::Keychain:
         m_sourceNote->setText(
