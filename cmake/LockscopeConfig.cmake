@@ -6,12 +6,10 @@ if(LOCKSCOPE_CONDA_ENVIRONMENT)
         # The environment has no plain ar or ranlib, and the system may have none either.
         set(CMAKE_AR "${CMAKE_CXX_COMPILER_AR}")
         set(CMAKE_RANLIB "${CMAKE_CXX_COMPILER_RANLIB}")
-        # cmake/carrylibraries.cmake puts the libraries beside the installed programs.
-        set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib")
-        set(CMAKE_INSTALL_REMOVE_ENVIRONMENT_RPATH ON)
-    else()
-        set(CMAKE_INSTALL_RPATH "${LOCKSCOPE_CONDA_ENVIRONMENT}/lib")
     endif()
+    # On Linux, cmake/carrylibraries.cmake then points the installed programs to copies of the libraries.
+    set(CMAKE_INSTALL_RPATH "${LOCKSCOPE_CONDA_ENVIRONMENT}/lib")
+    set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
 endif()
 include(LockscopeRequirements)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Sql Concurrent LinguistTools)

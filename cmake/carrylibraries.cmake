@@ -41,6 +41,7 @@ file(INSTALL "${CMAKE_CURRENT_LIST_DIR}/fonts.conf" DESTINATION "${private}/font
 file(RELATIVE_PATH PRIVATE_FROM_BINDIR "${BINDIR}" "${private}")
 foreach(program IN LISTS PROGRAMS)
     cmake_path(GET program FILENAME name)
+    file(RPATH_SET FILE "$ENV{DESTDIR}${BINDIR}/${name}" NEW_RPATH "$ORIGIN/../lib")
     file(INSTALL "$ENV{DESTDIR}${BINDIR}/${name}" DESTINATION "${private}/bin" USE_SOURCE_PERMISSIONS)
     file(REMOVE "$ENV{DESTDIR}${BINDIR}/${name}")
     configure_file("${CMAKE_CURRENT_LIST_DIR}/launcher.sh.in" "$ENV{DESTDIR}${BINDIR}/${name}" @ONLY)
