@@ -40,7 +40,7 @@ public:
             ln -sf "$SYSTEM/program" build/$2/app/cli/lockscope-cli)");
         write("program", "#!/bin/sh\necho \"started ${0##*/build/} $* with $PATH\" >>\"$SYSTEM/calls\"\n");
         for (const char* tool :
-            { "cat", "dirname", "env", "ln", "mkdir", "mktemp", "nice", "readlink", "rm", "sed", "touch" })
+            { "cat", "dirname", "env", "grep", "ln", "mkdir", "mktemp", "nice", "readlink", "rm", "sed", "touch" })
             link(tool);
         link(QStandardPaths::findExecutable(u"perl"_s).isEmpty() ? "flock" : "perl");
         for (const QByteArray& trait : traits.split(' '))

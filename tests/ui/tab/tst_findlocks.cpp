@@ -156,6 +156,9 @@ void FindLocksTest::nothingCheckedCannotBeWatched()
 
 void FindLocksTest::aSampleSaysSo()
 {
+    // Whether the C locale groups digits depends on the version of Qt.
+    const auto restore = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+    QLocale::setDefault(QLocale(QLocale::English));
     QVERIFY(open());
     QTRY_VERIFY2(
         visibleText(*m_dialog).contains(QStringLiteral("Sample only: 100,000 of 812,344 keys scanned, 5,000 read")),
