@@ -130,6 +130,21 @@
             <numerusform>%n more problems are not shown. Use --verbose to show all.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n locks of one process: %1</source>
+        <translation>
+            <numerusform>%n lock of one process: %1</numerusform>
+            <numerusform>%n locks of one process: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n blocked</source>
+        <comment>clients</comment>
+        <translation>
+            <numerusform>%n blocked</numerusform>
+            <numerusform>%n blocked</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditWindow</name>
@@ -439,6 +454,13 @@
             <numerusform>%n messages were not printed because the output was blocked</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more problems (press p)</source>
+        <translation>
+            <numerusform>%n more problem (press p)</numerusform>
+            <numerusform>%n more problems (press p)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -701,10 +723,10 @@
 <context>
     <name>lockscope::FamiliesDialog</name>
     <message numerus="yes">
-        <source>Saved. %Ln of your families are active.</source>
+        <source>Saved. %Ln custom families are active.</source>
         <translation>
-            <numerusform>Saved. %Ln of your families is active.</numerusform>
-            <numerusform>Saved. %Ln of your families are active.</numerusform>
+            <numerusform>Saved. %Ln custom family is active.</numerusform>
+            <numerusform>Saved. %Ln custom families are active.</numerusform>
         </translation>
     </message>
 </context>
@@ -825,17 +847,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln without a readable holder</source>
-        <translation>
-            <numerusform>%Ln without a readable holder</numerusform>
-            <numerusform>%Ln without a readable holder</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln without a prefix</source>
         <translation>
             <numerusform>%Ln without a prefix</numerusform>
             <numerusform>%Ln without a prefix</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with an unknown holder</source>
+        <translation>
+            <numerusform>%Ln with an unknown holder</numerusform>
+            <numerusform>%Ln with an unknown holder</numerusform>
         </translation>
     </message>
 </context>
@@ -923,17 +945,17 @@
 <context>
     <name>lockscope::KeyField</name>
     <message numerus="yes">
-        <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
-        <translation>
-            <numerusform>Interpreted as the existing key with this display name (%Ln byte).</numerusform>
-            <numerusform>Interpreted as the existing key with this display name (%Ln bytes).</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln locks match this truncated name. Type the full key.</source>
         <translation>
             <numerusform>%Ln lock matches this truncated name. Type the full key.</numerusform>
             <numerusform>%Ln locks match this truncated name. Type the full key.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Matched an existing key by its display name (%Ln bytes).</source>
+        <translation>
+            <numerusform>Matched an existing key by its display name (%Ln byte).</numerusform>
+            <numerusform>Matched an existing key by its display name (%Ln bytes).</numerusform>
         </translation>
     </message>
 </context>
@@ -1030,14 +1052,6 @@
         <translation>
             <numerusform>%Ln more</numerusform>
             <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln possibly stuck</source>
-        <comment>locks</comment>
-        <translation>
-            <numerusform>%Ln possibly stuck</numerusform>
-            <numerusform>%Ln possibly stuck</numerusform>
         </translation>
     </message>
 </context>
@@ -1202,10 +1216,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</source>
+        <source>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</source>
         <translation>
-            <numerusform>The run stopped making progress: clients waited for %n lock for up to %1, and nobody acquired it again.</numerusform>
-            <numerusform>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</numerusform>
+            <numerusform>The run stopped making progress: clients waited up to %1 for %n lock that was never acquired again.</numerusform>
+            <numerusform>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</numerusform>
         </translation>
     </message>
 </context>
@@ -1295,6 +1309,16 @@
         <translation>
             <numerusform>%n line was skipped because it is not MONITOR output</numerusform>
             <numerusform>%n lines were skipped because they are not MONITOR output</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TracePage</name>
+    <message numerus="yes">
+        <source>The Locks page lists %n more problems that this trace does not show.</source>
+        <translation>
+            <numerusform>The Locks page lists %n more problem that this trace does not show.</numerusform>
+            <numerusform>The Locks page lists %n more problems that this trace does not show.</numerusform>
         </translation>
     </message>
 </context>

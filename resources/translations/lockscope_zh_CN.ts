@@ -364,10 +364,6 @@
         <translation>部分设置无法识别：%1。在您检查之前，该连接为只读。</translation>
     </message>
     <message>
-        <source>only this node&apos;s part of the cluster is visible</source>
-        <translation>只能看到集群中属于此节点的部分</translation>
-    </message>
-    <message>
         <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
         <translation>将改用客户端跟踪，但这种方式无法区分锁是被释放还是已过期。</translation>
     </message>
@@ -382,10 +378,6 @@
     <message>
         <source>Check that the path is correct, that the server is running, and that you have read and write access to the socket.</source>
         <translation>请检查路径是否正确、服务器是否正在运行，以及您是否有该套接字的读写权限。</translation>
-    </message>
-    <message>
-        <source>There is no reply. Check that the address is correct and that no firewall is dropping the connection.</source>
-        <translation>没有响应。请检查地址是否正确，以及连接是否被防火墙丢弃。</translation>
     </message>
     <message>
         <source>To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and operators need, see docs/access-rights.md.</source>
@@ -538,6 +530,14 @@
     <message>
         <source>enter a valid context and namespace</source>
         <translation>请输入有效的上下文和命名空间</translation>
+    </message>
+    <message>
+        <source>only the keys on this cluster node are visible</source>
+        <translation>只能看到此集群节点上的键</translation>
+    </message>
+    <message>
+        <source>The server did not reply. Check that the address is correct and that no firewall is dropping the connection.</source>
+        <translation>服务器没有响应。请检查地址是否正确，以及连接是否被防火墙丢弃。</translation>
     </message>
 </context>
 <context>
@@ -1137,10 +1137,6 @@
         <translation>首选项(&amp;P)…</translation>
     </message>
     <message>
-        <source>Settings for language, theme, recording, server load and the safety limit</source>
-        <translation>设置语言、主题、录制、服务器负载和安全上限</translation>
-    </message>
-    <message>
         <source>Close &amp;tab</source>
         <translation>关闭标签页(&amp;T)</translation>
     </message>
@@ -1261,16 +1257,20 @@
         <translation>转到问题列表(&amp;P)</translation>
     </message>
     <message>
-        <source>Move the focus to the worst problem</source>
-        <translation>将焦点移到最严重的问题</translation>
-    </message>
-    <message>
         <source>&amp;Export incident…</source>
         <translation>导出事故报告(&amp;E)…</translation>
     </message>
     <message>
         <source>Save the problems, holders, timeline and operator actions in one file</source>
         <translation>将问题、持有者、时间线和操作记录保存到一个文件</translation>
+    </message>
+    <message>
+        <source>Configure the language, theme, recording, server load and safety limit</source>
+        <translation>设置语言、主题、录制、服务器负载和安全上限</translation>
+    </message>
+    <message>
+        <source>Move the focus to the most severe problem</source>
+        <translation>将焦点移到最严重的问题</translation>
     </message>
 </context>
 <context>
@@ -2189,10 +2189,6 @@
         <translation>遗漏了部分变更，正在重新扫描所有锁</translation>
     </message>
     <message>
-        <source>many holders at once</source>
-        <translation>许多持有者同时出现问题</translation>
-    </message>
-    <message>
         <source>Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before you release the lock.</source>
         <translation>不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。释放锁之前请先运行追踪。</translation>
     </message>
@@ -2243,28 +2239,12 @@
         <translation>“%1”必须为 yes 或 no</translation>
     </message>
     <message>
-        <source>The rule&apos;s trace did not complete: %1</source>
-        <translation>该规则的追踪未完成：%1</translation>
-    </message>
-    <message>
         <source>some lock events were not evaluated, because too many arrived at once</source>
         <translation>同时到达的锁事件过多，部分事件未被评估</translation>
     </message>
     <message>
-        <source>is being polled by other clients, and its holder does not change</source>
-        <translation>正被其他客户端轮询，且持有者一直未变</translation>
-    </message>
-    <message>
         <source>is part of a deadlock that a trace has found</source>
         <translation>属于追踪发现的死锁</translation>
-    </message>
-    <message>
-        <source>clients are probably waiting for %1, and its holder does not change</source>
-        <translation>可能有客户端在等待 %1，且其持有者一直未变</translation>
-    </message>
-    <message>
-        <source>clients are probably waiting for %1 locks whose holders do not change</source>
-        <translation>可能有客户端在等待 %1 个持有者一直未变的锁</translation>
     </message>
     <message>
         <source>%1 is part of a deadlock</source>
@@ -2285,6 +2265,34 @@
     <message>
         <source>Other clients have been polling the key for at least %1.</source>
         <translation>其他客户端轮询该键已至少 %1。</translation>
+    </message>
+    <message>
+        <source>The rule triggered a trace, but the trace did not complete: %1</source>
+        <translation>该规则触发了追踪，但追踪未完成：%1</translation>
+    </message>
+    <message>
+        <source>is being polled by other clients, and its holder has not changed</source>
+        <translation>正被其他客户端轮询，且持有者一直未变</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting for %1, and its holder has not changed</source>
+        <translation>很可能有客户端在等待 %1，且其持有者一直未变</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting for %1 locks whose holders have not changed</source>
+        <translation>很可能有客户端在等待 %1 个持有者一直未变的锁</translation>
+    </message>
+    <message>
+        <source>clients are waiting for %1, and its holder does not change</source>
+        <translation>有客户端在等待 %1，而其持有者一直未变</translation>
+    </message>
+    <message>
+        <source>clients are waiting for %1 locks whose holders do not change</source>
+        <translation>有客户端在等待 %1 个锁，而这些锁的持有者一直未变</translation>
+    </message>
+    <message>
+        <source>multiple holders affected</source>
+        <translation>多个持有者受到影响</translation>
     </message>
 </context>
 <context>
@@ -2408,6 +2416,10 @@
     <message>
         <source>Command to fix</source>
         <translation>修复命令</translation>
+    </message>
+    <message>
+        <source>Desktop notifications are unavailable because this build has no D-Bus support.</source>
+        <translation>此版本在构建时未包含 D-Bus 支持，因此桌面通知不可用。</translation>
     </message>
 </context>
 <context>
@@ -2590,10 +2602,6 @@
         <translation>不到 1 秒</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
         <source>probably %1</source>
         <translation>可能是 %1</translation>
     </message>
@@ -2612,10 +2620,6 @@
     <message>
         <source>The holder is silent: no renewal for at least %1. It may still be working.</source>
         <translation>持有者静默：至少 %1 未续期。它可能仍在工作。</translation>
-    </message>
-    <message>
-        <source>Probably: other clients keep accessing the key while the lock does not change.</source>
-        <translation>很可能有：锁没有变化，但其他客户端在持续访问该键。</translation>
     </message>
     <message>
         <source>No waiters detected.</source>
@@ -2656,10 +2660,6 @@
     <message>
         <source>the lock expires while its holder is still working</source>
         <translation>持有者仍在工作时锁就已过期</translation>
-    </message>
-    <message>
-        <source>The age assumes that the holder requested the same TTL as the other clients (%1).</source>
-        <translation>该持有时长假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
     </message>
     <message>
         <source>The waiters only check the key. None of them tried to acquire the lock.</source>
@@ -2722,14 +2722,6 @@
         <translation>%1 与 %2 互相等待</translation>
     </message>
     <message>
-        <source>One process, not identified. %1</source>
-        <translation>同一个进程，身份未确定。%1</translation>
-    </message>
-    <message>
-        <source>One process: %1. %2</source>
-        <translation>同一个进程：%1。%2</translation>
-    </message>
-    <message>
         <source>Not identified. %1</source>
         <translation>身份未确定。%1</translation>
     </message>
@@ -2766,10 +2758,6 @@
         </translation>
     </message>
     <message>
-        <source>Several holds in a row expired without being released. A throttle that is meant to expire looks the same.</source>
-        <translation>连续多次持有都是未释放而过期。本就应当过期的限流键也会有同样的表现。</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
     </message>
@@ -2802,10 +2790,6 @@
     <message>
         <source>Not seen: %1</source>
         <translation>未观察到：%1</translation>
-    </message>
-    <message>
-        <source>Locks held: %1. Observed with MONITOR for %2.</source>
-        <translation>被持有的锁：%1 个。使用 MONITOR 观察了 %2。</translation>
     </message>
     <message>
         <source>Locks held: %1. Observed without MONITOR for %2.</source>
@@ -2858,8 +2842,70 @@
         </translation>
     </message>
     <message>
-        <source>Refused clients appear to be extending the TTL, so the lock will not expire.</source>
-        <translation>被拒绝的客户端似乎在延长 TTL，因此该锁不会过期。</translation>
+        <source>Probably: other clients keep accessing the key, but the lock has not changed.</source>
+        <translation>很可能有：锁没有变化，但其他客户端在持续访问该键。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s age is estimated by assuming that the holder requested the same TTL as the other clients (%1).</source>
+        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>Clients that fail to acquire the lock appear to be extending its TTL, so the lock will not expire.</source>
+        <translation>获取锁失败的客户端似乎在延长其 TTL，因此该锁不会过期。</translation>
+    </message>
+    <message>
+        <source>One process, known only by its tokens. %1</source>
+        <translation>同一个进程，仅能通过令牌识别。%1</translation>
+    </message>
+    <message>
+        <source>A single process: %1. %2</source>
+        <translation>同一个进程：%1。%2</translation>
+    </message>
+    <message>
+        <source>Token %1 (client unknown). %2</source>
+        <translation>令牌 %1（客户端未知）。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks of one process: %1</source>
+        <translation>
+            <numerusform>同一进程的 %n 个锁：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is alive, no handover for %2</source>
+        <translation>%1 仍存活，%2 未更换持有者</translation>
+    </message>
+    <message>
+        <source>%1 is silent, no handover for %2</source>
+        <translation>%1 静默，%2 未更换持有者</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock, no handover for %2</source>
+        <translation>%1 持有该锁，%2 未更换持有者</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n blocked</source>
+        <comment>clients</comment>
+        <translation>
+            <numerusform>%n 个被阻塞</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>locks and their problem</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The lock expired several times in a row without being released. A rate-limit key that is meant to expire behaves the same way.</source>
+        <translation>该锁连续多次未经释放即过期。本就应当过期的限流键也会有同样的表现。</translation>
+    </message>
+    <message>
+        <source>Clients waited for a lock that was never released, but the observation was too short to judge it</source>
+        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法作出判断</translation>
+    </message>
+    <message>
+        <source>Locks held: %1. Observed for %2, including a MONITOR trace.</source>
+        <translation>持有中的锁：%1。观察了 %2，其间进行了 MONITOR 追踪。</translation>
     </message>
 </context>
 <context>
@@ -3005,10 +3051,6 @@
         <translation>结果未知：响应已丢失，命令不会重试。请检查该锁。</translation>
     </message>
     <message>
-        <source>This action deleted nothing</source>
-        <translation>此操作未删除任何内容</translation>
-    </message>
-    <message>
         <source>Already restored by entry %1</source>
         <translation>已由条目 %1 恢复</translation>
     </message>
@@ -3023,14 +3065,6 @@
     <message>
         <source>The previous value could not be read before the action</source>
         <translation>操作前无法读取原值</translation>
-    </message>
-    <message>
-        <source>The action changed nothing</source>
-        <translation>该操作没有更改任何内容</translation>
-    </message>
-    <message>
-        <source>This holder can be restored without affecting the other holders.</source>
-        <translation>可以恢复此持有者，不影响其他持有者。</translation>
     </message>
     <message>
         <source>The key is free. The lock will be restored with a TTL of %1.</source>
@@ -3055,6 +3089,18 @@
     <message>
         <source>undo: %1</source>
         <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>This holder&apos;s lock can be restored without affecting the other holders.</source>
+        <translation>可以恢复此持有者的锁，不影响其他持有者。</translation>
+    </message>
+    <message>
+        <source>This action did not delete anything</source>
+        <translation>此操作未删除任何内容</translation>
+    </message>
+    <message>
+        <source>The action did not change anything</source>
+        <translation>该操作没有更改任何内容</translation>
     </message>
 </context>
 <context>
@@ -3382,12 +3428,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>当前环境</translation>
     </message>
     <message>
-        <source>Entries may name a former master, so all servers of this environment are included.</source>
-        <translation>条目中记录的可能是以前的主节点，因此包含此环境的所有服务器。</translation>
-    </message>
-    <message>
         <source>There are no entries for this deployment. Select “All servers” to see the whole log.</source>
         <translation>当前部署没有记录。选择“所有服务器”可查看完整日志。</translation>
+    </message>
+    <message>
+        <source>Entries may refer to a former master, so all servers in this environment are included.</source>
+        <translation>条目中记录的可能是以前的主节点，因此包含此环境的所有服务器。</translation>
     </message>
 </context>
 <context>
@@ -3540,10 +3586,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1（数据库 %2）</translation>
     </message>
     <message>
-        <source>Holder of %1, which closes the cycle</source>
-        <translation>%1 的持有者，形成环路</translation>
-    </message>
-    <message>
         <source>Holder of %1</source>
         <translation>%1 的持有者</translation>
     </message>
@@ -3602,6 +3644,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Total waiters: %1</source>
         <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>Holder of %1 (completes the deadlock cycle)</source>
+        <translation>%1 的持有者（构成死锁环路）</translation>
     </message>
 </context>
 <context>
@@ -3711,10 +3757,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>no lock matches</source>
         <translation>没有匹配的锁</translation>
-    </message>
-    <message>
-        <source>%1: %2; holder %3 %4; remaining %5</source>
-        <translation>%1：%2；持有者 %3 %4；剩余 %5</translation>
     </message>
     <message>
         <source>Password for %1: </source>
@@ -4163,10 +4205,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未知的“%1”；您是否想输入 %2？</translation>
     </message>
     <message>
-        <source>state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, suspicion</source>
-        <translation>state、key、family、token、owner、remaining、held、renewals、database、node、rhythm、waiters、suspicion</translation>
-    </message>
-    <message>
         <source>held by %1</source>
         <translation>由 %1 持有</translation>
     </message>
@@ -4175,24 +4213,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有 TTL</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
         <source>stuck?</source>
         <translation>卡住？</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <translation>已到期</translation>
-    </message>
-    <message>
-        <source>evicted</source>
-        <translation>已淘汰</translation>
-    </message>
-    <message>
-        <source>forced</source>
-        <translation>已强制释放</translation>
     </message>
     <message>
         <source>token %1</source>
@@ -4595,10 +4617,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--verify 和 --export 不能同时使用</translation>
     </message>
     <message>
-        <source>lost</source>
-        <translation>已丢失</translation>
-    </message>
-    <message>
         <source>NO REPLY: the data is %1 old</source>
         <translation>无响应：数据来自 %1 前</translation>
     </message>
@@ -4713,10 +4731,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>read the token from standard input</source>
         <translation>从标准输入读取令牌</translation>
-    </message>
-    <message>
-        <source>new TTL, counted from now</source>
-        <translation>新的 TTL，从现在开始计算</translation>
     </message>
     <message>
         <source>%1 requires --token T or --token-file FILE</source>
@@ -4931,10 +4945,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>开始时间，例如 03:12、2h、7d 或 2026-03-01T12:00:00Z</translation>
     </message>
     <message>
-        <source>show totals instead of individual holds, longest first</source>
-        <translation>显示汇总而非单次持有，按时长从长到短排列</translation>
-    </message>
-    <message>
         <source>how --stats groups the holds (default: lock)</source>
         <translation>--stats 对持有分组的方式（默认：lock）</translation>
     </message>
@@ -4969,10 +4979,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the rules file has no hooks</source>
         <translation>规则文件中没有钩子</translation>
-    </message>
-    <message>
-        <source>there is no hook &apos;%1&apos;; the hooks are: %2</source>
-        <translation>没有名为 &apos;%1&apos; 的钩子；现有钩子：%2</translation>
     </message>
     <message>
         <source>Possible locks:</source>
@@ -5469,10 +5475,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>不请求确认，直接开始</translation>
     </message>
     <message>
-        <source>start even if traffic, CPU or memory usage makes MONITOR risky</source>
-        <translation>即使流量、CPU 或内存使用使 MONITOR 存在风险也开始</translation>
-    </message>
-    <message>
         <source>exit with code 5 if there is a warning or a critical finding</source>
         <translation>发现警告或严重问题时，退出码为 5</translation>
     </message>
@@ -5859,10 +5861,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有正在触发的告警，但只评估了 %1 上的部分锁。</translation>
     </message>
     <message>
-        <source>alerts that would have fired up to %1: %2</source>
-        <translation>截至 %1 会触发的告警：%2</translation>
-    </message>
-    <message>
         <source>exit with code 1 if the same holder still has the lock</source>
         <translation>如果锁仍由同一持有者持有，则退出码为 1</translation>
     </message>
@@ -5901,10 +5899,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>no quorum</source>
         <translation>未达法定数</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>已结束</translation>
     </message>
     <message>
         <source>LIBRARY</source>
@@ -6207,10 +6201,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the lock was not released and will expire in %1</source>
         <translation>锁未释放，将在 %1 后过期</translation>
-    </message>
-    <message>
-        <source>expected a rate per second that is greater than 0 and at most %1</source>
-        <translation>应为每秒速率，大于 0 且不超过 %1</translation>
     </message>
     <message>
         <source>there is no recording for this server yet (%2). To create one, run %1, or open the server in the Lockscope window</source>
@@ -6673,10 +6663,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>边输入边筛选，例如 orders、holder:web-3 或 held&gt;10m</translation>
     </message>
     <message>
-        <source>the lock has been held for at least (&gt;) or at most (&lt;) this long</source>
-        <translation>该锁的持有时长至少（&gt;）或至多（&lt;）为此值</translation>
-    </message>
-    <message>
         <source>unknown: neither the key nor the token contains an acquisition time</source>
         <translation>未知：键和令牌都不包含获取时间</translation>
     </message>
@@ -6749,20 +6735,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>用于验证服务器的 CA 证书</translation>
     </message>
     <message>
-        <source>client certificate; --key then names its private key</source>
-        <translation>客户端证书；此时 --key 用于指定其私钥</translation>
-    </message>
-    <message>
         <source>server name for TLS</source>
         <translation>TLS 服务器名称</translation>
     </message>
     <message>
         <source>do not verify the server&apos;s certificate</source>
         <translation>不验证服务器证书</translation>
-    </message>
-    <message>
-        <source>print JSON, or do not fit the list to the terminal</source>
-        <translation>输出 JSON，或不按终端宽度调整列表</translation>
     </message>
     <message>
         <source>%1 requires a value</source>
@@ -6787,10 +6765,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--cacert, --cert, --sni and --insecure require --tls</source>
         <translation>--cacert、--cert、--sni 和 --insecure 需要 --tls</translation>
-    </message>
-    <message>
-        <source>--cert requires --key with the private key&apos;s file</source>
-        <translation>--cert 需要同时用 --key 指定私钥文件</translation>
     </message>
     <message>
         <source>nothing was released. To release another client&apos;s lock, use force-release. To release your own lock, use release with --token or --token-file</source>
@@ -6841,10 +6815,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有已保存的连接；要添加连接，请运行 &apos;connections add NAME --uri URI&apos;</translation>
     </message>
     <message>
-        <source>find the problem lock, its holder, and what to do</source>
-        <translation>找出有问题的锁、其持有者以及处理方法</translation>
-    </message>
-    <message>
         <source>list, watch and trace all locks, and report the problems</source>
         <translation>列出、监视并追踪所有锁，然后报告问题</translation>
     </message>
@@ -6853,20 +6823,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>在不运行 MONITOR 的情况下诊断一个锁</translation>
     </message>
     <message>
-        <source>the longest time to observe (default: 45s; at most 5m)</source>
-        <translation>最长观察时间（默认：45s；最多 5m）</translation>
-    </message>
-    <message>
         <source>run MONITOR without asking for confirmation</source>
         <translation>不经确认直接运行 MONITOR</translation>
     </message>
     <message>
         <source>do not run MONITOR</source>
         <translation>不运行 MONITOR</translation>
-    </message>
-    <message>
-        <source>also save the incident to this file (HTML for .html, Markdown for .md, otherwise JSON)</source>
-        <translation>同时将事件保存到此文件（.html 为 HTML，.md 为 Markdown，其余为 JSON）</translation>
     </message>
     <message>
         <source>--no-trace cannot be used with --yes or --force</source>
@@ -6917,20 +6879,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>如仍要释放被跳过的锁，请添加 --unproven-age，或逐个指定 KEY 和 --expect-token TOKEN</translation>
     </message>
     <message>
-        <source>let an age condition match the listed age, even if that age is unproven</source>
-        <translation>让持有时长条件匹配列表中显示的时长，即使该时长未经证实</translation>
-    </message>
-    <message>
-        <source>release only if the lock is still held with this token; give one for all keys, or one for each key</source>
-        <translation>仅当锁仍由此令牌持有时才释放；可为所有键指定一个，或为每个键各指定一个</translation>
-    </message>
-    <message>
         <source>--expect-token requires a KEY; with --match, each lock is checked against the token that the scan found</source>
         <translation>--expect-token 需要 KEY；使用 --match 时，每个锁都会与扫描时发现的令牌比对</translation>
-    </message>
-    <message>
-        <source>%1 keys require one --expect-token for all keys or one for each key, but %2 were given</source>
-        <translation>%1 个键需要一个通用的 --expect-token，或每个键各一个，但提供了 %2 个</translation>
     </message>
     <message>
         <source>--unproven-age requires --filter</source>
@@ -6961,10 +6911,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>令牌或持有者包含该文本</translation>
     </message>
     <message>
-        <source>the whole token or holder matches, ignoring case</source>
-        <translation>整个令牌或持有者匹配，不区分大小写</translation>
-    </message>
-    <message>
         <source>the key matches this text exactly (case-sensitive)</source>
         <translation>键与该文本完全一致，区分大小写</translation>
     </message>
@@ -6985,10 +6931,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁可能卡住</translation>
     </message>
     <message>
-        <source>the term does not match</source>
-        <translation>不匹配该条件</translation>
-    </message>
-    <message>
         <source>A filter selects locks for --filter, alert rules and silences. Separate terms with spaces; a lock must match all of them. Put text that contains spaces in double quotes.</source>
         <translation>筛选条件用于在 --filter、告警规则和静默中选择锁。 各条件之间用空格分隔，锁必须匹配所有条件。 包含空格的文本请用双引号括起来。</translation>
     </message>
@@ -7001,10 +6943,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>列出 web-3 持有超过 10 分钟的锁</translation>
     </message>
     <message>
-        <source>a pattern must match the whole key. To search within keys, use &apos;*%1*&apos;</source>
-        <translation>模式必须匹配整个键。要在键中搜索，请使用 &apos;*%1*&apos;</translation>
-    </message>
-    <message>
         <source>PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is fitted to the width unless you add -o wide. Other commands accept a key or token that is truncated with …; show KEY and --json print the full values.</source>
         <translation>PATTERN 等同于 --match。在终端中，可能卡住的锁排在最前面；除非添加 -o wide，否则表格会适应终端宽度。其他命令接受以 … 截断的键或令牌；show KEY 和 --json 会输出完整的值。</translation>
     </message>
@@ -7013,16 +6951,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 个可能卡住（总计：%2）</translation>
     </message>
     <message>
-        <source>a single snapshot cannot show renewals. Add --duration 30s to observe them first</source>
-        <translation>单次快照无法显示续期。添加 --duration 30s 可先观察续期</translation>
-    </message>
-    <message>
         <source>possibly stuck locks: %1. Add --stuck to see the evidence</source>
         <translation>可能卡住的锁：%1。添加 --stuck 可查看依据</translation>
-    </message>
-    <message>
-        <source>keys that contain … are truncated. show KEY accepts a truncated key and prints the full one</source>
-        <translation>含有 … 的键已被截断。show KEY 接受截断的键，并输出完整的键</translation>
     </message>
     <message numerus="yes">
         <source>PARTIAL: %1; %2 keys scanned in %3; %4</source>
@@ -7097,10 +7027,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>-n、--user 和 TLS 选项不能用于已保存的连接。请使用 --db 选择其他数据库</translation>
     </message>
     <message>
-        <source>this server is saved as the production connection &apos;%1&apos;, but its protection applies only with --connection or --environment production</source>
-        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时其保护才会生效</translation>
-    </message>
-    <message>
         <source>connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD</source>
         <translation>通过 kubectl 连接，例如 shop/svc/redis 或 CONTEXT/NAMESPACE/POD</translation>
     </message>
@@ -7155,8 +7081,166 @@ are recorded here before anything is sent to a server.</source>
         <translation>--match 需要一个模式；使用 &apos;*&apos; 可选择所有锁</translation>
     </message>
     <message>
-        <source>--filter can be given only once; put all conditions into one filter</source>
-        <translation>--filter 只能指定一次；请将所有条件写入同一个筛选器</translation>
+        <source>force-release has no option --%1; use --expect-token or --any-token</source>
+        <translation>force-release 没有 --%1 选项；请使用 --expect-token 或 --any-token</translation>
+    </message>
+    <message>
+        <source>--filter can be specified only once; combine all conditions in one filter</source>
+        <translation>--filter 只能指定一次；请将所有条件合并到一个筛选条件中</translation>
+    </message>
+    <message>
+        <source>alerts that would have fired as of %1: %2</source>
+        <translation>截至 %1 本会触发的告警：%2</translation>
+    </message>
+    <message>
+        <source>a production connection is saved as read-only. To allow releases, clear Read-only in the window, or set read_only to false in connections.json</source>
+        <translation>生产连接已保存为只读。如需允许释放，请在窗口中取消勾选“只读”，或在 connections.json 中将 read_only 设为 false</translation>
+    </message>
+    <message>
+        <source>find the lock that is causing a problem, identify its holder, and suggest a fix</source>
+        <translation>找出导致问题的锁，确定其持有者，并给出处理建议</translation>
+    </message>
+    <message>
+        <source>maximum observation time (default: 45s; at most 5m)</source>
+        <translation>最长观察时间（默认：45s；最多 5m）</translation>
+    </message>
+    <message>
+        <source>start even if high traffic, CPU usage or memory usage makes MONITOR risky</source>
+        <translation>即使流量、CPU 或内存使用率过高使 MONITOR 存在风险，也仍然开始</translation>
+    </message>
+    <message>
+        <source>also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)</source>
+        <translation>同时将故障报告保存到此文件（.html 为 HTML，.md 为 Markdown，其余为 JSON）</translation>
+    </message>
+    <message>
+        <source>new TTL, starting from now</source>
+        <translation>新的 TTL，从现在开始计算</translation>
+    </message>
+    <message>
+        <source>evaluate age conditions against the listed age, even if that age is unproven</source>
+        <translation>按列表中显示的时长评估持有时长条件，即使该时长未经证实</translation>
+    </message>
+    <message>
+        <source>release only if the lock is still held with this token; specify once for all keys, or once per key</source>
+        <translation>仅当锁仍由此令牌持有时才释放；可为所有键指定一次，或为每个键各指定一次</translation>
+    </message>
+    <message>
+        <source>specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)</source>
+        <translation>请为所有键指定一次 --expect-token，或为每个键各指定一次（键：%1 个，令牌：%2 个）</translation>
+    </message>
+    <message>
+        <source>nothing was done, because the answer was not the requested text</source>
+        <translation>输入的内容与要求不符，未执行任何操作</translation>
+    </message>
+    <message>
+        <source>show totals (longest first) instead of individual holds</source>
+        <translation>显示汇总而非单次持有，按时长从长到短排列</translation>
+    </message>
+    <message>
+        <source>no hook is named &apos;%1&apos;; available hooks: %2</source>
+        <translation>没有名为 &apos;%1&apos; 的钩子；现有钩子：%2</translation>
+    </message>
+    <message>
+        <source>a pattern must match the whole key. To match part of a key, use &apos;*%1*&apos;</source>
+        <translation>模式必须匹配整个键。要匹配键的一部分，请使用 &apos;*%1*&apos;</translation>
+    </message>
+    <message>
+        <source>skipped by sampling: %1 (see --deep)</source>
+        <translation>因抽样而跳过：%1（参见 --deep）</translation>
+    </message>
+    <message>
+        <source>a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing</source>
+        <translation>单次快照无法显示续期。添加 --duration 30s 可在列出前先监视续期</translation>
+    </message>
+    <message>
+        <source>keys that contain … are truncated. To see a full key, pass the truncated key to show KEY</source>
+        <translation>含有 … 的键已被截断。要查看完整的键，请将截断的键传给 show KEY</translation>
+    </message>
+    <message>
+        <source>the token or holder matches this text exactly (case-insensitive)</source>
+        <translation>令牌或持有者与该文本完全一致，不区分大小写</translation>
+    </message>
+    <message>
+        <source>the lock does not match the term</source>
+        <translation>锁不匹配该条件</translation>
+    </message>
+    <message>
+        <source>client certificate; use --key to specify its private key</source>
+        <translation>客户端证书；使用 --key 指定其私钥</translation>
+    </message>
+    <message>
+        <source>output format: json, or wide to ignore the terminal width</source>
+        <translation>输出格式：json，或 wide（不受终端宽度限制）</translation>
+    </message>
+    <message>
+        <source>expected a database number; for a Kubernetes namespace, use --kube NAMESPACE/TARGET</source>
+        <translation>应为数据库编号；如需指定 Kubernetes 命名空间，请使用 --kube NAMESPACE/TARGET</translation>
+    </message>
+    <message>
+        <source>--cert requires --key to specify the private key file</source>
+        <translation>--cert 需要同时用 --key 指定私钥文件</translation>
+    </message>
+    <message>
+        <source>unknown command &apos;%1&apos;; use list for all locks, or show KEY for one lock</source>
+        <translation>未知命令“%1”；请用 list 列出所有锁，或用 show KEY 查看单个锁</translation>
+    </message>
+    <message>
+        <source>unknown option %1; use %2</source>
+        <translation>未知选项 %1；请使用 %2</translation>
+    </message>
+    <message>
+        <source>expected a per-second rate greater than 0 and at most %1</source>
+        <translation>应为每秒速率，大于 0 且不超过 %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between column names</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1: %2; holder %3; remaining %4</source>
+        <translation>%1：%2；持有者 %3；剩余 %4</translation>
+    </message>
+    <message>
+        <source>%1: 1 lock.</source>
+        <translation>%1：1 个锁。</translation>
+    </message>
+    <message>
+        <source>this server is saved as the production connection &apos;%1&apos;, but production safeguards apply only with --connection or --environment production</source>
+        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护才会生效</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s age is at least (&gt;) or at most (&lt;) the value shown</source>
+        <translation>该锁的持有时长至少（&gt;）或至多（&lt;）为所示的值</translation>
+    </message>
+    <message>
+        <source>d diagnose</source>
+        <translation>d 诊断</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems (press p)</source>
+        <translation>
+            <numerusform>还有 %n 个问题（按 p）</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::CommandBox</name>
+    <message>
+        <source>Show the e&amp;xact command</source>
+        <translation>显示确切的命令(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy the command for use in a shell</source>
+        <translation>复制命令以在 shell 中使用</translation>
+    </message>
+    <message>
+        <source>Exact command</source>
+        <translation>确切的命令</translation>
     </message>
 </context>
 <context>
@@ -7753,6 +7837,14 @@ are recorded here before anything is sent to a server.</source>
         <source>More options</source>
         <translation>更多选项</translation>
     </message>
+    <message>
+        <source>This build of Lockscope has no keychain support, so it stores no passwords. Enter the password when you connect, or use a password command.</source>
+        <translation>此版本的 Lockscope 在构建时未包含密钥环支持，因此不会保存密码。请在连接时输入密码，或使用密码命令。</translation>
+    </message>
+    <message>
+        <source>Press Esc again to discard your changes.</source>
+        <translation>再按一次 Esc 将放弃更改。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionFields</name>
@@ -8267,10 +8359,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已备份损坏的文件。</translation>
     </message>
     <message>
-        <source>The copied connection has no password.</source>
-        <translation>复制的连接没有密码。</translation>
-    </message>
-    <message>
         <source>The connection&apos;s password will be removed when this window closes.</source>
         <translation>关闭此窗口时将移除该连接的密码。</translation>
     </message>
@@ -8279,6 +8367,10 @@ are recorded here before anything is sent to a server.</source>
         <translation>
             <numerusform>有 %Ln 个连接无法读取，已在文件中原样保留。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The password could not be copied to the new connection.</source>
+        <translation>无法将密码复制到新连接。</translation>
     </message>
 </context>
 <context>
@@ -8304,16 +8396,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>正在等待 kubectl…</translation>
     </message>
     <message>
-        <source>This link leads to %1, which is neither open nor saved.</source>
-        <translation>此链接指向 %1，该目标既未打开也未保存。</translation>
-    </message>
-    <message>
         <source>Links do not start kubectl. Connect with --kube or the connection form, then open the link again.</source>
         <translation>链接不会启动 kubectl。请先使用 --kube 或连接表单建立连接，然后再次打开该链接。</translation>
     </message>
     <message>
         <source>This server is marked as production, so this tab has reconnected with writes disabled.</source>
         <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
+    </message>
+    <message>
+        <source>This link points to %1, which is not an open or saved connection.</source>
+        <translation>此链接指向 %1，它不是已打开或已保存的连接。</translation>
     </message>
 </context>
 <context>
@@ -8350,16 +8442,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 是副本，可能落后于其主节点</translation>
     </message>
     <message>
-        <source>changes may have been missed, and the keys have not been scanned again yet</source>
-        <translation>可能遗漏了变更，且尚未重新扫描键</translation>
-    </message>
-    <message>
         <source>the scan has not finished</source>
         <translation>扫描尚未完成</translation>
-    </message>
-    <message>
-        <source>it is not known whether this result is complete</source>
-        <translation>无法确定此结果是否完整</translation>
     </message>
     <message numerus="yes">
         <source>%1 (and %n more blind spots)</source>
@@ -8406,6 +8490,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>only one master of the quorum was scanned</source>
         <translation>只扫描了法定多数组中的一个主节点</translation>
+    </message>
+    <message>
+        <source>changes may have been missed, and the keys have not been rescanned yet</source>
+        <translation>可能遗漏了变更，且尚未重新扫描键</translation>
+    </message>
+    <message>
+        <source>the result may be incomplete</source>
+        <translation>结果可能不完整</translation>
     </message>
 </context>
 <context>
@@ -8594,8 +8686,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>复制为(&amp;C)</translation>
     </message>
     <message>
-        <source>Tokens and hosts are hidden: presentation mode is on.</source>
-        <translation>演示模式已开启，令牌和主机已隐藏。</translation>
+        <source>Tokens and hosts are hidden in presentation mode.</source>
+        <translation>演示模式下，令牌和主机已隐藏。</translation>
     </message>
 </context>
 <context>
@@ -8671,10 +8763,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>locks can still be released, and they still expire after their TTL</source>
         <translation>仍可释放锁，锁也仍会在 TTL 结束后过期</translation>
-    </message>
-    <message>
-        <source>wait, or cancel the pause</source>
-        <translation>请等待，或取消暂停</translation>
     </message>
     <message>
         <source>wait until loading finishes; acquire --wait does this automatically</source>
@@ -8789,10 +8877,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器拒绝了密码命令返回的密码</translation>
     </message>
     <message>
-        <source>%1 is not available: sending this command causes the connection to be closed</source>
-        <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
-    </message>
-    <message>
         <source>locks cannot be listed without this command. Bypass the proxy and connect to the server directly</source>
         <translation>没有此命令就无法列出锁。请绕过代理，直接连接服务器</translation>
     </message>
@@ -8829,16 +8913,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>如需写入，请先停止另一个程序</translation>
     </message>
     <message>
-        <source>connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which reach every node</source>
-        <translation>请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST，它们可以访问每个节点</translation>
-    </message>
-    <message>
         <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which reach every node</source>
         <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST，它们可以访问每个节点</translation>
     </message>
     <message>
         <source>the address was announced by %2. Connect through Kubernetes (--kube) or SSH (ssh=HOST in the URI), or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
         <translation>该地址由 %2 通告。请通过 Kubernetes（--kube）或 SSH（在 URI 中使用 ssh=HOST）连接，或将服务器配置为通告可访问的地址（cluster-announce-ip、replica-announce-ip）</translation>
+    </message>
+    <message>
+        <source>if this is a forwarded port, use --kube or ssh=HOST, which reach every node. Otherwise, connect to the whole cluster: %2</source>
+        <translation>如果这是转发的端口，请使用 --kube 或 ssh=HOST，它们可以访问每个节点。否则，请连接整个集群：%2</translation>
+    </message>
+    <message>
+        <source>wait for the pause to end, or cancel the pause</source>
+        <translation>请等待暂停结束，或取消暂停</translation>
+    </message>
+    <message>
+        <source>%1 is not available: the connection closes when this command is sent</source>
+        <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
     </message>
 </context>
 <context>
@@ -8930,10 +9022,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 有已知缺陷</translation>
     </message>
     <message>
-        <source>its script is in the server&apos;s script cache</source>
-        <translation>服务器的脚本缓存中有它的脚本</translation>
-    </message>
-    <message>
         <source>%1 %2.</source>
         <translation>%1：%2。</translation>
     </message>
@@ -8972,10 +9060,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The masters form a quorum</source>
         <translation>主节点构成法定多数</translation>
-    </message>
-    <message>
-        <source>Most masters are on one machine</source>
-        <translation>多数主节点在同一台机器上</translation>
     </message>
     <message>
         <source>%1 of %2 at %3</source>
@@ -9514,10 +9598,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>用户 %1 缺少 %2</translation>
     </message>
     <message>
-        <source>Without these permissions, locks, holders or releases may be missing from the list.</source>
-        <translation>缺少这些权限时，列表中可能缺少锁、持有者或释放事件。</translation>
-    </message>
-    <message>
         <source>Grant the missing permissions.</source>
         <translation>授予所缺的权限。</translation>
     </message>
@@ -9715,10 +9795,6 @@ are recorded here before anything is sent to a server.</source>
         <source>Set the limit to five seconds (the default) or less.</source>
         <translation>请将限制设为五秒（默认值）或更短。</translation>
     </message>
-    <message>
-        <source>Clients configured with the same addresses must rely on the other Sentinels, and one fewer Sentinel can vote on a failover.</source>
-        <translation>配置了相同地址的客户端只能依赖其他 Sentinel，且参与故障转移投票的 Sentinel 会少一个。</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %2 locks (%3), found in %4</source>
         <translation>
@@ -9854,10 +9930,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请恢复主节点，直到过半数的主节点可以访问。</translation>
     </message>
     <message>
-        <source>%1 masters tolerate no more failures than %2 masters do, and an even number allows tied votes.</source>
-        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
-    </message>
-    <message>
         <source>Two of the master addresses point to the same server</source>
         <translation>两个主节点地址指向同一台服务器</translation>
     </message>
@@ -9940,14 +10012,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
         <translation>如果启用了 TLS，任何能访问服务器的客户端都可能在服务器上执行任意代码</translation>
-    </message>
-    <message>
-        <source>locks whose library uses Pub/Sub cannot be force-released, because waiters cannot be notified</source>
-        <translation>无法通知等待者，因此不能强制释放使用 Pub/Sub 的锁库的锁</translation>
-    </message>
-    <message>
-        <source>Subscribers are disconnected too easily</source>
-        <translation>订阅者过于容易被断开</translation>
     </message>
     <message>
         <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the master&apos;s, locks expire early or late by that amount.</source>
@@ -10038,16 +10102,56 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>Not every key was checked for a missing TTL</source>
-        <translation>未能检查所有键是否缺少 TTL</translation>
-    </message>
-    <message>
-        <source>The keys that were read include no lock without a TTL, but the other keys may.</source>
-        <translation>已读取的键中没有缺少 TTL 的锁，但其他键中可能有。</translation>
-    </message>
-    <message>
         <source>To read every key, run lockscope-cli doctor --deep.</source>
         <translation>要读取所有键，请运行 lockscope-cli doctor --deep。</translation>
+    </message>
+    <message>
+        <source>waiters cannot be notified, so locks from libraries that use Pub/Sub cannot be force-released</source>
+        <translation>无法通知等待者，因此对于使用 Pub/Sub 的锁库，无法强制释放其锁</translation>
+    </message>
+    <message>
+        <source>Subscriber buffer limits are too low</source>
+        <translation>订阅者缓冲区上限过低</translation>
+    </message>
+    <message>
+        <source>the library&apos;s script was found in the server&apos;s script cache</source>
+        <translation>在服务器的脚本缓存中发现了该锁库的脚本</translation>
+    </message>
+    <message>
+        <source>The masters of a cluster do not form a Redlock</source>
+        <translation>集群的主节点不构成 Redlock</translation>
+    </message>
+    <message>
+        <source>A cluster stores each lock on one master, so no lock can reach a quorum.</source>
+        <translation>集群只在一个主节点上存储每个锁，因此任何锁都无法达到法定多数。</translation>
+    </message>
+    <message>
+        <source>Connect with one redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.</source>
+        <translation>请使用一个 redis-cluster:// URI 连接。如果这些是转发的端口，请使用 --kube 或 ssh=HOST。</translation>
+    </message>
+    <message>
+        <source>%1 masters provide no more fault tolerance than %2, and an even number allows tied votes.</source>
+        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
+    </message>
+    <message>
+        <source>A majority of the masters run on one machine</source>
+        <translation>过半数的主节点运行在同一台机器上</translation>
+    </message>
+    <message>
+        <source>Without these permissions, Lockscope may miss locks, holders or releases.</source>
+        <translation>缺少这些权限时，Lockscope 可能遗漏锁、持有者或释放事件。</translation>
+    </message>
+    <message>
+        <source>Clients configured with the same addresses must rely on the other Sentinels, and this Sentinel cannot vote on a failover.</source>
+        <translation>配置了相同地址的客户端只能依赖其他 Sentinel，且此 Sentinel 无法参与故障转移投票。</translation>
+    </message>
+    <message>
+        <source>Some keys were not checked for a missing TTL</source>
+        <translation>部分键未检查是否缺少 TTL</translation>
+    </message>
+    <message>
+        <source>No locks without a TTL were found in the keys that were read, but the remaining keys may include some.</source>
+        <translation>已读取的键中未发现没有 TTL 的锁，但其余键中可能有。</translation>
     </message>
 </context>
 <context>
@@ -10129,16 +10233,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器没有响应。服务器恢复响应后将立即运行检查。</translation>
     </message>
     <message>
-        <source>Your permissions, and the features they affect</source>
-        <translation>您的权限及其影响的功能</translation>
-    </message>
-    <message>
         <source>Checking the server and its keys…</source>
         <translation>正在检查服务器及其键…</translation>
     </message>
     <message>
         <source>Outdated: a server was disconnected or replaced after the checks at %1.</source>
         <translation>结果已过时：在 %1 的检查之后，有服务器断开连接或被替换。</translation>
+    </message>
+    <message>
+        <source>Permissions and affected features</source>
+        <translation>权限及受影响的功能</translation>
     </message>
 </context>
 <context>
@@ -10247,10 +10351,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
     </message>
     <message>
-        <source>the key is renewed regularly like a lock, but its name and value do not suggest a lock</source>
-        <translation>该键像锁一样定期续期，但其名称和值未表明这是锁</translation>
-    </message>
-    <message>
         <source>the value is data (an object, a list or text) rather than a token</source>
         <translation>值是数据（对象、列表或文本），而不是令牌</translation>
     </message>
@@ -10303,10 +10403,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该键符合此锁格式，但其他数据也可能有相同格式</translation>
     </message>
     <message>
-        <source>similar keys exist for longer than locks usually do, so they probably store identifiers</source>
-        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
-    </message>
-    <message>
         <source>the key name and the TTL suggest a lockout after failed sign-in attempts</source>
         <translation>键名和 TTL 表明这可能是登录失败后的账号锁定</translation>
     </message>
@@ -10315,8 +10411,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>该值可能是状态，而不是锁</translation>
     </message>
     <message>
-        <source>the key would be a lock if it had a TTL; without one, it may be ordinary data</source>
-        <translation>该键如果有 TTL 就会被视为锁；没有 TTL 时，它可能只是普通数据</translation>
+        <source>the key looks like a lock but has no TTL, so it may be ordinary data</source>
+        <translation>该键看起来像锁，但没有 TTL，因此可能只是普通数据</translation>
+    </message>
+    <message>
+        <source>similar keys live longer than typical locks, so they probably store identifiers</source>
+        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
+    </message>
+    <message>
+        <source>the key is renewed regularly, but its name and value are not typical of a lock</source>
+        <translation>该键会定期续期，但其名称和值不像典型的锁</translation>
     </message>
 </context>
 <context>
@@ -10663,10 +10767,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请先检查当前持有者再继续</translation>
     </message>
     <message>
-        <source>use --wait, or contact the holder</source>
-        <translation>请使用 --wait，或联系持有者</translation>
-    </message>
-    <message>
         <source>another client may now hold the lock; use a longer TTL, or renew earlier</source>
         <translation>该锁现在可能由其他客户端持有；请使用更长的 TTL，或提前续期</translation>
     </message>
@@ -10767,12 +10867,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法通过 Kubernetes 连接</translation>
     </message>
     <message>
-        <source>check that kubectl get pods works in this context and namespace and shows the target; docs/kubernetes.md lists the required permissions</source>
-        <translation>请检查 kubectl get pods 在此上下文和命名空间中能否运行并显示该目标；docs/kubernetes.md 列出了所需的权限</translation>
-    </message>
-    <message>
         <source>this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master</source>
         <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
+    </message>
+    <message>
+        <source>check that kubectl reaches the cluster and that Redis runs at this address. Write a service as svc/NAME, and give another address or port in a URI</source>
+        <translation>请检查 kubectl 能否访问集群，以及 Redis 是否在此地址上运行。服务应写作 svc/NAME；其他地址或端口请在 URI 中指定</translation>
+    </message>
+    <message>
+        <source>if kubectl is waiting for a login, run kubectl get pods in a terminal first. Otherwise, the server may be blocked, or the timeout may be too short</source>
+        <translation>如果 kubectl 正在等待登录，请先在终端中运行 kubectl get pods。否则，服务器可能被阻塞，或者超时时间太短</translation>
+    </message>
+    <message>
+        <source>read the password from a Secret with --kube-secret NAME[:KEY], or provide it in the URI, in $REDISCLI_AUTH or with --password-file</source>
+        <translation>请使用 --kube-secret NAME[:KEY] 从 Secret 读取密码，或者通过 URI、$REDISCLI_AUTH 或 --password-file 提供密码</translation>
+    </message>
+    <message>
+        <source>check your kubectl login and the names of the target and the Secret; docs/kubernetes.md lists the required permissions</source>
+        <translation>请检查 kubectl 的登录状态以及目标和 Secret 的名称；docs/kubernetes.md 列出了所需的权限</translation>
+    </message>
+    <message>
+        <source>wait longer with --wait, or contact the holder</source>
+        <translation>请用 --wait 延长等待时间，或联系持有者</translation>
     </message>
 </context>
 <context>
@@ -10857,12 +10973,6 @@ are recorded here before anything is sent to a server.</source>
         <source>This file is not valid UTF-8 and cannot be edited here.</source>
         <translation>此文件不是有效的 UTF-8 文本，无法在此编辑。</translation>
     </message>
-    <message numerus="yes">
-        <source>Saved. %Ln of your families are active.</source>
-        <translation>
-            <numerusform>已保存。您的 %Ln 个锁库已生效。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The file was changed by another program.</source>
         <translation>文件已被其他程序更改。</translation>
@@ -10894,6 +11004,12 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
         <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved. %Ln custom families are active.</source>
+        <translation>
+            <numerusform>已保存。%Ln 个自定义锁库已生效。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11080,10 +11196,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此锁库的部分键模式中缺少占位符 &lt;%1&gt;；请使用始终可用的 &lt;key&gt;</translation>
     </message>
     <message>
-        <source>no holder was found at the location in the key that the family specifies</source>
-        <translation>在锁库声明的位置未找到持有者</translation>
-    </message>
-    <message>
         <source>&apos;length&apos; must be a byte count from 0 to 1024, or a range such as 16-32</source>
         <translation>“length”必须是 0 到 1024 之间的字节数，或 16-32 这样的范围</translation>
     </message>
@@ -11106,6 +11218,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a pattern must be 1 to 1024 characters long</source>
         <translation>模式的长度必须为 1 到 1024 个字符</translation>
+    </message>
+    <message>
+        <source>the key has no holder in the declared location</source>
+        <translation>键中声明的位置没有持有者</translation>
     </message>
 </context>
 <context>
@@ -11656,24 +11772,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>强制释放 %1 个锁</translation>
     </message>
     <message>
-        <source>Reason</source>
-        <translation>原因</translation>
-    </message>
-    <message>
         <source>Releasing</source>
         <translation>正在释放</translation>
-    </message>
-    <message>
-        <source>&amp;Reason (required):</source>
-        <translation>原因（必填）(&amp;R)：</translation>
-    </message>
-    <message>
-        <source>Show the e&amp;xact command</source>
-        <translation>显示确切的命令(&amp;X)</translation>
-    </message>
-    <message>
-        <source>Exact command</source>
-        <translation>确切的命令</translation>
     </message>
     <message>
         <source>Result: %1</source>
@@ -11712,10 +11812,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>正在交还：%1</translation>
     </message>
     <message>
-        <source>the last four characters of the fingerprint %1</source>
-        <translation>指纹 %1 的最后四个字符</translation>
-    </message>
-    <message>
         <source>PRODUCTION – %1</source>
         <translation>生产环境 – %1</translation>
     </message>
@@ -11727,30 +11823,6 @@ are recorded here before anything is sent to a server.</source>
         <source>Lock to release</source>
         <translation>要释放的锁</translation>
     </message>
-    <message>
-        <source>Ticket</source>
-        <translation>单号</translation>
-    </message>
-    <message>
-        <source>Last four characters of the fingerprint</source>
-        <translation>指纹的最后四个字符</translation>
-    </message>
-    <message>
-        <source>no limit</source>
-        <translation>不限</translation>
-    </message>
-    <message>
-        <source> locks/s</source>
-        <translation> 锁/秒</translation>
-    </message>
-    <message>
-        <source>Tic&amp;ket:</source>
-        <translation>单号(&amp;K)：</translation>
-    </message>
-    <message>
-        <source>Co&amp;nfirm:</source>
-        <translation>确认(&amp;N)：</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Force-release %1 locks</source>
         <translation>
@@ -11760,10 +11832,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Try aga&amp;in</source>
         <translation>重试(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
     </message>
     <message>
         <source>Release &amp;even if the holder changes</source>
@@ -11822,32 +11890,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>持有者不会收到通知，并会像仍持有这些锁一样继续运行。</translation>
     </message>
     <message>
-        <source>Copy the command for use in a shell</source>
-        <translation>复制命令以在 shell 中使用</translation>
-    </message>
-    <message>
-        <source>optional, for example INC-118</source>
-        <translation>可选，例如 INC-118</translation>
-    </message>
-    <message>
-        <source>Rate limit in locks per second</source>
-        <translation>速率限制（每秒处理的锁数）</translation>
-    </message>
-    <message>
-        <source>Rate li&amp;mit:</source>
-        <translation>速率限制(&amp;M)：</translation>
-    </message>
-    <message>
         <source>Reads the lock again and asks for confirmation before sending anything</source>
         <translation>重新读取锁，并在发送任何命令之前请求确认</translation>
-    </message>
-    <message>
-        <source>for example: worker-3 crashed</source>
-        <translation>例如：worker-3 已崩溃</translation>
-    </message>
-    <message>
-        <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
-        <translation>%1（这些锁及其令牌的组合指纹）的最后四个字符</translation>
     </message>
     <message>
         <source>Server: %1</source>
@@ -11882,10 +11926,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>持有者已变更。请改为释放新持有者的锁，或取消操作。</translation>
     </message>
     <message>
-        <source>Restores the previous token if you still hold the lock with your token</source>
-        <translation>如果您仍以自己的令牌持有该锁，则恢复先前的令牌</translation>
-    </message>
-    <message>
         <source>Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).</source>
         <translation>第 %1 批，共 %2 批：所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
     </message>
@@ -11900,6 +11940,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The selection is incomplete.</source>
         <translation>选择不完整。</translation>
+    </message>
+    <message>
+        <source>Restores the previous token if the lock still has your token</source>
+        <translation>如果锁仍保存您的令牌，则恢复先前的令牌</translation>
     </message>
 </context>
 <context>
@@ -12083,12 +12127,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln without a readable holder</source>
-        <translation>
-            <numerusform>%Ln 个无法读取持有者</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln without a prefix</source>
         <translation>
             <numerusform>%Ln 个没有前缀</numerusform>
@@ -12109,6 +12147,12 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Click or press Enter to filter the table: %1</source>
         <translation>点击或按 Enter 筛选表格：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with an unknown holder</source>
+        <translation>
+            <numerusform>%Ln 个持有者未知</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12262,10 +12306,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>查看并安全释放 Redis 中的分布式锁。</translation>
     </message>
     <message>
-        <source>Enable the server&apos;s keyspace notifications, which Lockscope needs.</source>
-        <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
-    </message>
-    <message>
         <source>Connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD.</source>
         <translation>通过 kubectl 连接，例如 shop/svc/redis 或 CONTEXT/NAMESPACE/POD。</translation>
     </message>
@@ -12280,6 +12320,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--kube-secret cannot be combined with another password option</source>
         <translation>--kube-secret 不能与其他密码选项同时使用</translation>
+    </message>
+    <message>
+        <source>Enable the keyspace notifications that Lockscope needs on the server.</source>
+        <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
     </message>
 </context>
 <context>
@@ -12999,10 +13043,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1（新 TTL：%2）</translation>
     </message>
     <message>
-        <source>Every holder of this lock writes the same token, so the token check cannot tell a dead holder from a live successor. Make sure that no other client has acquired the lock.</source>
-        <translation>此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和仍在运行的后继者。请确认没有其他客户端获取了该锁。</translation>
-    </message>
-    <message>
         <source>Warning</source>
         <translation>警告</translation>
     </message>
@@ -13015,12 +13055,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>以下键的令牌和过期时间相同，但未被选中：%1。</translation>
     </message>
     <message>
-        <source>A client acquired the lock after %1. The token does not show which one.</source>
-        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
-    </message>
-    <message>
         <source>The release was undone after %1.</source>
         <translation>该释放已在 %1 后被撤销。</translation>
+    </message>
+    <message>
+        <source>Every holder of this lock writes the same token, so the token check cannot tell a dead holder from a new one. Make sure that no other client has acquired the lock.</source>
+        <translation>此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。请确认没有其他客户端获取了该锁。</translation>
+    </message>
+    <message>
+        <source>A client acquired the lock after %1. The token does not identify the client.</source>
+        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
     </message>
 </context>
 <context>
@@ -13244,6 +13288,14 @@ are recorded here before anything is sent to a server.</source>
         <source>never (the lock has no TTL)</source>
         <translation>永不过期（该锁没有 TTL）</translation>
     </message>
+    <message>
+        <source>Connection:</source>
+        <translation>连接：</translation>
+    </message>
+    <message>
+        <source>Environment:</source>
+        <translation>环境：</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::JumpDialog</name>
@@ -13321,12 +13373,6 @@ are recorded here before anything is sent to a server.</source>
         <source>The key could not be looked up. The text is used exactly as typed.</source>
         <translation>无法查找该键。将按输入的原文使用。</translation>
     </message>
-    <message numerus="yes">
-        <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
-        <translation>
-            <numerusform>解析为具有此显示名称的现有键（%Ln 字节）。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Interpreted as %1</source>
         <translation>解析为 %1</translation>
@@ -13340,6 +13386,12 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No lock matches this truncated name. The text is used exactly as typed.</source>
         <translation>没有锁与此截断的名称匹配。将按输入的原文使用。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Matched an existing key by its display name (%Ln bytes).</source>
+        <translation>
+            <numerusform>已按显示名称匹配到现有的键（%Ln 字节）。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13369,8 +13421,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>svc/NAME 或 Pod</translation>
     </message>
     <message>
-        <source>NAME[:KEY] of the password</source>
-        <translation>密码的 NAME[:KEY]</translation>
+        <source>NAME[:KEY] of the password Secret</source>
+        <translation>密码 Secret 的 NAME[:KEY]</translation>
     </message>
 </context>
 <context>
@@ -13724,10 +13776,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
     </message>
     <message>
-        <source>A client continued although the server refused the lock. Check the reply to the acquire.</source>
-        <translation>服务器拒绝加锁后，客户端仍继续执行。请检查加锁命令的返回值。</translation>
-    </message>
-    <message>
         <source>A client deleted another client&apos;s lock. Use one script to check the token and delete the key.</source>
         <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除。</translation>
     </message>
@@ -13755,10 +13803,6 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 Select the violation below to look for the cause.</source>
         <translation>%1请在下方选择该违规以查找原因。</translation>
     </message>
-    <message>
-        <source>Nothing was tested, because no critical section was checked.</source>
-        <translation>没有检查任何临界区，因此未得出测试结论。</translation>
-    </message>
     <message numerus="yes">
         <source>%1 passed: no violations in %2 sections.</source>
         <translation>
@@ -13784,6 +13828,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No violations occurred, but not every requested fault was injected.</source>
         <translation>未发生违规，但部分指定的故障未注入。</translation>
+    </message>
+    <message>
+        <source>A client continued although the server refused the lock. Check the reply to the acquire command.</source>
+        <translation>服务器拒绝加锁后，客户端仍继续执行。请检查加锁命令的响应。</translation>
+    </message>
+    <message>
+        <source>The lock was not tested, because no critical section was checked.</source>
+        <translation>没有检查任何临界区，因此该锁未经测试。</translation>
     </message>
 </context>
 <context>
@@ -13977,7 +14029,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被淘汰。</translation>
     </message>
     <message>
-        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select them with --match, or declare their family.</source>
+        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
         <translation>键的变更速度超过了 Lockscope 的读取速率上限。键名不像锁的短时锁可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
     </message>
 </context>
@@ -14317,10 +14369,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>续期摘要</translation>
     </message>
     <message>
-        <source>Evidence that it may be stuck</source>
-        <translation>可能卡住的证据</translation>
-    </message>
-    <message>
         <source>This is a fingerprint. Recordings do not store full tokens.</source>
         <translation>这是指纹。录制不保存完整的令牌。</translation>
     </message>
@@ -14345,10 +14393,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此信号量只保存持有者的数量，不保存其身份。</translation>
     </message>
     <message>
-        <source>This holder no longer has the lock, which has since been acquired again (%1). Select the new row to see the current holder.</source>
-        <translation>此持有者已不再持有该锁，锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
-    </message>
-    <message>
         <source>Recent events for this lock</source>
         <translation>此锁的最近事件</translation>
     </message>
@@ -14359,6 +14403,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Evidence</source>
         <translation>证据</translation>
+    </message>
+    <message>
+        <source>Evidence that the lock may be stuck</source>
+        <translation>锁可能卡住的依据</translation>
+    </message>
+    <message>
+        <source>The holder renews the lock about every %1.</source>
+        <translation>持有者大约每 %1 续期一次。</translation>
+    </message>
+    <message>
+        <source>This holder no longer holds the lock. The lock has since been acquired again (%1). Select the new row to see the current holder.</source>
+        <translation>此持有者已不再持有该锁。该锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
     </message>
 </context>
 <context>
@@ -14576,8 +14632,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法读取审计日志，因此故障记录不包含操作员的操作。</translation>
     </message>
     <message>
-        <source>You cannot link to a sandbox, because it stops when its tab closes.</source>
-        <translation>无法链接到沙箱，因为它会随标签页关闭而停止。</translation>
+        <source>You cannot link to a sandbox, because the sandbox stops when its tab closes.</source>
+        <translation>无法链接到沙箱，因为沙箱会随标签页关闭而停止。</translation>
     </message>
 </context>
 <context>
@@ -14765,10 +14821,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
     </message>
     <message>
-        <source>The connection is lost. The server last confirmed this lock %1 ago, so it may be gone or have a new holder.</source>
-        <translation>连接已断开。服务器上次确认此锁是在 %1前，因此该锁可能已消失或已有新的持有者。</translation>
-    </message>
-    <message>
         <source>No lock library was recognized. The key is listed because it matches your pattern.</source>
         <translation>未识别出锁库。列出该键是因为它匹配您的模式。</translation>
     </message>
@@ -14817,10 +14869,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
     </message>
     <message>
-        <source>The key exists. %1 of its %2 TTL remains.</source>
-        <translation>键存在。剩余 TTL 为 %1（共 %2）。</translation>
-    </message>
-    <message>
         <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
         <translation>上次检查时，%2 个主节点中有 %1 个报告此持有者；需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
     </message>
@@ -14832,6 +14880,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Held for %1.</source>
         <translation>已持有 %1。</translation>
+    </message>
+    <message>
+        <source>The key exists. Its remaining TTL is %1 of %2.</source>
+        <translation>键存在。剩余 TTL 为 %1（共 %2）。</translation>
+    </message>
+    <message>
+        <source>The connection is lost. The server last confirmed this lock %1 ago, so the lock may be gone or have a new holder.</source>
+        <translation>连接已断开。服务器上次确认此锁是在 %1前，因此该锁可能已消失或已有新的持有者。</translation>
     </message>
 </context>
 <context>
@@ -14924,16 +14980,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>Lockscope 无法读取 %1 的 MONITOR 输出格式。</translation>
     </message>
     <message>
-        <source>%1 is a replica, which does not see clients or failed attempts; trace its master instead</source>
-        <translation>%1 是副本，看不到客户端和失败的尝试；请改为追踪其主节点</translation>
-    </message>
-    <message>
         <source>a failover occurred during the trace, and the new master was not traced</source>
         <translation>追踪期间发生了故障转移，新的主节点未被追踪</translation>
     </message>
     <message>
         <source>cluster slots moved during the trace, so the results for their locks may be incomplete</source>
         <translation>追踪期间集群槽位发生了迁移，相关锁的结果可能不完整</translation>
+    </message>
+    <message>
+        <source>%1 is a replica, which does not show clients or failed attempts; trace its master instead</source>
+        <translation>%1 是副本，不显示客户端和失败的尝试；请改为追踪其主节点</translation>
     </message>
 </context>
 <context>
@@ -15202,10 +15258,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>要关闭客户端连接，请直接连接该客户端所连的主节点</translation>
     </message>
     <message>
-        <source>the lock changed during every attempt to release it, which means that its holder is still running. Nothing was deleted</source>
-        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
-    </message>
-    <message>
         <source>the key is of type %1, which this library never uses</source>
         <translation>此键的类型为 %1，该锁库从不使用此类型</translation>
     </message>
@@ -15214,16 +15266,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
     </message>
     <message>
-        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to just the lock&apos;s own key, but the related keys will be left unchanged and waiters will not be notified</source>
-        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
-    </message>
-    <message>
         <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
         <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
-    </message>
-    <message>
-        <source>a failover is replacing the master that confirmed this action, so the new master may still have the lock unchanged</source>
-        <translation>故障转移正在替换确认此操作的主节点，因此新主节点上的锁可能仍未改变</translation>
     </message>
     <message>
         <source>the token contains the client&apos;s name or address</source>
@@ -15234,12 +15278,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
     </message>
     <message>
-        <source>the age of the lock is unproven: its token may be reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
-        <translation>锁的持有时长未经证实：其令牌可能被重复使用，且无法监视该键（WATCH）。请在不带持有时长条件的情况下释放该锁</translation>
+        <source>the server&apos;s memory is full, so transactions are rejected. Scripts are not allowed either, so the token cannot be checked atomically. Free some memory, allow EVAL, or release the lock without a token check (--any-token --yes)</source>
+        <translation>服务器内存已满，因此事务被拒绝。脚本也不允许使用，因此无法以原子方式检查令牌。请释放部分内存、允许 EVAL，或不检查令牌直接释放该锁（--any-token --yes）</translation>
     </message>
     <message>
-        <source>the server&apos;s memory is full, so it refuses transactions, and scripts are not allowed. The token cannot be checked atomically. Free some memory, allow EVAL, or release the lock without a token check (--any-token --yes)</source>
-        <translation>服务器内存已满，因此拒绝事务，且不允许使用脚本。无法以原子方式检查令牌。请释放部分内存、允许 EVAL，或不检查令牌直接释放该锁（--any-token --yes）</translation>
+        <source>the lock changed during every release attempt, so its holder is still running. Nothing was deleted</source>
+        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
+    </message>
+    <message>
+        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to the lock key only, but the related keys will be left unchanged and waiters will not be notified</source>
+        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
+    </message>
+    <message>
+        <source>a failover is replacing the master that confirmed this action, so the lock may be unchanged on the new master</source>
+        <translation>故障转移正在替换确认此操作的主节点，因此新主节点上的锁可能仍未改变</translation>
+    </message>
+    <message>
+        <source>the age of the lock is unproven: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
+        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请在不带持有时长条件的情况下释放该锁</translation>
     </message>
 </context>
 <context>
@@ -15688,18 +15744,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>运行 MONITOR 进行诊断</translation>
     </message>
     <message>
-        <source>Starts a trace now. MONITOR slows the server and shows Lockscope all commands. If the safety check finds a risk, Lockscope asks first.</source>
-        <translation>立即开始追踪。MONITOR 会降低服务器性能，并使 Lockscope 看到所有命令。如果安全检查发现风险，Lockscope 会先请求确认。</translation>
-    </message>
-    <message>
-        <source>Show all possibly stuck locks in the table</source>
-        <translation>在列表中显示所有可能卡住的锁</translation>
-    </message>
-    <message>
-        <source>A trace of up to 45 s names holders and waiters, but slows the server.</source>
-        <translation>追踪（最长 45 秒）可确定持有者和等待者，但会降低服务器性能。</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <comment>result and its limit</comment>
         <translation>%1（%2）</translation>
@@ -15711,12 +15755,17 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>还有 %Ln 条</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln possibly stuck</source>
-        <comment>locks</comment>
-        <translation>
-            <numerusform>%Ln 个可能卡住</numerusform>
-        </translation>
+    <message>
+        <source>Starts a trace now. MONITOR slows the server and streams every command to Lockscope. If the safety check finds a risk, Lockscope asks for confirmation.</source>
+        <translation>立即开始追踪。MONITOR 会降低服务器性能，并将每条命令发送给 Lockscope。如果安全检查发现风险，Lockscope 会先请求确认。</translation>
+    </message>
+    <message>
+        <source>Other locks that are possibly stuck: %L1 (Ctrl+4).</source>
+        <translation>其他可能卡住的锁：%L1 个（Ctrl+4）。</translation>
+    </message>
+    <message>
+        <source>A trace of up to 45 s identifies holders and waiters, but slows the server.</source>
+        <translation>追踪（最长 45 秒）可确定持有者和等待者，但会降低服务器性能。</translation>
     </message>
 </context>
 <context>
@@ -15724,11 +15773,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Suggested commands</source>
         <translation>建议的命令</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>locks and their problem</comment>
-        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -15745,14 +15789,6 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::Recipes</name>
     <message>
-        <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept. The holder is not notified.</source>
-        <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库文件中的声明唤醒等待者。哈希的其他字段保持不变。不会通知持有者。</translation>
-    </message>
-    <message>
-        <source>Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder remains, the lock and its auxiliary keys are deleted. The holder is not notified.</source>
-        <translation>如果此持有者仍存在，则将其移除，并按锁库文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。持有者不会收到通知。</translation>
-    </message>
-    <message>
         <source>Deletes the key if it still holds this token. The holder detects the loss at its next renewal.</source>
         <translation>如果键仍保存此令牌，则删除该键。持有者会在下次续期时发现锁已丢失。</translation>
     </message>
@@ -15761,20 +15797,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>按 ID 和地址关闭一个客户端连接。锁会保留到过期为止。客户端可能立即重新连接，并继续作为持有者运行。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍保存此令牌，则删除该键。持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
-    </message>
-    <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
         <translation>该值是读者计数或独占标记，因此不能替换为令牌。</translation>
-    </message>
-    <message>
-        <source>Removes this holder if it is still there. All other elements are kept. The holder is not notified.</source>
-        <translation>若此持有者仍存在，则将其移除。其他元素保持不变。不会通知持有者。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot. The holder is not notified.</source>
-        <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入元素以唤醒一个等待者。在集群中，只有两个键位于同一槽位时才会唤醒等待者。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
@@ -15801,10 +15825,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果键仍保存此令牌，则删除该键，使同一任务可以再次入队。任务本身不受影响。</translation>
     </message>
     <message>
-        <source>Deletes the key if it is still empty. The library writes no token, so a change of holder cannot be detected. The holder is not notified.</source>
-        <translation>如果键仍为空，则删除该键。该锁库不写入令牌，因此无法检测持有者是否变更。持有者不会收到通知。</translation>
-    </message>
-    <message>
         <source>Deletes the fields `lock` and `pid` if this process still holds the session. The session data is kept, and the next request acquires the lock.</source>
         <translation>若此进程仍持有会话，则删除字段 `lock` 和 `pid`。会话数据保持不变，下一个请求将获取锁。</translation>
     </message>
@@ -15815,10 +15835,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Deletes the fields `lockOwner` and `lockUntil` if this token still holds the lock. The cached value is kept.</source>
         <translation>若此令牌仍持有锁，则删除字段 `lockOwner` 和 `lockUntil`。缓存的值保持不变。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
-        <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库文件中的声明唤醒等待者。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Removes this reader and keeps the others. A waiting writer detects the change on its next attempt. The removed reader detects the loss at its next renewal.</source>
@@ -15861,10 +15877,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。在该 gem 的第 8 版中，会唤醒一个等待中的作业。被移除的作业继续运行。</translation>
     </message>
     <message>
-        <source>Deletes the job&apos;s lock if it still has this token. Bull&apos;s stalled-job check, which runs every 30 s, then requeues the job within two checks. If the worker is still running, the job runs twice.</source>
-        <translation>如果作业的锁仍为此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，会在两次检查内将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
-    </message>
-    <message>
         <source>In a declared family, only locks that store their token in a string key can be modified. Other locks can only be released.</source>
         <translation>在自定义锁库中，只有将令牌保存在字符串键中的锁可以修改，其他锁只能释放。</translation>
     </message>
@@ -15883,22 +15895,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Restores the previous token and its remaining TTL if the lock still has your token. If the original holder has already detected the loss, it will not renew the lock, and the lock will expire.</source>
         <translation>如果锁仍保存您的令牌，则恢复原令牌及其剩余 TTL。如果原持有者已发现锁丢失，它不会再续期，锁将过期。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
-        <translation>如果锁仍保存此令牌，则删除锁及其过期时间键。在集群中，只有两个键位于同一槽位时才会删除过期时间键。持有者不会收到通知。</translation>
-    </message>
-    <message>
-        <source>Removes one reader or the writer if the value has not changed. Other readers keep the lock. Lockscope cannot tell which client was removed.</source>
-        <translation>如果值未改变，则移除一个读者或写者。其他读者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍保存此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。持有者不会收到通知，可能仍以为自己持有该锁。</translation>
-    </message>
-    <message>
-        <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
-        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
     </message>
     <message>
         <source>By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.</source>
@@ -15937,14 +15933,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
-        <translation>如果键仍为此令牌，则将其删除。持有者不会收到通知。锁可能重新出现，因为持有者在 TTL 过半续期时会重建缺失的键。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s.</source>
-        <translation>如果键仍为此令牌，则将其删除。持有者不会收到通知。锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键。</translation>
-    </message>
-    <message>
         <source>Deletes the key if its value is unchanged. This releases all holders of a semaphore.</source>
         <translation>如果键的值未变，则删除该键。这会释放信号量的所有持有者。</translation>
     </message>
@@ -15961,14 +15949,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
     </message>
     <message>
-        <source>This lock has no holder. The first waiter holds only a place in the queue, so there is no TTL to change.</source>
-        <translation>此锁没有持有者。第一个等待者只占有队列中的位置，没有可更改的 TTL。</translation>
-    </message>
-    <message>
-        <source>The key stores the tokens that are in use and must not have a TTL. If the semaphore&apos;s keys expired, it would be recreated while its tokens were still in use.</source>
-        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
-    </message>
-    <message>
         <source>Every 600 s, the gem removes locks that have no matching job, so it would remove this lock if you took it over.</source>
         <translation>该 gem 每 600 秒清除一次没有对应作业的锁，因此会清除您接管的锁。</translation>
     </message>
@@ -15981,7 +15961,71 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果键仍保存此令牌，则删除该键。作业可能已经完成，因为 lockAtLeastFor 会在作业结束后继续保持锁。如果作业仍在运行，它不会收到通知，且可能启动第二个实例。</translation>
     </message>
     <message>
-        <source>Deletes the fields `lock` and `hostname` if this host still holds the lock. The network is kept.</source>
+        <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file.</source>
+        <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库文件中的声明唤醒等待者。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept.</source>
+        <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库文件中的声明唤醒等待者。哈希的其他字段保持不变。</translation>
+    </message>
+    <message>
+        <source>Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder remains, the lock and its auxiliary keys are deleted.</source>
+        <translation>如果此持有者仍存在，则将其移除，并按锁库文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library.</source>
+        <translation>如果键仍为此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。</translation>
+    </message>
+    <message>
+        <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted.</source>
+        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。</translation>
+    </message>
+    <message>
+        <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job within two checks. If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，会在两次检查内将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot.</source>
+        <translation>如果锁仍保存此令牌，则删除锁及其过期时间键。在集群中，只有两个键位于同一槽位时才会删除过期时间键。</translation>
+    </message>
+    <message>
+        <source>Removes the writer or one reader if the value has not changed. Other readers keep the lock. Lockscope cannot determine which client was removed.</source>
+        <translation>如果值未改变，则移除写者或一个读者。其他读者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot.</source>
+        <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入元素以唤醒一个等待者。在集群中，只有两个键位于同一槽位时才会唤醒等待者。</translation>
+    </message>
+    <message>
+        <source>This lock has no holder. The first waiter is only queued, so there is no TTL to change.</source>
+        <translation>此锁没有持有者。第一个等待者只是在排队，没有可更改的 TTL。</translation>
+    </message>
+    <message>
+        <source>The key stores the tokens that are in use and must not have a TTL. If the semaphore&apos;s keys expired, the semaphore would be recreated while its tokens were still in use.</source>
+        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token.</source>
+        <translation>如果键仍保存此令牌，则删除该键。</translation>
+    </message>
+    <message>
+        <source>Removes this holder if it is still present. All other elements are kept.</source>
+        <translation>若此持有者仍存在，则将其移除。其他元素保持不变。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it is still empty. The library writes no token, so a change of holder cannot be detected.</source>
+        <translation>如果键仍为空，则删除该键。该锁库不写入令牌，因此无法检测持有者是否变更。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
+        <translation>如果键仍保存此令牌，则将其删除。锁可能重新出现，因为持有者在 TTL 过半续期时会重建缺失的键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s.</source>
+        <translation>如果键仍保存此令牌，则将其删除。锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键。</translation>
+    </message>
+    <message>
+        <source>Deletes the fields `lock` and `hostname` if this host still holds the lock. The neural network is kept.</source>
         <translation>如果此主机仍持有锁，则删除字段 `lock` 和 `hostname`。神经网络数据会保留。</translation>
     </message>
 </context>
@@ -16160,10 +16204,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>在识别出持有者之前就已结束的持有：至少 %1 次</translation>
     </message>
     <message>
-        <source>unknown: the recording is corrupt %1</source>
-        <translation>未知：%1的录制内容已损坏</translation>
-    </message>
-    <message>
         <source>other holds are not shown because this export contains only selected holders</source>
         <translation>此导出文件仅包含选定的持有者，因此不显示其他持有记录</translation>
     </message>
@@ -16176,12 +16216,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>录制文件只保留键的前 %1 个字节</translation>
     </message>
     <message>
-        <source>no hold of that holder was recorded</source>
-        <translation>没有该持有者的持有记录</translation>
-    </message>
-    <message>
         <source>the file was truncated</source>
         <translation>文件已被截断</translation>
+    </message>
+    <message>
+        <source>unknown: the data recorded %1 is corrupt</source>
+        <translation>未知：录制的数据已损坏（%1）</translation>
+    </message>
+    <message>
+        <source>no holds were recorded for that holder</source>
+        <translation>没有该持有者的持有记录</translation>
     </message>
 </context>
 <context>
@@ -16201,10 +16245,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>&amp;Record this connection</source>
         <translation>录制此连接(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Lock events are being recorded for history. This window has been recording since %1.</source>
-        <translation>正在录制锁事件以供查询历史。此窗口自 %1 起开始录制。</translation>
     </message>
     <message>
         <source>Recording failed</source>
@@ -16229,6 +16269,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Another window or program is recording this connection. The history shown here comes from that recording.</source>
         <translation>另一个窗口或程序正在录制此连接。这里显示的历史来自该录制。</translation>
+    </message>
+    <message>
+        <source>Lock events are being recorded. This window has been recording since %1.</source>
+        <translation>正在录制锁事件。此窗口自 %1 起一直在录制。</translation>
     </message>
 </context>
 <context>
@@ -16474,20 +16518,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 已退出</translation>
     </message>
     <message>
-        <source>kubectl did not finish in time</source>
-        <translation>kubectl 未能及时完成</translation>
-    </message>
-    <message>
         <source>the Kubernetes login is missing or has expired: %1</source>
         <translation>尚未登录 Kubernetes，或登录已过期：%1</translation>
     </message>
     <message>
         <source>a Kubernetes permission is missing: %1</source>
         <translation>缺少 Kubernetes 权限：%1</translation>
-    </message>
-    <message>
-        <source>the address is not that of a pod or service in this namespace, and the pod cannot relay the connection. Name a pod that has sh and one of socat, bash or nc</source>
-        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请指定一个带有 sh 以及 socat、bash 或 nc 之一的 Pod</translation>
     </message>
     <message>
         <source>kubectl is not installed, or is not in $PATH</source>
@@ -16506,14 +16542,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>命名空间 %1 中没有名为 %2 的服务</translation>
     </message>
     <message>
-        <source>the service %1 selects no pods. Name a pod as the target, and give the service&apos;s address in the URI</source>
-        <translation>服务 %1 未选择任何 Pod。请指定一个 Pod 作为目标，并在 URI 中给出该服务的地址</translation>
-    </message>
-    <message>
-        <source>%1 has several ports, and none is named for Redis. Give the port in a URI, such as redis://%2:%3</source>
-        <translation>%1 有多个端口，且没有一个以 Redis 命名。请在 URI 中给出端口，例如 redis://%2:%3</translation>
-    </message>
-    <message>
         <source>the service %1 has no port %2</source>
         <translation>服务 %1 没有端口 %2</translation>
     </message>
@@ -16524,6 +16552,89 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 was terminated by a signal</source>
         <translation>%1 被信号终止</translation>
+    </message>
+    <message>
+        <source>kubectl timed out</source>
+        <translation>kubectl 超时</translation>
+    </message>
+    <message>
+        <source>the address is not that of a pod or service in this namespace, so the pod must relay the connection, but a Kubernetes permission is missing: %1</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，因此必须由 Pod 中继连接，但缺少 Kubernetes 权限：%1</translation>
+    </message>
+    <message>
+        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh and one of socat, bash or nc</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请指定一个带有 sh 以及 socat、bash 或 nc 之一的 Pod</translation>
+    </message>
+    <message>
+        <source>nothing listens on port %1 in the pod</source>
+        <translation>Pod 中没有程序监听端口 %1</translation>
+    </message>
+    <message>
+        <source>the service %1 selects no pods. Specify a pod as the target, and put the service&apos;s address in the URI</source>
+        <translation>服务 %1 未选择任何 Pod。请指定一个 Pod 作为目标，并在 URI 中给出该服务的地址</translation>
+    </message>
+    <message>
+        <source>%1 has several ports, and none has a Redis port name. Specify the port in a URI, such as redis://%2:%3</source>
+        <translation>%1 有多个端口，且没有一个以 Redis 命名。请在 URI 中给出端口，例如 redis://%2:%3</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseForm</name>
+    <message>
+        <source>for example: worker-3 crashed</source>
+        <translation>例如：worker-3 已崩溃</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>optional, for example INC-118</source>
+        <translation>可选，例如 INC-118</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>单号</translation>
+    </message>
+    <message>
+        <source>&amp;Reason (required):</source>
+        <translation>原因（必填）(&amp;R)：</translation>
+    </message>
+    <message>
+        <source>Tic&amp;ket:</source>
+        <translation>单号(&amp;K)：</translation>
+    </message>
+    <message>
+        <source>Rate limit in locks per second</source>
+        <translation>速率限制（每秒处理的锁数）</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source> locks/s</source>
+        <translation> 锁/秒</translation>
+    </message>
+    <message>
+        <source>Rate li&amp;mit:</source>
+        <translation>速率限制(&amp;M)：</translation>
+    </message>
+    <message>
+        <source>Last four characters of the fingerprint</source>
+        <translation>指纹的最后四个字符</translation>
+    </message>
+    <message>
+        <source>Co&amp;nfirm:</source>
+        <translation>确认(&amp;N)：</translation>
+    </message>
+    <message>
+        <source>the last four characters of the fingerprint %1</source>
+        <translation>指纹 %1 的最后四个字符</translation>
+    </message>
+    <message>
+        <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
+        <translation>%1（这些锁及其令牌的组合指纹）的最后四个字符</translation>
     </message>
 </context>
 <context>
@@ -16696,10 +16807,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁现在的 TTL 为 %1。</translation>
     </message>
     <message>
-        <source>You hold the lock for %1 with the token %2. You can hand it back before it expires.</source>
-        <translation>您以令牌 %2 持有该锁，时长为 %1。您可以在过期前将其交还。</translation>
-    </message>
-    <message>
         <source>The connection %1 was closed. The lock is unchanged, and the client may reconnect.</source>
         <translation>连接 %1 已关闭。锁未更改，客户端可能会重新连接。</translation>
     </message>
@@ -16787,17 +16894,13 @@ are recorded here before anything is sent to a server.</source>
         <source>Not released: %1.</source>
         <translation>未释放：%1。</translation>
     </message>
+    <message>
+        <source>You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires.</source>
+        <translation>您以令牌 %2 持有该锁，TTL 为 %1。您可以在过期前将其交还。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
-    <message>
-        <source>these locks have too many holders to read, and the unread holders keep them: %1</source>
-        <translation>以下锁的持有者过多，无法全部读取，未读取的持有者将继续持有：%1</translation>
-    </message>
-    <message>
-        <source>only a bound of the age is known</source>
-        <translation>仅知道持有时长的界限</translation>
-    </message>
     <message numerus="yes">
         <source>%n locks were skipped because their age is unproven (%1): %2</source>
         <translation>
@@ -16819,7 +16922,15 @@ are recorded here before anything is sent to a server.</source>
         <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
     </message>
     <message>
-        <source>these locks were skipped because one scan cannot count their renewals or waiters: %1</source>
+        <source>these locks have too many holders to read, so the unread holders are not released: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取，因此不会释放未读取的持有者：%1</translation>
+    </message>
+    <message>
+        <source>only a minimum or maximum age is known</source>
+        <translation>仅知道持有时长的下限或上限</translation>
+    </message>
+    <message>
+        <source>these locks were skipped because a single scan cannot count their renewals or waiters: %1</source>
         <translation>以下锁已被跳过，因为单次扫描无法统计其续期次数或等待者：%1</translation>
     </message>
 </context>
@@ -16868,8 +16979,16 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::RequestControl</name>
     <message>
-        <source>There is nothing to release: no such lock is listed now.</source>
-        <translation>没有可释放的锁：当前列表中没有这样的锁。</translation>
+        <source>The holder has changed since the trace.</source>
+        <translation>追踪之后持有者已变更。</translation>
+    </message>
+    <message>
+        <source>Click Show to see the current holder, or run a new trace.</source>
+        <translation>点击“显示”查看当前持有者，或重新追踪。</translation>
+    </message>
+    <message>
+        <source>There is nothing to release: no matching lock is currently listed.</source>
+        <translation>没有可释放的锁：当前列表中没有匹配的锁。</translation>
     </message>
 </context>
 <context>
@@ -16939,16 +17058,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
     </message>
     <message>
-        <source>this action did not remove the lock, and its holder may have released it since then. Restoring it could leave a lock with no holder</source>
-        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
-    </message>
-    <message>
         <source>entry %1 has already been restored by entry %2</source>
         <translation>条目 %1 已由条目 %2 恢复</translation>
     </message>
     <message>
         <source>entry %1 may already have been restored by entry %2, whose outcome is unknown</source>
         <translation>条目 %1 可能已由条目 %2 恢复，但其结果未知</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock, and the holder may have released the lock since then. A restore could leave a lock with no holder</source>
+        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
     </message>
 </context>
 <context>
@@ -17883,16 +18002,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
     </message>
     <message>
-        <source>the value is a record of who acquired a lock, or when</source>
-        <translation>值记录了加锁者或加锁时间</translation>
-    </message>
-    <message>
         <source>the value indicates a locked state</source>
         <translation>值表示已锁定状态</translation>
-    </message>
-    <message>
-        <source>the value indicates work in progress, and the key has a TTL</source>
-        <translation>值表示任务正在进行，且键有 TTL</translation>
     </message>
     <message>
         <source>a flag and a short TTL</source>
@@ -17947,16 +18058,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>前缀为 `_UpdateLock_` 的缓存条目</translation>
     </message>
     <message>
-        <source>the name and value of a lock, but no TTL</source>
-        <translation>名称和值符合锁的特征，但没有 TTL</translation>
-    </message>
-    <message>
         <source>the job&apos;s name, as stored by the library</source>
         <translation>锁库存储的任务名称</translation>
     </message>
     <message>
         <source>an ISO 8601 timestamp in the token</source>
         <translation>令牌中的 ISO 8601 时间戳</translation>
+    </message>
+    <message>
+        <source>a lock-like name and value, but no TTL</source>
+        <translation>名称和值符合锁的特征，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>the value records who acquired a lock, or when</source>
+        <translation>值记录了加锁者或加锁时间</translation>
     </message>
 </context>
 <context>
@@ -18094,10 +18209,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>到目前为止，%1中未出现违规。</translation>
     </message>
     <message>
-        <source>Safety was violated: %1 in %2.</source>
-        <translation>安全性遭到违反：%2中出现 %1。</translation>
-    </message>
-    <message>
         <source>Follow the latest data (End)</source>
         <translation>跟随最新数据 (End)</translation>
     </message>
@@ -18106,24 +18217,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>适配器出错：%1</translation>
     </message>
     <message>
-        <source>These operations cannot be put in any order that is consistent with the lock service&apos;s replies: %1.</source>
-        <translation>以下操作无法排成任何与锁服务的响应一致的顺序：%1。</translation>
-    </message>
-    <message>
         <source>Bad habit: %1 %2</source>
         <translation>不良用法：%1 %2</translation>
     </message>
     <message>
-        <source>Select a strategy and a load, then click Start.
-
-The lab runs virtual clients against the lock, injects the faults that you select, and checks the safety and speed of every critical section.</source>
-        <translation>请选择策略和负载，然后点击“开始”。
-
-实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和速度。</translation>
-    </message>
-    <message>
         <source>Waiting: %1 of %2. Holding a lock: %3.</source>
         <translation>等待中：%1 / %2。持有锁：%3。</translation>
+    </message>
+    <message>
+        <source>Select a strategy and a load, then click Start.
+
+The lab runs virtual clients against the lock, injects the faults that you select, and checks the safety and performance of every critical section.</source>
+        <translation>请选择策略和负载，然后点击“开始”。
+
+实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和性能。</translation>
+    </message>
+    <message>
+        <source>Safety violation: %1 in %2.</source>
+        <translation>发现安全性违规：%2中出现 %1。</translation>
+    </message>
+    <message>
+        <source>No ordering of these operations is consistent with the lock service&apos;s replies: %1.</source>
+        <translation>以下操作的任何顺序都与锁服务的响应不一致：%1。</translation>
     </message>
 </context>
 <context>
@@ -18369,6 +18484,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the keychain is not responding</source>
         <translation>密钥环没有响应</translation>
+    </message>
+    <message>
+        <source>this build of Lockscope has no keychain support</source>
+        <translation>此版本的 Lockscope 在构建时未包含密钥环支持</translation>
     </message>
 </context>
 <context>
@@ -18695,10 +18814,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未设置内存上限，因此不会淘汰任何键</translation>
     </message>
     <message>
-        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). A script does not identify the version of its library.</source>
-        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）。无法通过脚本确定库的版本。</translation>
-    </message>
-    <message>
         <source>Time from sending a command to receiving its reply</source>
         <translation>从发送命令到收到响应的时间</translation>
     </message>
@@ -18709,6 +18824,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>outdated: no reply for %1</source>
         <translation>已过时：已有 %1 未收到响应</translation>
+    </message>
+    <message>
+        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts do not identify the library version.</source>
+        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）。无法通过脚本确定锁库的版本。</translation>
     </message>
 </context>
 <context>
@@ -18851,7 +18970,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>所显示的数据距上次更新的时间</translation>
     </message>
     <message>
-        <source>Merged with an already pending read: %1</source>
+        <source>Merged with a pending read: %1</source>
         <translation>已与待处理的读取合并：%1</translation>
     </message>
 </context>
@@ -19348,10 +19467,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>增加双向延迟（默认：add=20ms、jitter=0，直到运行结束）</translation>
     </message>
     <message>
-        <source>holds back all traffic, then delivers it (default: for=1s)</source>
-        <translation>暂扣所有流量，随后再送达（默认：for=1s）</translation>
-    </message>
-    <message>
         <source>delivers commands but drops the replies, then closes the connections (default: for=100ms)</source>
         <translation>送达命令但丢弃响应，然后关闭连接（默认：for=100ms）</translation>
     </message>
@@ -19386,10 +19501,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>prevent two clients from running at the same time, or survive the loss of the fencing counter</source>
         <translation>阻止两个客户端同时运行，或承受防护计数器丢失</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx; waiters also learn the remaining TTL</source>
-        <translation>与 set-nx 相同的安全性；等待者还能得知剩余 TTL</translation>
     </message>
     <message>
         <source>provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in use</source>
@@ -19590,10 +19701,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>不良用法</translation>
     </message>
     <message>
-        <source>These operations cannot be put in any order that is consistent with the server&apos;s replies:</source>
-        <translation>这些操作不存在任何与服务器响应一致的顺序：</translation>
-    </message>
-    <message>
         <source>Adapter</source>
         <translation>适配器</translation>
     </message>
@@ -19608,14 +19715,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Clients around the time of the first violation: waiting (light), holding (dark), paused (yellow), overlapping (outlined)</source>
         <translation>首次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（带边框）</translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (by default, back by twice the TTL until the run ends; override with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
-    </message>
-    <message>
-        <source>%1 of %2 sections were not checked, because the lock may already have expired when the adapter reported acquiring it. Use a longer TTL or fewer clients.</source>
-        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时租约可能已经到期。请使用更长的 TTL 或更少的客户端。</translation>
     </message>
     <message>
         <source>Every attempt succeeded, so the lock was never contended. Use more clients, fewer keys or a longer hold time.</source>
@@ -19737,11 +19836,31 @@ The lab runs virtual clients against the lock, injects the faults that you selec
             <numerusform>%1 个键</numerusform>
         </translation>
     </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>buffers all traffic, then delivers it (default: for=1s)</source>
+        <translation>缓冲所有流量，随后再送达（默认：for=1s）</translation>
+    </message>
     <message numerus="yes">
-        <source>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</source>
+        <source>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</source>
         <translation>
             <numerusform>运行已停滞：客户端等待 %n 个锁最长达 %1，此后没有任何客户端再获取到这些锁。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No ordering of these operations is consistent with the server&apos;s replies:</source>
+        <translation>以下操作的任何顺序都与服务器的响应不一致：</translation>
+    </message>
+    <message>
+        <source>%1 of %2 sections were not checked, because the lock may already have expired when the adapter reported the acquisition. Use a longer TTL or fewer clients.</source>
+        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时锁可能已经过期。请使用更长的 TTL 或更少的客户端。</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; waiters also receive the remaining TTL</source>
+        <translation>与 set-nx 相同的安全性；等待者还能获得剩余 TTL</translation>
     </message>
 </context>
 <context>
@@ -19879,10 +19998,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>服务器拒绝授予锁，但客户端仍继续执行。</translation>
     </message>
     <message>
-        <source>The client was paused until after its lease expired.</source>
-        <translation>客户端一直暂停到其租约过期之后。</translation>
-    </message>
-    <message>
         <source>The client relied on a clock that had jumped.</source>
         <translation>客户端依赖的时钟发生了跳变。</translation>
     </message>
@@ -19925,16 +20040,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>两个客户端同时处于临界区内。</translation>
     </message>
     <message>
-        <source>A lock that had no holder did not expire at the end of its lease.</source>
-        <translation>没有持有者的锁未在租约结束时过期。</translation>
-    </message>
-    <message>
         <source>Another client had deleted the lock without checking the token.</source>
         <translation>其他客户端此前未校验令牌就删除了该锁。</translation>
     </message>
     <message>
         <source>A client renewed another client&apos;s lock because it did not check the token.</source>
         <translation>某个客户端未校验令牌，续期了其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>An orphaned lock did not expire at the end of its lease.</source>
+        <translation>没有持有者的锁未在租约结束时过期。</translation>
+    </message>
+    <message>
+        <source>The client resumed from a pause after its lease had expired.</source>
+        <translation>客户端从暂停中恢复时，其租约已过期。</translation>
     </message>
 </context>
 <context>
@@ -20891,10 +21010,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>请为每次获取使用唯一令牌，并且只在获取成功后才释放锁。释放时请使用先校验令牌再删除键的脚本。</translation>
     </message>
     <message>
-        <source>Set a TTL that is longer than the work ever takes, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
-        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
-    </message>
-    <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
         <translation>%1 使用单独的 GET 和 DEL 命令释放 %2，两者间隔最长 %3。如果锁在两条命令之间过期，DEL 会删除下一个持有者的锁。</translation>
     </message>
@@ -20986,10 +21101,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>the quotation marks in the capture were converted to HTML entities or curly quotes; use the original text</source>
         <translation>捕获内容中的引号已被转换为 HTML 实体或弯引号；请使用原始文本</translation>
     </message>
-    <message>
-        <source>the capture has times of day, as a profiler displays them, instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
-        <translation>捕获内容使用的是分析器显示的时刻，而不是 Unix 时间戳；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
-    </message>
     <message numerus="yes">
         <source>%n lines were skipped because they are not MONITOR output</source>
         <translation>
@@ -21009,16 +21120,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>键长度超过 %1 字节的锁未被追踪</translation>
     </message>
     <message>
-        <source>%1 repeatedly expired after its TTL of %2 while other clients were waiting. The holders did not release the lock, so they were probably still working when the next client acquired it.</source>
-        <translation>在其他客户端等待期间，%1 多次在 %2 的 TTL 结束后过期。持有者没有释放该锁，因此下一个客户端获取锁时，原持有者可能仍在工作。</translation>
-    </message>
-    <message>
         <source>This finding assumes that each process holds one lock and waits for the other in the same thread. Confirm the finding with thread dumps.</source>
         <translation>此结论假定每个进程都在同一线程中持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
     </message>
     <message>
         <source>clients that were already blocked in BLPOP may be waiting for a lock</source>
         <translation>此前已阻塞在 BLPOP 中的客户端可能正在等待某个锁</translation>
+    </message>
+    <message>
+        <source>Set a TTL longer than the worst-case duration of the work, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
+        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>the capture has profiler-style times of day instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
+        <translation>捕获内容使用的是分析器显示的时刻，而不是 Unix 时间戳；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, so they were probably still working when the next client acquired it.</source>
+        <translation>在其他客户端等待期间，%1 多次过期（TTL：%2）。持有者没有释放该锁，因此下一个客户端获取锁时，原持有者可能仍在工作。</translation>
     </message>
 </context>
 <context>
@@ -21208,6 +21327,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Times are relative to the end of the trace.</source>
         <translation>时间相对于追踪结束的时刻。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The Locks page lists %n more problems that this trace does not show.</source>
+        <translation>
+            <numerusform>“锁”页面还列出了本次追踪未显示的 %n 个问题。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21506,10 +21631,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已保存的视图过多，请先删除一个。</translation>
     </message>
     <message>
-        <source>This name belongs to a built-in view.</source>
-        <translation>此名称属于内置视图。</translation>
-    </message>
-    <message>
         <source>Saved views</source>
         <translation>已保存的视图</translation>
     </message>
@@ -21536,6 +21657,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>&amp;Name of this view (filter, sort order and columns):</source>
         <translation>视图名称（筛选条件、排序和列）(&amp;N)：</translation>
+    </message>
+    <message>
+        <source>This name is reserved for a built-in view.</source>
+        <translation>此名称已保留给内置视图。</translation>
     </message>
 </context>
 <context>
@@ -21651,10 +21776,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有等待者：如果锁已被持有，作业会被跳过。</translation>
     </message>
     <message>
-        <source>There are no waiters: Atlantis refuses to plan the project for another pull request.</source>
-        <translation>没有等待者：Atlantis 会拒绝为其他拉取请求规划该项目。</translation>
-    </message>
-    <message>
         <source>There are no waiters: a task is skipped if its lock is held.</source>
         <translation>没有等待者：锁被持有时任务会被跳过。</translation>
     </message>
@@ -21683,14 +21804,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>在该 gem 的版本 8 中，作业阻塞在 BLMOVE 上，CLIENT LIST 不显示它们等待的键。版本 9 不保存等待者。</translation>
     </message>
     <message>
-        <source>There are no waiters: the run is queued again if its lock is held.</source>
-        <translation>没有等待者：如果锁已被持有，该次运行会重新入队。</translation>
-    </message>
-    <message>
-        <source>There are no waiters: a worker skips the training if the lock is held.</source>
-        <translation>没有等待者：如果锁已被持有，工作进程会跳过训练。</translation>
-    </message>
-    <message>
         <source>Waiting requests poll the key every 6 seconds.</source>
         <translation>等待中的请求每 6 秒轮询一次该键。</translation>
     </message>
@@ -21699,8 +21812,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有等待者：调度器会分配另一个任务。</translation>
     </message>
     <message>
-        <source>Waiters poll the key or ask the holder to run again.</source>
-        <translation>等待者轮询该键，或请求持有者再运行一次。</translation>
+        <source>There are no waiters: Atlantis rejects plans for this project from other pull requests.</source>
+        <translation>没有等待者：Atlantis 会拒绝其他拉取请求对该项目执行 plan。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: the run is requeued if its lock is held.</source>
+        <translation>没有等待者：如果锁已被持有，该次运行会重新入队。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a worker skips training if the lock is held.</source>
+        <translation>没有等待者：如果锁已被持有，工作进程会跳过训练。</translation>
+    </message>
+    <message>
+        <source>Waiters poll the key or ask the holder to rerun its task.</source>
+        <translation>等待者轮询该键，或请求持有者重新运行任务。</translation>
     </message>
 </context>
 <context>
