@@ -187,7 +187,7 @@ struct BlockingRow {
 // Translated plain text.
 [[nodiscard]] QString traceKindTitle(TraceFinding::Kind kind);
 [[nodiscard]] QString traceKindFix(TraceFinding::Kind kind);
-/// `10.0.3.7:51234 (billing-7d9f, worker-3, ioredis)`, with control characters escaped.
+/// `billing-7d9f/worker-3 (10.0.3.7:51234, ioredis)`, with control characters escaped.
 [[nodiscard]] QString tracedClientText(const TracedClient& client);
 
 } // namespace lockscope
