@@ -82,14 +82,12 @@ ScanStep MeasuredPace::next(int count, Duration roundTrip, Duration waited, Dura
 
 ScanStep MeasuredPace::staggered(ScanStep step) const
 {
-    // Two calls that the network bunches must still take less than a millisecond. Small pages also keep the comparison
-    // of neighboring ranges sensitive to a small gap.
-    constexpr int leastCount = 100;
+    // Small pages keep the comparison of neighboring ranges sensitive to a small gap.
     constexpr int mostCount = 500;
-    const int count = int(std::clamp<qint64>(400us / timePerKey(), leastCount, mostCount));
+    const int count = int(std::clamp<qint64>(800us / timePerKey(), autoCountLeast, mostCount));
     // Half of the server's time stays free. The pause of a sequential scan is shared among the calls in flight.
     const auto gap = std::chrono::ceil<Milliseconds>(2 * count * timePerKey());
-    return { count, std::clamp(std::max(gap, step.pause / 4), 1ms, longestPause) };
+    return { count, std::clamp(std::max(gap, step.pause / 4), 2ms, longestPause) };
 }
 
 } // namespace lockscope

@@ -92,8 +92,8 @@ void TestScanPace::onlyASlowLinkIsSplitIntoShortCalls()
     QVERIFY(!pace.isLinkSlow());
     const ScanStep step = pace.staggered(pace.next(1000, 32ms, 32ms, 32ms));
     QVERIFY(pace.isLinkSlow());
-    QCOMPARE(step.count, 200);
-    QCOMPARE(step.pause, 1ms);
+    QCOMPARE(step.count, 400);
+    QCOMPARE(step.pause, 2ms);
     (void)pace.next(1000, 3ms, 3ms, 3ms);
     QVERIFY(!pace.isLinkSlow());
 }
