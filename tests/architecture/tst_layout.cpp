@@ -148,7 +148,6 @@ void LayoutTest::noClassSpansFiles()
 {
     // Do not add to this list. Extract a class that owns its state instead.
     const QStringList allowed {
-        u"core: ConnectionProbe"_s,
         u"ui: ConnectionEditor"_s,
         u"ui: ForceReleaseDialog"_s,
     };
