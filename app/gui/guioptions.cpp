@@ -31,8 +31,8 @@ void addOptions(QCommandLineParser& parser)
     };
     add("uri",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Server to watch (default: $LOCKSCOPE_URI, or redis://127.0.0.1:6379/0 if it is not set). For Redlock, "
-            "specify once per master."),
+            "Server to watch (default: $LOCKSCOPE_URI if set, otherwise redis://127.0.0.1:6379/0). For Redlock, "
+            "specify this option once per master."),
         "URI");
     add("connection",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
@@ -70,18 +70,18 @@ void addOptions(QCommandLineParser& parser)
         "MODE");
     add("budget",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Maximum number of keys to verify per second (default: the last used setting). Without a limit, the rate "
-            "adapts to server load."),
+            "Maximum number of keys to verify per second (default: the last used setting). If no limit is set, the "
+            "rate adapts to server load."),
         "KEYS_PER_S");
     add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Command timeout in milliseconds."), "MS");
     add("enable-notifications",
         QT_TRANSLATE_NOOP(
-            "lockscope::GuiOptions", "Enable the keyspace notifications that Lockscope needs on the server."));
+            "lockscope::GuiOptions", "Configure the server to send the keyspace notifications that Lockscope needs."));
     add("password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
     add("password-command",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Run this command to get the password. The command is rerun if the server rejects the password."),
+            "Run this command to get the password. The command runs again if the server rejects the password."),
         "COMMAND");
     add("password-refresh",
         QT_TRANSLATE_NOOP(
@@ -92,8 +92,8 @@ void addOptions(QCommandLineParser& parser)
         "FILE");
     add("families-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf "
-            "if the variable is not set)."),
+            "File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE if set, otherwise "
+            "lockscope/families.conf)."),
         "FILE");
     add("theme", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Color theme: light, dark or system."), "THEME");
     add("screenshot",
@@ -104,10 +104,10 @@ void addOptions(QCommandLineParser& parser)
         QCoreApplication::translate("lockscope::GuiOptions", "A server, in the same format as --uri."),
         QStringLiteral("[URI...]"));
     parser.addPositionalArgument(QStringLiteral("recording"),
-        QCoreApplication::translate("lockscope::GuiOptions", "A recording to open instead of a server."),
+        QCoreApplication::translate("lockscope::GuiOptions", "Open this recording instead of connecting to a server."),
         QStringLiteral("[RECORDING]"));
     parser.addPositionalArgument(QStringLiteral("link"),
-        QCoreApplication::translate("lockscope::GuiOptions", "A link to a lock, as copied from the window."),
+        QCoreApplication::translate("lockscope::GuiOptions", "A link to a lock, copied from the Lockscope window."),
         QStringLiteral("[lockscope://...]"));
     parser.addHelpOption();
     parser.addVersionOption();
@@ -335,7 +335,7 @@ Status readWatchOptions(GuiOptions& options, const QCommandLineParser& parser)
     options.verifyRate = parser.value(QStringLiteral("budget")).toInt(&valid);
     if (!valid || options.verifyRate < 1 || options.verifyRate > largestVerifyRate)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "--budget must be from 1 to %1 keys per second")
+            QCoreApplication::translate("lockscope::GuiOptions", "--budget must be between 1 and %1 keys per second")
                 .arg(largestVerifyRate));
     return {};
 }

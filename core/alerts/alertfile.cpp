@@ -146,8 +146,8 @@ void AlertFileParser::beginSection(const QString& line)
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = form.match(line);
     if (!match.hasMatch())
-        return fault(AlertText::tr("a section header must be [rule NAME] or [hook NAME], where NAME has up to 40 "
-                                   "letters, digits, hyphens, underscores or periods"));
+        return fault(AlertText::tr("a section header must be [rule NAME] or [hook NAME], where NAME consists of up to "
+                                   "40 letters, digits, hyphens, underscores or periods"));
     const QString kind = match.captured(1).toLower();
     const QString name = match.captured(2);
     const QString section = kind + QLatin1Char(' ') + name;

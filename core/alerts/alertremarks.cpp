@@ -18,7 +18,7 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
     found.coverage = evaluatedCoverage(status);
     if (hasDroppedEvents)
         found.coverage.add({ BlindSpot::Kind::StalledConsumer,
-            AlertText::tr("some lock events were not evaluated, because too many arrived at once") });
+            AlertText::tr("some lock events were not evaluated because too many arrived at once") });
     const Result<ConnectionSpec> spec = parseConnectionUri(server.uris.value(0));
     found.lines += omissionTexts(status, spec ? spec->user : QString());
     for (const BlindSpot& spot : found.coverage.blindSpots()) {

@@ -57,7 +57,7 @@ QList<AlertRule> shippedAlertRules()
 {
     QList<AlertRule> rules;
     AlertRule gone = shippedRule("holder-gone",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL, and its holder's connection is gone"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL, and its holder has disconnected"),
         AlertCondition::HolderGone);
     gone.filterText = QStringLiteral("state:no_ttl");
     gone.filter = LockFilter::parse(gone.filterText);
@@ -70,7 +70,7 @@ QList<AlertRule> shippedAlertRules()
     lost.severity = AlertSeverity::Critical;
     rules += lost;
     AlertRule fence = shippedRule("fence-back",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a fencing token that is lower than an earlier one"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a lower fencing token than one issued earlier"),
         AlertCondition::FenceBack);
     fence.keep = 10min;
     fence.severity = AlertSeverity::Critical;
@@ -87,8 +87,7 @@ QList<AlertRule> shippedAlertRules()
     waiters.wait = 1min;
     rules += waiters;
     AlertRule held = shippedRule("held-long",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Alerts", "has been held much longer than similar locks, or much longer than its TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has been held much longer than its TTL or than similar locks"),
         AlertCondition::HeldLong);
     held.wait = 1min;
     rules += held;
@@ -107,8 +106,7 @@ QList<AlertRule> shippedAlertRules()
     polled.wait = 2min;
     rules += polled;
     AlertRule deadlock = shippedRule("deadlock",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "is part of a deadlock that a trace has found"),
-        AlertCondition::Deadlock);
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is part of a deadlock detected by a trace"), AlertCondition::Deadlock);
     deadlock.severity = AlertSeverity::Critical;
     rules += deadlock;
     return rules;

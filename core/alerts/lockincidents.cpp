@@ -16,7 +16,7 @@ constexpr qsizetype mostFences = 100'000;
 
 QString lostEvidence(LossCause cause)
 {
-    return AlertText::tr("The lock was %1. Its holder may still be working while another client acquires the lock.")
+    return AlertText::tr("The lock was %1. Another client may acquire it while the original holder is still working.")
         .arg(lossText(cause));
 }
 
@@ -24,7 +24,7 @@ QString expiryEvidence(const ExpiryStreaks::Streak& streak, FamilyId family)
 {
     QString why = AlertText::tr("Similar locks were released before they expired.");
     if (streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
-        why = AlertText::tr("The key looks like a %1 lock, which its holder is expected to release.")
+        why = AlertText::tr("The key looks like a %1 lock, so its holder is expected to release it explicitly.")
                   .arg(FamilyRegistry::instance().name(family));
     else if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
         why = AlertText::tr("The holder then acquired the lock again with the same token.");
@@ -32,7 +32,7 @@ QString expiryEvidence(const ExpiryStreaks::Streak& streak, FamilyId family)
         why = AlertText::tr("Another client acquired the lock immediately.");
     return AlertText::tr("The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was "
                          "still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that "
-                         "is meant to expire, add a filter to this rule to exclude the key.")
+                         "is meant to expire, exclude it with a filter in this rule.")
         .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 

@@ -59,8 +59,8 @@ constexpr ConditionWords conditionWords[] = {
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 /// For AlertCondition::Polled, once a trace has confirmed the waiters.
 constexpr ConditionWords confirmedWaiterWords { QT_TRANSLATE_NOOP("lockscope::Alerts",
-                                                    "clients are waiting for %1, and its holder does not change"),
-    QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are waiting for %1 locks whose holders do not change") };
+                                                    "clients are waiting for %1, and its holder has not changed"),
+    QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are waiting for %1 locks whose holders have not changed") };
 
 /// Whether the same observations fit a stuck holder and a busy one.
 bool needsTrace(AlertCondition condition)
@@ -234,7 +234,7 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
     if (const std::optional<SuspicionKind> kind = suspicionOf(m_rules[finding.rule].condition))
         text = suspicionEvidence(record, *kind, m_moment.now);
     if (text.isEmpty() && finding.endedHoldMs)
-        text = AlertText::tr("The hold has ended.");
+        text = AlertText::tr("The holder no longer has the lock.");
     else if (text.isEmpty())
         text = AlertText::tr("Held for %1.")
                    .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now))

@@ -21,7 +21,7 @@ QString whyLocksAreHidden(const WatchStatus& status)
 {
     // Without the number of keys, which would change the alert every time a key comes or goes.
     if (status.unreadable > 0)
-        return AlertText::tr("the Redis user is not allowed to read keys that may be locks");
+        return AlertText::tr("the Redis user lacks permission to read some keys that may be locks");
     const Coverage coverage = evaluatedCoverage(status);
     return coverage.isComplete() ? QString() : coverage.blindSpots().constFirst().message;
 }
@@ -87,7 +87,7 @@ Notice VisibilityAlerts::outageNotice(const Watch& watch, const AlertMoment& mom
         notice.cause
             = (isPartial ? AlertText::tr("Some locks are not visible: %1") : AlertText::tr("Lock state is unknown: %1"))
                   .arg(blindness->why);
-    notice.evidence = AlertText::tr("Alerting is paused for unreachable locks.");
+    notice.evidence = AlertText::tr("Alerting is paused for locks that cannot be read.");
     notice.look = SuggestedCommand("doctor").text(m_setting.target.orNode(watch.status.nodeName(0)));
     return notice;
 }
@@ -115,7 +115,7 @@ Notice VisibilityAlerts::hiddenNotice(const Watch& watch, const AlertMoment& mom
     notice.state = NoticeState::CannotTell;
     notice.sinceMs = notice.changedMs = m_hidden->sinceMs;
     notice.cause = AlertText::tr("Some locks are not visible: %1").arg(m_hidden->why);
-    notice.evidence = AlertText::tr("No alert can fire for a lock that Lockscope cannot read.");
+    notice.evidence = AlertText::tr("Alerts cannot fire for locks that Lockscope cannot read.");
     return notice;
 }
 

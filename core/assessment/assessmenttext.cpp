@@ -46,7 +46,7 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
 {
     const LockDoubts* doubts = record.extras->doubts.get();
     if (record.state == LockState::Stale)
-        return AssessmentText::tr("Unknown: the server has not confirmed this lock.");
+        return AssessmentText::tr("Unknown: this lock's state could not be confirmed with the server.");
     if (verdict.lastSign != unknownTime)
         return AssessmentText::tr("Unknown: the holder was last active %1 ago.").arg(evidenceAgeText(verdict.quietFor));
     if (doubts && doubts->link == HolderLink::Connected) {
@@ -158,7 +158,8 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
 QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyTime now)
 {
     if (verdict.waiters < 0 && verdict.isContended)
-        return AssessmentText::tr("Probably: other clients keep accessing the key, but the lock has not changed.");
+        return AssessmentText::tr(
+            "Clients are probably waiting: they keep accessing the key, but the lock has not changed.");
     if (verdict.waiters <= 0)
         return verdict.waiters < 0 ? QString() : AssessmentText::tr("No waiters detected.");
     const HoldEvidence* evidence = record.extras->evidence.get();
@@ -212,17 +213,18 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
         return texts;
     if (verdict.isAgeInferred && verdict.problem) {
         texts += AssessmentText::tr(
-            "The lock's age is estimated by assuming that the holder requested the same TTL as the other clients (%1).")
+            "The lock's age is an estimate that assumes the holder requested the same TTL as the other clients (%1).")
                      .arg(durationText(evidence->lease));
     }
     if (evidence->isExtendedByOthers)
         texts += AssessmentText::tr(
-            "Clients that fail to acquire the lock appear to be extending its TTL, so the lock will not expire.");
+            "Failed attempts to acquire the lock appear to extend its TTL, so the lock will not expire.");
     if (verdict.waiters > 0 && evidence->doWaitersOnlyRead)
-        texts += AssessmentText::tr("The waiters only check the key. None of them tried to acquire the lock.");
+        texts += AssessmentText::tr("The waiters only read the key. None of them tried to acquire the lock.");
     if (evidence->holders.size() == 1 && !evidence->holders.first().isConnected.value_or(true)
         && verdict.liveness != Liveness::Gone && verdict.liveness != Liveness::Alive)
-        texts += AssessmentText::tr("The holder's connection has closed, but the holder may be using another one.");
+        texts += AssessmentText::tr(
+            "The holder's connection has closed, but the holder may be using a different connection.");
     if (evidence->isTraced() && now - evidence->tracedUntil > currentTrace) {
         texts += AssessmentText::tr("The last trace of this lock ended %1 ago.")
                      .arg(evidenceAgo(evidence->tracedUntil, now));

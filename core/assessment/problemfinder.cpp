@@ -229,7 +229,8 @@ Coverage traceCoverageOf(const TraceReport* trace)
 {
     if (!trace || trace->stop == TraceStop::MonitorRefused) {
         return Coverage({ BlindSpot::Kind::TraceNotRun,
-            FinderText::tr("MONITOR did not run, so deadlocks and some waiters and holders are not visible") });
+            FinderText::tr(
+                "MONITOR was not used, so deadlocks cannot be detected and some waiters and holders may be missed") });
     }
     return trace->coverage;
 }

@@ -80,9 +80,9 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
             commandForFirstKey("diagnose", problem, target) });
     }
     if (problem.verdict.liveness == Liveness::Alive) {
-        steps.append(
-            { ProblemText::tr("Inspect or restart the holder's process. A release would let a second worker in."),
-                {} });
+        steps.append({ ProblemText::tr("Inspect or restart the holder's process. Releasing the lock would let a second "
+                                       "worker run concurrently."),
+            {} });
         return steps;
     }
     return steps
@@ -108,7 +108,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     const QString name = holderName(*lock);
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
-        return name.isEmpty() ? ProblemText::tr("One process, known only by its tokens. %1").arg(liveness)
+        return name.isEmpty() ? ProblemText::tr("A single process, identified only by its tokens. %1").arg(liveness)
                               : ProblemText::tr("A single process: %1. %2").arg(name, liveness);
     }
     if (!name.isEmpty())
@@ -226,7 +226,7 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
     switch (problem.kind) {
     case ProblemKind::Deadlock:
         return releaseSteps(problem,
-                   ProblemText::tr("Restart one of these clients, or release one of the locks to break the cycle."),
+                   ProblemText::tr("To break the cycle, restart one of these clients or release one of the locks."),
                    target, size)
             + QList<NextStep> { { ProblemText::tr("To prevent deadlocks, always acquire locks in the same order."),
                 {} } };

@@ -28,28 +28,27 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "this server is one node of a cluster and stores only some of the locks"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "only this node's locks are shown"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "if this is a forwarded port, use --kube or ssh=HOST, which reach every node. Otherwise, connect to the "
-            "whole cluster: %2") },
+            "if this is a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole "
+            "cluster: %2") },
     { "key_elsewhere",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or "
-            "ssh=HOST instead, which reach every node") },
+            "ssh=HOST instead to reach every node") },
     { "replica_without_data",
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "this replica has not synchronized yet, so held locks may be missing"),
+            "lockscope::Diagnosis", "this replica has not synchronized yet, so some locks may be missing from it"),
         nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to its master, %2") },
     { "replica_cut_off",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "this replica is disconnected from its master, so it shows stale locks and does not show new ones"),
+            "this replica is disconnected from its master, so it shows stale locks and is missing new ones"),
         nullptr,
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that the master (%2) is running, and connect to it") },
     { "several_servers",
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "connections to this address reach different servers, each with its own locks"),
+            "lockscope::Diagnosis", "this address routes connections to different servers, each with its own locks"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
@@ -58,8 +57,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "holders may still be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "check whether those holders are still running, because work may be duplicated. Run the doctor command to "
-            "check the server's persistence settings") },
+            "check whether the original holders are still running, because work may be duplicated. Run the doctor "
+            "command to check the server's persistence settings") },
     { "read_only_replica",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is a replica: locks are acquired and released on its master"),
@@ -103,15 +102,15 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this replica is disconnected from its master and does not serve stale data"),
         nullptr,
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
-    { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the cluster does not serve this key's slot"), nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that the master (%2) is running, and connect to it") },
+    { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "no node in the cluster serves this key's slot"),
+        nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bring the failed nodes back online. To list them, run this command"),
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying only adds load. Use an existing connection to disconnect unused clients or raise the client "
-            "limit"),
+            "retrying only adds load. From a connection that is already open, disconnect idle clients or raise the "
+            "client limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -120,11 +119,11 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "set a password on the server, or connect through SSH with ssh=HOST in the URI") },
     { "tls_wanted", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this port requires TLS"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "use rediss:// instead of redis://") },
-    { "closed_at_once", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection was closed before the first reply"),
+    { "closed_at_once",
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection was closed before the first reply was received"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend "
-            "server") },
+            "the port may require TLS (try rediss://), or it may belong to a load balancer with no backends") },
     { "told_out_of_reach",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "the servers announced an address that is unreachable from this machine"),
@@ -134,8 +133,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "configure the servers to "
             "announce a reachable address (cluster-announce-ip, replica-announce-ip)") },
     { "password_rejected",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "the server rejected the password that the password command returned"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server rejected the password returned by the password command"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "check that the username is correct and that the command prints a valid password") },
@@ -152,7 +150,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         nullptr, nullptr },
     { "file_in_use", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file is in use"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file can still be read"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "to write to it, stop the other program first") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "to write to the file, first stop the program that is using it") },
 } };
 
 QString diagnosisText(const char* text)
@@ -215,7 +213,7 @@ constexpr Loss losses[] = {
     { " EVAL EVALSHA SCRIPT LOAD ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to "
+            "renewing locks requires scripts, as does releasing most types of lock. Bypass the proxy and connect to "
             "the server directly") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),
@@ -248,7 +246,7 @@ QString addressThatHelps(const Error& error, Trouble trouble)
         return QStringLiteral("redis-cluster://") + place;
     if (trouble == Trouble::Sentinel)
         return QStringLiteral("redis-sentinel://%1/?master=NAME").arg(place);
-    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "whose address is shown by INFO replication"));
+    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "see INFO replication for its address"));
 }
 
 } // namespace

@@ -119,7 +119,8 @@ QString windowHintOfKind(ErrorKind kind)
     case ErrorKind::NotSupported:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version does not support the operation"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for the lock, or contact the holder"));
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for the lock to be released, or contact the holder"));
     default:
         return {};
     }
@@ -136,8 +137,8 @@ QString kubeHintOfKind(ErrorKind kind)
 {
     if (kind == ErrorKind::Connect)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check that kubectl reaches the cluster and that Redis runs at this address. Write a service as svc/NAME, "
-            "and give another address or port in a URI"));
+            "check that kubectl can reach the cluster and that Redis is running at this address. Specify a service as "
+            "svc/NAME. To use a different address or port, specify it in a URI"));
     if (kind == ErrorKind::Timeout)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "if kubectl is waiting for a login, run kubectl get pods in a terminal first. Otherwise, the server may be "
@@ -169,7 +170,7 @@ QString hintOfKind(ErrorKind kind)
             "instead of rediss://"));
     case ErrorKind::Ssh:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and "
+            "check that ssh can connect to the host without prompting (check the SSH agent, your key and "
             "known_hosts)"));
     case ErrorKind::Kube:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
@@ -190,7 +191,7 @@ QString hintOfKind(ErrorKind kind)
             "lockscope::ErrorText", "nothing was changed; try again when the connection is restored"));
     case ErrorKind::Protocol:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check that the host and port belong to a Redis server"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check that the host and port point to a Redis server"));
     case ErrorKind::Server:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the key and the server's state"));
     case ErrorKind::ReadOnly:
@@ -219,9 +220,10 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the lock may have expired or been released; also check the key name and the database"));
+            "the lock may have expired or been released; also check that the key name and the database are correct"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait longer with --wait, or contact the holder"));
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "use --wait to wait longer, or contact the holder"));
     case ErrorKind::Expired:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "another client may now hold the lock; use a longer TTL, or renew earlier"));
@@ -230,7 +232,7 @@ QString hintOfKind(ErrorKind kind)
             "lockscope::ErrorText", "bring the failed masters back online; a majority must be reachable"));
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the command was not retried, but it may have run; check the lock before you continue"));
+            "the command may have run and was not retried; check the lock before you continue"));
     case ErrorKind::Cancelled:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "run the command again if needed"));
     case ErrorKind::Storage:
@@ -269,8 +271,8 @@ QString errorHint(const Error& error)
     // Also the result of an address list without a scheme, which is read as a cluster.
     if (error.detail.contains(QLatin1StringView("cluster support disabled")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with "
-            "redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master"));
+            "this server is not part of a cluster. For a single master, use redis://HOST:PORT. For Sentinel, use "
+            "redis-sentinel://HOST,HOST?master=NAME. For Redlock, specify one URI per master"));
     const Diagnosis diagnosis = diagnose(error);
     const QString kubeHint = error.endpoint.contains(u" via kube:") ? kubeHintOfKind(error.kind) : QString();
     if (diagnosis.next.isEmpty())

@@ -102,7 +102,7 @@ void AccessProbe::showCapabilities()
 {
     m_log.begin(StepKind::Capabilities);
     if (!m_facts.configReadable)
-        m_log.end(FactState::Warned, ConnectionText::tr("the server's configuration is not readable"),
+        m_log.end(FactState::Warned, ConnectionText::tr("the server's configuration cannot be read"),
             ConnectionText::tr("Changes are detected by client tracking or polling instead."));
     else if (!m_facts.notifyFlags.contains('K') && !m_facts.notifyFlags.contains('E'))
         m_log.end(FactState::Warned, ConnectionText::tr("keyspace notifications are off"),

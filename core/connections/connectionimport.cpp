@@ -189,8 +189,8 @@ void ImportedEntryReader::readTls()
         m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope will "
                                                  "verify the certificate unless you turn verification off."));
     if (!m_textsOfFiles.isEmpty())
-        m_result.notes.append(ConnectionText::tr("The export contains these embedded items: %1. Save each one to a "
-                                                 "file, and select the file in the connection settings.")
+        m_result.notes.append(ConnectionText::tr("The exported file has these items embedded in it: %1. Save each item "
+                                                 "to its own file, and select that file in the connection settings.")
                                   .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
@@ -273,10 +273,10 @@ void ImportedEntryReader::check()
     // A host like `x@y` would be read as another host, with a user.
     if (checked && *checked != m_spec)
         checked = fail(ErrorKind::Usage,
-            ConnectionText::tr("a field has unexpected content, such as a username in the host field"));
+            ConnectionText::tr("a field contains an unexpected value, such as a username in the host field"));
     if (!m_isAddressClear)
         checked = fail(ErrorKind::Usage,
-            ConnectionText::tr("the server address is ambiguous (%1); fix it in the export")
+            ConnectionText::tr("the server address is ambiguous (%1); fix it in the exported file")
                 .arg(m_fields.unclear().join(QStringLiteral(", "))));
     m_result.isUsable = checked.has_value();
     if (checked)

@@ -70,7 +70,7 @@ Result<Secret> passwordInSecret(const QByteArray& json, const QString& reference
         password.chop(password.endsWith("\r\n") ? 2 : 1);
     if (password.isEmpty())
         return fail(ErrorKind::Kube,
-            ConnectionText::tr("no password was found in the Secret %1. Use NAME:KEY with one of these keys: %2")
+            ConnectionText::tr("no password was found in Secret %1. Use NAME:KEY with one of these keys: %2")
                 .arg(reference, displayText(keys.join(u", ").toUtf8(), 300)));
     return Secret(password);
 }

@@ -127,7 +127,7 @@ void MemberProbe::showNodes(ReplyView reply, const Endpoint& asked)
     const ClusterShape shape = shapeOf(reply, asked);
     const int missing = clusterSlotCount - shape.servedSlots;
     if (shape.masters.isEmpty()) {
-        m_log.end(GroupState::Failed, ConnectionText::tr("no node has any slots assigned"),
+        m_log.end(GroupState::Failed, ConnectionText::tr("no slots are assigned to any node"),
             ConnectionText::tr("The node does not belong to a cluster. Run CLUSTER NODES in redis-cli for details."));
         finish(false);
         return;

@@ -52,7 +52,7 @@ public:
         if (line.endsWith('\r'))
             line.chop(1);
         if (line.isEmpty())
-            return noPassword(m_name, ConnectionText::tr("no password was printed"));
+            return noPassword(m_name, ConnectionText::tr("the output contained no password"));
         return Secret(line);
     }
 
@@ -110,7 +110,7 @@ Result<Milliseconds> parsePasswordRefresh(const QString& text)
         = text == QLatin1StringView("off") ? std::optional(0ms) : typedDuration(text, 1s);
     if (!interval || (*interval != 0ms && (*interval < 1s || *interval > 24h)))
         return fail(
-            ErrorKind::Usage, ConnectionText::tr("the password refresh interval must be between 1s and 24h, or off"));
+            ErrorKind::Usage, ConnectionText::tr("the password refresh interval must be off or between 1s and 24h"));
     return *interval;
 }
 

@@ -42,8 +42,9 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
         return ConnectionText::tr("%1 must be able to connect without prompting. Add your key to the SSH agent "
                                   "(ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.")
             .arg(sshCommand(spec));
-    return ConnectionText::tr("Run %1 in a terminal. If that works, the SSH host cannot reach the Redis server. Check "
-                              "that the server address is reachable from the SSH host and that sshd allows forwarding.")
+    return ConnectionText::tr(
+        "Run %1 in a terminal. If it succeeds, the problem is between the SSH host and the Redis server. Check that "
+        "the server address is reachable from the SSH host and that sshd allows forwarding.")
         .arg(sshCommand(spec));
 }
 
@@ -88,7 +89,7 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
     if (spec.user.isEmpty())
         return ConnectionText::tr(
             "Wrong password for user 'default'. If the password belongs to another user, enter that username too.");
-    return ConnectionText::tr("The user %1 does not exist, is disabled, or has a different password. An administrator "
+    return ConnectionText::tr("The user %1 does not exist or is disabled, or the password is wrong. An administrator "
                               "can check with ACL GETUSER %1.")
         .arg(displayText(spec.user.toUtf8(), longestWord));
 }
@@ -96,7 +97,8 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
 QString databaseAdvice(const Error& error, const ConnectionSpec& spec)
 {
     if (error.detail.contains(QLatin1StringView("cluster mode")) && spec.memberOf == Topology::Cluster)
-        return ConnectionText::tr("This cluster supports only database 0. Valkey 9 clusters can have more databases.");
+        return ConnectionText::tr(
+            "This cluster supports only database 0. Valkey 9 clusters can have multiple databases.");
     if (error.detail.contains(QLatin1StringView("cluster mode")))
         return ConnectionText::tr("This server is a cluster node. Select Cluster as the connection type.");
     if (error.detail.contains(QLatin1StringView("out of range")))
@@ -113,8 +115,8 @@ QString connectAdvice(const Error& error, const ConnectionSpec& spec, ProbePart 
                                   "and write access to the socket.");
     if (part == ProbePart::SentinelMaster || part == ProbePart::ClusterMaster)
         return ConnectionText::tr(
-            "The servers direct clients to this address, so it must be reachable from this machine. If the address is "
-            "internal, connect through SSH or configure the servers to announce a different address.");
+            "The servers redirect clients to this address, so it must be reachable from this machine. If the address "
+            "is internal, connect through SSH or configure the servers to announce a different address.");
     if (error.kind == ErrorKind::Timeout)
         return ConnectionText::tr("The server did not reply. Check that the address is correct and that no firewall is "
                                   "dropping the connection.");
@@ -147,14 +149,14 @@ QString standInAdvice(ProbePart part)
 {
     switch (part) {
     case ProbePart::QuorumMaster:
-        return ConnectionText::tr("A majority of the masters must be reachable to acquire a lock.");
+        return ConnectionText::tr("A majority of the masters must be reachable before a lock can be acquired.");
     case ProbePart::Sentinel:
         return ConnectionText::tr("Another Sentinel can be used instead.");
     case ProbePart::ClusterNode:
         return ConnectionText::tr("Lockscope can get the cluster layout from other nodes. If this node was removed "
                                   "permanently, delete its address from the list.");
     case ProbePart::ClusterMaster:
-        return ConnectionText::tr("Locks in this node's slots are not visible until the node is reachable.");
+        return ConnectionText::tr("Locks in this node's slots are not visible while the node is unreachable.");
     case ProbePart::Only:
     case ProbePart::SentinelMaster:
         break;

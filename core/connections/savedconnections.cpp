@@ -511,7 +511,7 @@ Result<SavedConnections> parseSavedConnections(const QByteArray& text)
         return fail(
             ErrorKind::NotSupported, ConnectionText::tr("the file was written by a newer version of Lockscope"));
     if (version < 1 || !root.value(QLatin1StringView("connections")).isArray())
-        return fail(ErrorKind::Unreadable, ConnectionText::tr("the file is not a list of connections"));
+        return fail(ErrorKind::Unreadable, ConnectionText::tr("the file does not contain a list of connections"));
     SavedConnections book;
     book.root = root;
     book.root.remove(QLatin1StringView("connections"));

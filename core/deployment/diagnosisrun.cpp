@@ -59,8 +59,8 @@ void DiagnosisRun::noteExpiries(const LockDelta& delta)
         TraceFinding finding;
         finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
         finding.evidence = QCoreApplication::translate("lockscope::Assessment",
-            "The lock expired several times in a row without being released. A rate-limit key that is meant to expire "
-            "behaves the same way.");
+            "The lock expired several times in a row without being released. This is normal if the key is a rate "
+            "limiter.");
         finding.fix = traceKindFix(finding.kind);
         Problem& problem = m_shortLease.emplace();
         problem.kind = ProblemKind::LeaseTooShort;
@@ -128,7 +128,8 @@ ProblemReport DiagnosisRun::diagnosis() const
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate("lockscope::Assessment",
-                "Clients waited for a lock that was never released, but the observation was too short to judge it") });
+                "Clients waited for a lock that was never released, but the observation was too short to tell whether "
+                "the lock is stuck") });
     }
     if (m_key)
         std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });

@@ -90,7 +90,7 @@ bool isLiveRecording(const QString& resolved)
 QString refusalOfOutput(const QString& resolved, const QStringList& inputs, OutputUse use)
 {
     if (isAuditFile(resolved))
-        return OutputGuardText::tr("%1 belongs to an audit log or another database. Choose another file");
+        return OutputGuardText::tr("%1 is part of an audit log or another database. Choose another file");
     if (isConfigurationFile(resolved))
         return OutputGuardText::tr("%1 is a Lockscope configuration file. Choose another file");
     const bool isStored = isInRecordingsFolder(resolved);
@@ -99,7 +99,7 @@ QString refusalOfOutput(const QString& resolved, const QStringList& inputs, Outp
     if (use == OutputUse::Replace && isLiveRecording(resolved))
         return OutputGuardText::tr("%1 is in use by an active recording. Choose another file");
     if (use == OutputUse::Replace && isStored && QFileInfo::exists(resolved))
-        return OutputGuardText::tr("%1 is a connection's recording file. Choose another file");
+        return OutputGuardText::tr("%1 is the recording file for a connection. Choose another file");
     if (QFileInfo(resolved).isFile() && isOneOfFiles(resolved, inputs))
         return OutputGuardText::tr("%1 is also an input file for this operation. Choose another file");
     return {};

@@ -125,8 +125,8 @@ void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
     if (!preflight->isLoadUnknown || m_request.force)
         return writeIntent();
     const QString detail
-        = tr("MONITOR was not started because INFO could not be used to check the server's load. A trace requires the "
-             "ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.");
+        = tr("MONITOR was not started because Lockscope could not check the server's load with INFO. A trace requires "
+             "the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.");
     fallBack(makeError(ErrorKind::Permission, detail), detail);
 }
 
@@ -240,8 +240,8 @@ void TraceRun::fallBack(const Error& refusal, const QString& detail)
     m_stop = TraceStop::MonitorRefused;
     m_stopDetail = detail;
     m_refusal = refusal;
-    m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST. It cannot show locking "
-                  "bugs or waiters that poll.");
+    m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST. The report cannot show "
+                  "locking bugs or polling waiters.");
     m_deadline.start(2 * m_setting.timeout);
     const std::function<void()> inspected = afterAllNodes([this] { conclude(); });
     for (const Node& node : m_nodes) {
@@ -266,8 +266,8 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail = tr("The trace was stopped because Lockscope was being suspended. Otherwise, the server would "
-                          "have kept buffering MONITOR output.");
+        m_stopDetail = tr("The trace was stopped because Lockscope was being suspended. This prevents the server from "
+                          "buffering MONITOR output in the meantime.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
         m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.
@@ -314,7 +314,7 @@ TraceReport TraceRun::report(bool isFinal)
         report.setStop(m_stop, m_stopDetail);
     missing.removeDuplicates();
     if (!missing.isEmpty())
-        report.notes += tr("This report is limited because the following ACL permissions are missing: %1")
+        report.notes += tr("This report is incomplete because the following ACL permissions are missing: %1")
                             .arg(missing.join(u' '));
     return report;
 }

@@ -33,7 +33,7 @@ Coverage seedCoverageOf(const WatchStatus& status, bool isScanContinuing)
             = spot.kind == Kind::ScanUnfinished || spot.kind == Kind::Gap || spot.kind == Kind::UnreachableNode;
         if (isUnfinished && !isScanContinuing) {
             coverage.add({ Kind::ScanUnfinished,
-                TraceServiceText::tr("the scan did not finish, so locks that no client accessed may be missing") });
+                TraceServiceText::tr("the scan did not finish, so idle locks may be missing from the report") });
         } else if (!isUnfinished && spot.kind != Kind::Replica) {
             coverage.add(spot);
         }

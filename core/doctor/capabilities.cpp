@@ -133,7 +133,8 @@ QString nextEar(const CapabilityVerdict& tracking)
 {
     return tracking.state == CapabilityState::Available
         ? DoctorText::tr("changes are detected with CLIENT TRACKING, so releases and expirations are inferred")
-        : DoctorText::tr("if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks");
+        : DoctorText::tr(
+            "if CLIENT TRACKING is also denied, Lockscope falls back to polling and may miss short-lived locks");
 }
 
 void addListening(Capabilities& list, const NodeAnswers& node)
@@ -143,8 +144,8 @@ void addListening(Capabilities& list, const NodeAnswers& node)
     const CapabilityVerdict configSet
         = configGet.state == CapabilityState::Missing ? configGet : judged(node, configSetCommand());
     list.add("config_get", QStringLiteral("CONFIG GET"), configGet,
-        DoctorText::tr("Lockscope cannot tell whether notifications are enabled until an event arrives, and doctor "
-                       "runs fewer checks; %1")
+        DoctorText::tr("Lockscope cannot tell whether notifications are enabled until an event arrives. In addition, "
+                       "the doctor command runs fewer checks; %1")
             .arg(nextEar(tracking)),
         true);
     list.add(
@@ -152,7 +153,7 @@ void addListening(Capabilities& list, const NodeAnswers& node)
     const CapabilityVerdict notifications = notificationsOf(node);
     list.add("notifications", DoctorText::tr("keyspace notifications"), notifications, nextEar(tracking));
     list.add("tracking", QStringLiteral("CLIENT TRACKING"), tracking,
-        DoctorText::tr("without notifications, Lockscope polls and may miss short-lived locks"),
+        DoctorText::tr("without notifications, Lockscope falls back to polling and may miss short-lived locks"),
         notifications.state != CapabilityState::Available);
 }
 
@@ -166,11 +167,12 @@ void addReading(Capabilities& list, const NodeAnswers& node)
         node.clock ? CapabilityVerdict { CapabilityState::Available, {} }
                    : CapabilityVerdict { node.clockRefusal ? CapabilityState::Missing : CapabilityState::Unknown,
                        node.clockRefusal ? refusalText(*node.clockRefusal) : QString() },
-        DoctorText::tr("the server's clock is assumed to match this machine's, so absolute deadlines may be wrong"));
+        DoctorText::tr(
+            "the server's clock is assumed to match the local clock, so absolute expiry times may be wrong"));
     list.add("client_list", QStringLiteral("CLIENT LIST"), tried(node, clientListCommand()),
         DoctorText::tr("Lockscope cannot check whether a holder is still connected"), true);
     list.add("script_exists", QStringLiteral("SCRIPT EXISTS"), tried(node, fingerprintCommand(*node.scope().registry)),
-        DoctorText::tr("lock libraries are recognized by their keys only"));
+        DoctorText::tr("lock libraries can be identified only by their keys"));
     list.add("slowlog", QStringLiteral("SLOWLOG"), tried(node, { "SLOWLOG", "LEN" }),
         DoctorText::tr("slow scripts cannot be detected"));
     if (node.isCluster())
@@ -189,9 +191,9 @@ void addActing(Capabilities& list, const NodeAnswers& node)
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
         DoctorText::tr(
-            "waiters cannot be notified, so locks from libraries that use Pub/Sub cannot be force-released"));
+            "waiters cannot be notified, so you cannot force-release locks created by libraries that use Pub/Sub"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
-        DoctorText::tr("the audit log cannot save the deleted value, so a force-release cannot be undone"));
+        DoctorText::tr("the deleted value cannot be saved in the audit log, so a force-release cannot be undone"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),
         DoctorText::tr("force-released locks cannot be restored"));
     list.add("acl", QStringLiteral("ACL WHOAMI"), tried(node, whoAmICommand()),

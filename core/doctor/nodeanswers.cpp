@@ -57,7 +57,7 @@ Result<KeptReply> keepReply(ReplyView reply)
     KeptReply kept;
     Room room;
     if (!keepInto(kept, reply, room))
-        return fail(ErrorKind::Protocol, DoctorText::tr("a reply larger than %1 kB").arg(mostBytes / 1024));
+        return fail(ErrorKind::Protocol, DoctorText::tr("the reply is larger than %1 kB").arg(mostBytes / 1024));
     return kept;
 }
 

@@ -212,7 +212,7 @@ Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
         if (index == mostFamilies)
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate("lockscope::FamilyFile",
-                    "too many different family names have been declared since Lockscope started; restart Lockscope"));
+                    "too many different family names have been declared since startup; restart Lockscope"));
         if (place == families.end())
             families.push_back(family);
         else

@@ -323,7 +323,7 @@ void ReportMaker::addNotes(StressReport& report) const
                                 .arg(report.linearizability.operations));
     if (report.linearizability.kind == LinearizabilityVerdict::Kind::Undecided)
         report.notes.append(
-            StressText::tr("The linearizability check was inconclusive: too many operations were concurrent."));
+            StressText::tr("The linearizability check was inconclusive: there were too many concurrent operations."));
     const auto behind = qint64(report.counters.planned) - qint64(report.wait.count());
     if (m_plan.config.rate > 0 && behind > qint64(report.counters.planned) / 100)
         report.notes.append(StressText::tr("%1 of %2 scheduled critical sections never acquired their lock. The rate "

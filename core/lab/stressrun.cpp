@@ -99,7 +99,7 @@ Status checkFire(const StressConfig& config, const FaultSpec& fault)
         || std::any_of(config.faults.begin(), config.faults.end(), brings))
         return {};
     return fail(ErrorKind::Usage,
-        StressText::tr("%1 requires the proxy to be enabled before the run starts").arg(QString::fromUtf8(fault.name)));
+        StressText::tr("%1 requires the proxy; enable it before starting the run").arg(QString::fromUtf8(fault.name)));
 }
 
 Status StressRun::fireFault(const FaultSpec& fault)

@@ -127,7 +127,7 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
-    return SuspicionText::tr("Held for %1. The p99 hold time for %3 is %4 (holds observed: %2).")
+    return SuspicionText::tr("Held for %1. The p99 hold time for %3 is %4 (sample size: %2).")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
@@ -137,7 +137,7 @@ QString linkText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
     QString result
-        = SuspicionText::tr("The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.")
+        = SuspicionText::tr("The token refers to connection %1 (%2), which is now gone. It was last seen %3 ago.")
               .arg(displayText(doubts.identity, identityCharacters), displayText(doubts.address, identityCharacters),
                   ago(doubts.lastConnected, now));
     if (isRenewedSince(record, doubts.goneSince))

@@ -104,7 +104,7 @@ QString takeoverText(const RecordedTakeover& takeover)
 QString filterText(const RecordedFilter& filter)
 {
     if (filter.isOfHolders)
-        return RecordingText::tr("other holds are not shown because this export contains only selected holders");
+        return RecordingText::tr("other holders are not shown because this export contains only the selected holders");
     const LockSelection& selection = filter.selection;
     QStringList parts;
     if (selection.key)
@@ -143,7 +143,7 @@ QString recordedDatabasesText(const QList<qint32>& databases)
     QStringList numbers;
     for (const qint32 database : databases)
         numbers += QString::number(database);
-    return RecordingText::tr("recorded databases: %1; locks in other databases are unknown")
+    return RecordingText::tr("recorded databases: %1; locks in other databases were not recorded")
         .arg(numbers.join(QStringLiteral(", ")));
 }
 
@@ -158,7 +158,7 @@ QString gapText(const RecordedGap& gap)
     case GapReason::Storage:
         return RecordingText::tr("unknown: the recording could not be written %1").arg(when);
     case GapReason::TooMany:
-        return RecordingText::tr("short holds may be missing: the event buffer overflowed %1").arg(when);
+        return RecordingText::tr("briefly held locks may not be listed: the event buffer overflowed %1").arg(when);
     case GapReason::Damaged:
         break;
     }

@@ -21,15 +21,15 @@ Coverage limitsOf(const LockHistory& history)
         coverage.add({ BlindSpot::Kind::NotRecorded, filterText(filter) });
     if (history.wasPolled)
         coverage.add({ BlindSpot::Kind::Gap,
-            RecordingText::tr(
-                "short holds may be missing: the server sent no change notifications, so the recorder used polling") });
+            RecordingText::tr("briefly held locks may not be listed: the server sent no change notifications, so the "
+                              "recorder used polling") });
     if (history.unreadableKeys > 0)
         coverage.add({ BlindSpot::Kind::UnreadableKeys,
-            RecordingText::tr("locks may be missing: the recorder lacked permission to read some keys: %1")
+            RecordingText::tr("some locks may not be listed: the recorder lacked permission to read some keys: %1")
                 .arg(history.unreadableKeys) });
     if (history.unreadHolds > 0)
         coverage.add({ BlindSpot::Kind::NotChecked,
-            RecordingText::tr("holds that ended before their holder could be identified: at least %1")
+            RecordingText::tr("times a lock disappeared before its holder could be identified: at least %1")
                 .arg(history.unreadHolds),
             false });
     for (const BlindSpot& spot : history.serverSpots)
@@ -54,7 +54,8 @@ Coverage coverageOf(const LockHistory& history, const HistoryQuery& query)
         coverage.add({ BlindSpot::Kind::NotRecorded, RecordingText::tr("nothing was recorded at that time") });
     else if (!history.wasScanned && coverage.isComplete())
         coverage.add({ BlindSpot::Kind::ScanUnfinished,
-            RecordingText::tr("locks may be missing: the recorder had not read all keys at that time") });
+            RecordingText::tr(
+                "some locks may not be listed: the recorder had not finished reading all keys at that time") });
     if (query.database && !history.databases.isEmpty() && !history.databases.contains(*query.database))
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut, recordedDatabasesText(history.databases) });
     if (query.key && query.key->size() > EntryWriter::mostKeyBytes)

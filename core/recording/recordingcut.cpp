@@ -299,7 +299,7 @@ Status cutRecording(Recording& recording, const CutOptions& options, const QStri
     if (!options.wanted.holder.isEmpty())
         holders.emplace(historyOf(recording, options.wanted));
     if (holders && holders->isEmpty() && !recording.wasEnded())
-        return fail(ErrorKind::NoSuchKey, RecordingText::tr("no holds were recorded for that holder"));
+        return fail(ErrorKind::NoSuchKey, RecordingText::tr("no locks were recorded for that holder"));
     return replaceRecording(file, beginMs, [&](std::unique_ptr<SegmentWriter> segments) -> Status {
         Cutter cutter(options, holders, beginMs, std::move(segments));
         Recording::Place place;

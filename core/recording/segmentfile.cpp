@@ -199,7 +199,7 @@ Status SegmentWriter::openFile()
         return {};
     const QString holder = lockHolder(m_path);
     const QString who = holder.isEmpty() ? RecordingText::tr("another program") : holder;
-    return fail(fileInUseError(RecordingText::tr("%1 is already writing this recording: %2").arg(who, m_path)));
+    return fail(fileInUseError(RecordingText::tr("%1 is already writing to this recording: %2").arg(who, m_path)));
 }
 
 /// Reads what is there, and ends what a killed writer has left open.

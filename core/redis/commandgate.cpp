@@ -78,7 +78,7 @@ Status CommandGate::armUntil(SteadyTime until)
     if (m_environment != Environment::Production)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
-                "lockscope::Redis", "only production connections require writes to be enabled"));
+                "lockscope::Redis", "you need to enable writes only for production connections"));
     m_armedUntil.store(until.time_since_epoch().count(), std::memory_order_relaxed);
     return {};
 }

@@ -321,12 +321,12 @@ Status UriReader::readQuery(const QString& query)
         const std::optional<UriOption> option = uriOptionByName(name);
         // The name is not quoted: behind a `?` in a password it would be a part of it.
         if (!option)
-            return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
+            return wrong(RedisText::tr("the URI contains an option that is not supported for this scheme"));
         // The value of an ignored option is never checked, so it could hide another server.
         static const QRegularExpression hiddenServer(QStringLiteral("://|\\?|[,;\\s]\\s*[^,;\\s]"));
         if (*option == UriOption::OfTheirs && part.contains(hiddenServer))
-            return wrong(RedisText::tr("the option %1 is followed by text that is not a URI option. If the text is "
-                                       "another server, connect to one server at a time")
+            return wrong(RedisText::tr("the option %1 is followed by text that is not a URI option. If you meant to "
+                                       "specify another server, connect to one server at a time")
                              .arg(name));
         const bool mayRepeat = *option == UriOption::Node || *option == UriOption::OfTheirs;
         if (!mayRepeat && seen.contains(*option))
@@ -359,7 +359,7 @@ Status UriReader::readOption(UriOption option, const QString& name, const QStrin
     }
     if (m_spec.link != LinkKind::Unix)
         return readNetworkOption(option, name, value);
-    return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
+    return wrong(RedisText::tr("the URI contains an option that is not supported for this scheme"));
 }
 
 Status UriReader::readNetworkOption(UriOption option, const QString& name, const QString& value)
@@ -399,7 +399,7 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Verification:
         return readVerification(name, value);
     default:
-        return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
+        return wrong(RedisText::tr("the URI contains an option that is not supported for this scheme"));
     }
 }
 

@@ -163,7 +163,7 @@ Status SettingsReader::put(QString& part, const QString& value)
 {
     if (!part.isEmpty() && part != value)
         return wrongSetting(
-            RedisText::tr("these settings describe several servers: paste the lines for one server only"));
+            RedisText::tr("these settings describe several servers: paste only the lines for one server"));
     part = value;
     return {};
 }

@@ -174,7 +174,7 @@ QString doctorReportText(const DoctorReport& report, const QString& title, const
 {
     if (options.brief)
         return briefText(report);
-    QString text = ReportText::tr("Is it safe for locks? %1").arg(title) + QLatin1Char('\n');
+    QString text = ReportText::tr("Is this deployment safe for locks? %1").arg(title) + QLatin1Char('\n');
     for (const NodeCapabilities& node : report.nodes)
         text += QStringLiteral("  %1: %2\n").arg(node.node, nodeText(node));
     for (int severity = severityCount - 1; severity >= 0; --severity) {

@@ -70,7 +70,7 @@ QString remarkOn(const FilterClause& clause)
     const QString name = clause.field == FilterField::Text ? clause.value.toLower() : QString();
     if (name == QLatin1StringView("stuck"))
         return RemarkText::tr("'%1' is treated as text to search for in keys and holders. To show possibly stuck "
-                              "locks, add a colon, as in stuck:")
+                              "locks, add a trailing colon, as in stuck:")
             .arg(shown);
     const QStringList states = stateNames();
     if (states.contains(name))

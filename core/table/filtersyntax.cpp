@@ -295,7 +295,7 @@ FilterClause FilterParser::readClause(bool isFirst)
         readText(clause, isFirst);
     clause.text = m_text.sliced(begin, m_at - begin).trimmed();
     if (clause.error.isEmpty() && hasMore() && (clause.text.endsWith(u',') || clause.text.endsWith(u';')))
-        clause.error = FilterSyntaxText::tr("separate terms with spaces only");
+        clause.error = FilterSyntaxText::tr("use only spaces to separate terms");
     if (!clause.error.isEmpty())
         clause.error
             = QStringLiteral("'%1': %2").arg(displayText(clause.text.toUtf8(), longestQuotedTerm), clause.error);

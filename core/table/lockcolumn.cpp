@@ -148,7 +148,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HOLDER"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "The host, process or name found in the token. If none is found, the token itself is shown."),
+            "The host, process or name found in the token. If the token contains none of these, the token itself is "
+            "shown."),
         .window = { 32, 16 },
         .terminal = { 0, 2 },
         .value = ownerCellValue,
@@ -171,7 +172,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HELD FOR"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Time since the lock was acquired. ≥ means that the lock was already held when watching started."),
+            "Time since the lock was acquired. ≥ means that the lock was already held when Lockscope started "
+            "watching."),
         .isNumber = true,
         .window = { 15, 14 },
         .terminal = { 10, 0 },
@@ -234,7 +236,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "SUSPICION"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
+            "How strongly the evidence suggests that the lock is stuck, from 0 to 100. Sorts by score."),
         .isNumber = true,
         .window = { 24, 16 },
         .terminal = { 9, 0 },

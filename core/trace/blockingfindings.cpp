@@ -92,12 +92,12 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
         judged.now() - std::max(evidence.quietSince, evidence.lastSign));
     finding.evidence = TraceFindingText::tr(
         "Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have "
-        "crashed, may be suspended, or may be working without renewing the lock.")
+        "crashed or been suspended, or it may be working without renewing the lock.")
                            .arg(tracedKeyText(summary.lock.key), tracedSpanText(silence.count()));
     if (summary.presumedWriteUs != 0) {
         finding.evidence += u' '
-            + TraceFindingText::tr("Assuming that the holder uses the same TTL as the waiters, the lock was last "
-                                   "acquired or renewed %1 ago.")
+            + TraceFindingText::tr("The lock was last acquired or renewed %1 ago, assuming that the holder uses the "
+                                   "same TTL as the waiters.")
                   .arg(tracedSpanText(summary.node->nowUs() - summary.presumedWriteUs));
     }
     return finding;
@@ -124,9 +124,9 @@ void addDeadlockHint(
     if (other == silent.end())
         return;
     finding.evidence += u' '
-        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock in which each holder is "
-                               "waiting for the other's lock. A trace can confirm this only if the holders renew their "
-                               "locks. Take thread dumps of the waiters to check.")
+        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock: each holder may be "
+                               "waiting for the other's lock. A trace can confirm a deadlock only if the holders renew "
+                               "their locks. To check, take thread dumps of the waiters.")
               .arg(tracedKeyText((*other)->lock.key));
 }
 

@@ -305,8 +305,8 @@ QString foreignCaptureText(const QByteArray& head, bool isCutShort)
         return CaptureText::tr("the quotation marks in the capture were converted to HTML entities or curly quotes; "
                                "use the original text");
     if (timeOfDay.match(QString::fromLatin1(text)).hasMatch())
-        return CaptureText::tr("the capture has profiler-style times of day instead of Unix timestamps; create a "
-                               "capture with: redis-cli MONITOR > FILE");
+        return CaptureText::tr("the capture uses times of day (as shown by profilers) instead of Unix timestamps; "
+                               "create a capture with: redis-cli MONITOR > FILE");
     if (isCutShort && text.contains(" [") && text.contains("] \""))
         return CaptureText::tr("the capture ends in the middle of its first command");
     return CaptureText::tr("the file is not MONITOR output; create a capture with: redis-cli MONITOR > FILE");

@@ -172,15 +172,14 @@ void NodeTracer::tick()
     const Milliseconds pause = traceSpanSince(std::exchange(m_tickedAt, steadyNow()));
     if (pause > longestTraceStall) {
         return stop(TraceStop::Suspended,
-            tr("Lockscope was suspended for %1, during which the server buffered the MONITOR output.")
+            tr("Lockscope was suspended for %1. During that time, the server buffered the MONITOR output.")
                 .arg(durationText(pause)));
     }
     if (!m_round)
         return beginRound();
     const bool isLate = m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall;
     if (isLate && m_trace->malformedLines() > m_trace->lines()) {
-        stop(TraceStop::MalformedInput,
-            tr("The MONITOR output of %1 has a format that Lockscope cannot read.").arg(m_load.node));
+        stop(TraceStop::MalformedInput, tr("Lockscope cannot parse the MONITOR output from %1.").arg(m_load.node));
     } else if (isLate) {
         stop(TraceStop::OutputBuffer,
             tr("MONITOR output from %1 is delayed by more than %2, which means that the server is buffering the "
@@ -346,7 +345,7 @@ Coverage NodeTracer::coverage() const
         } else if (trouble.trouble == Trouble::ReadOnlyReplica || trouble.trouble == Trouble::ReplicaWithoutData
             || trouble.trouble == Trouble::ReplicaCutOff) {
             coverage.add({ BlindSpot::Kind::Replica,
-                tr("%1 is a replica, which does not show clients or failed attempts; trace its master instead")
+                tr("%1 is a replica, so clients and failed attempts are not visible there; trace its master instead")
                     .arg(m_load.node) });
         }
     }
@@ -366,7 +365,7 @@ BlindSpot traceFailoverSpot()
 BlindSpot traceSlotMoveSpot()
 {
     return { BlindSpot::Kind::SlotMove,
-        NodeTracer::tr("cluster slots moved during the trace, so the results for their locks may be incomplete") };
+        NodeTracer::tr("cluster slots moved during the trace, so results may be incomplete for locks in those slots") };
 }
 
 void NodeTracer::inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done)

@@ -25,11 +25,11 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
                                         "this lock intentionally, as job queues do.")
                 .arg(client, key, victim);
         }
-        return TraceFindingText::tr("%1 deleted %2 while %3 held it, without checking the token atomically.")
+        return TraceFindingText::tr("%1 deleted %2 while %3 held it. The token was not checked atomically.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl: {
         const QString late
-            = TraceFindingText::tr("%1 tried to renew or release %2 after its TTL had expired (up to %3 late).")
+            = TraceFindingText::tr("%1 tried to renew or release %2 after the lock had expired (up to %3 late).")
                   .arg(client, key, tracedSpanText(measureUs));
         return victim.isEmpty()
             ? late
@@ -139,8 +139,8 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
     sentences += TraceFindingText::tr("The cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
     finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
     if (cycle.link == WaitEdge::Link::Address) {
-        sentences += TraceFindingText::tr("These addresses may be shared by several threads, so the cycle does not "
-                                          "prove a deadlock. Take thread dumps of the clients to confirm it.");
+        sentences += TraceFindingText::tr("Several threads may share these addresses, so the cycle does not prove a "
+                                          "deadlock. To confirm a deadlock, take thread dumps of the clients.");
         finding.cycle.clear();
     } else {
         if (cycle.link == WaitEdge::Link::Connection) {
@@ -148,9 +148,8 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
                 += TraceFindingText::tr("This finding assumes that each connection is used by a single thread. If "
                                         "several threads share a connection, confirm the finding with thread dumps.");
         } else if (cycle.link == WaitEdge::Link::Process) {
-            sentences += TraceFindingText::tr(
-                "This finding assumes that each process holds one lock and waits for the other in the same thread. "
-                "Confirm the finding with thread dumps.");
+            sentences += TraceFindingText::tr("This finding assumes that, in each process, the same thread holds one "
+                                              "lock and waits for the other. Confirm the finding with thread dumps.");
         }
         finding.kind = FindingKind::Deadlock;
         finding.severity = TraceSeverity::Critical;

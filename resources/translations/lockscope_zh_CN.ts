@@ -5,7 +5,7 @@
     <name>ConnectionText</name>
     <message>
         <source>Quorum of %1 masters</source>
-        <translation>%1 个主节点组成的法定多数组</translation>
+        <translation>法定多数组（%1 个主节点）</translation>
     </message>
     <message>
         <source>Sentinel</source>
@@ -111,7 +111,7 @@
     </message>
     <message>
         <source>the file contains more than %1 connections</source>
-        <translation>文件包含的连接超过 %1 个</translation>
+        <translation>文件中的连接数超过 %1</translation>
     </message>
     <message>
         <source>Resolve the address</source>
@@ -155,7 +155,7 @@
     </message>
     <message>
         <source>the user is not permitted to run INFO</source>
-        <translation>该用户无权执行 INFO</translation>
+        <translation>该用户没有执行 INFO 的权限</translation>
     </message>
     <message>
         <source>%1, master</source>
@@ -179,7 +179,7 @@
     </message>
     <message>
         <source>the user is not permitted to run %1</source>
-        <translation>该用户无权运行 %1</translation>
+        <translation>该用户没有执行 %1 的权限</translation>
     </message>
     <message>
         <source>This server is a cluster node. Select Cluster as the connection type to see all locks.</source>
@@ -325,7 +325,7 @@
     </message>
     <message>
         <source>&apos;match&apos; must be a list of key patterns</source>
-        <translation>&apos;match&apos; 必须是键模式的列表</translation>
+        <translation>&apos;match&apos; 必须是键模式列表</translation>
     </message>
     <message>
         <source>unknown environment: use development, staging, production or unspecified</source>
@@ -349,7 +349,7 @@
     </message>
     <message>
         <source>the file was written by a newer version of Lockscope</source>
-        <translation>该文件由更高版本的 Lockscope 写入</translation>
+        <translation>该文件由更高版本的 Lockscope 生成</translation>
     </message>
     <message>
         <source>the file is not a list of connections</source>
@@ -361,7 +361,7 @@
     </message>
     <message>
         <source>Some settings were not recognized: %1. The connection is read-only until you review it.</source>
-        <translation>部分设置无法识别：%1。在您检查之前，该连接为只读。</translation>
+        <translation>部分设置无法识别：%1。在您核对设置之前，该连接保持只读。</translation>
     </message>
     <message>
         <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
@@ -389,7 +389,7 @@
     </message>
     <message>
         <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
-        <translation>原连接接受任何证书。除非关闭验证，否则 Lockscope 会验证证书。</translation>
+        <translation>原连接不验证证书。Lockscope 会验证证书，除非您关闭验证。</translation>
     </message>
     <message>
         <source>The export contains these embedded items: %1. Save each one to a file, and select the file in the connection settings.</source>
@@ -433,7 +433,7 @@
     </message>
     <message>
         <source>%1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
-        <translation>%1 必须能在无提示的情况下连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
+        <translation>%1 必须无需交互即可连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
     </message>
     <message>
         <source>Run %1 in a terminal. If that works, the SSH host cannot reach the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
@@ -445,7 +445,7 @@
     </message>
     <message>
         <source>Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not recognize the name in the certificate, someone may be intercepting the connection.</source>
-        <translation>请使用证书中的主机名，或将该名称填入“服务器名称（SNI）”。如果您不认识证书中的名称，连接可能遭到了拦截。</translation>
+        <translation>请使用证书中的主机名，或将该名称填入“服务器名称（SNI）”。如果您不认识证书中的名称，连接可能已被中间人劫持。</translation>
     </message>
     <message>
         <source>The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.</source>
@@ -461,7 +461,7 @@
     </message>
     <message>
         <source>The connection is open, but there is no reply. The server may be suspended or blocked by a slow script, or the port may belong to another service.</source>
-        <translation>连接已建立，但没有响应。服务器可能已挂起或被慢脚本阻塞，也可能该端口属于其他服务。</translation>
+        <translation>连接已建立，但没有响应。服务器可能已挂起或被慢脚本阻塞，该端口也可能属于其他服务。</translation>
     </message>
     <message>
         <source>&apos;read_only&apos; must be true or false. The connection is read-only until you fix this</source>
@@ -473,7 +473,7 @@
     </message>
     <message>
         <source>&apos;listen&apos; must be auto, notifications, tracking or poll; using auto</source>
-        <translation>&apos;listen&apos; 必须是 auto、notifications、tracking 或 poll；现使用 auto</translation>
+        <translation>&apos;listen&apos; 必须是 auto、notifications、tracking 或 poll；已改用 auto</translation>
     </message>
     <message>
         <source>&apos;sentinel_password&apos; must be set to keychain; passwords are not read from this file</source>
@@ -537,7 +537,7 @@
     </message>
     <message>
         <source>The server did not reply. Check that the address is correct and that no firewall is dropping the connection.</source>
-        <translation>服务器没有响应。请检查地址是否正确，以及连接是否被防火墙丢弃。</translation>
+        <translation>服务器没有响应。请检查地址是否正确，以及防火墙是否丢弃了数据包。</translation>
     </message>
 </context>
 <context>
@@ -596,7 +596,7 @@
     </message>
     <message>
         <source>Acquires a Redlock on %1 independent masters. A majority must grant the lock in time. The lock expires after the TTL.</source>
-        <translation>在 %1 个独立的主节点上获取 Redlock。必须有过半数的主节点及时授予该锁。锁会在 TTL 结束后过期。</translation>
+        <translation>在 %1 个独立的主节点上获取 Redlock。必须及时在过半数的主节点上加锁成功。锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
         <source>Runs SET key token NX PX ttl with a new random token. The lock is acquired only if it is free, and expires after the TTL.</source>
@@ -762,7 +762,7 @@
     </message>
     <message>
         <source>Show or hide the stream of recent events</source>
-        <translation>显示或隐藏最近事件流</translation>
+        <translation>显示或隐藏最近的事件流</translation>
     </message>
     <message>
         <source>Pa&amp;use activity</source>
@@ -770,7 +770,7 @@
     </message>
     <message>
         <source>&amp;Only the selected lock</source>
-        <translation>仅所选的锁(&amp;O)</translation>
+        <translation>仅限选中的锁(&amp;O)</translation>
     </message>
     <message>
         <source>Theme: &amp;system</source>
@@ -914,7 +914,7 @@
     </message>
     <message>
         <source>Read every candidate key instead of sampling large groups</source>
-        <translation>读取每个候选键，而不是对大的分组抽样</translation>
+        <translation>读取所有候选键，不再对大型分组抽样</translation>
     </message>
     <message>
         <source>Enable keyspace notifications on the server, after confirmation</source>
@@ -922,7 +922,7 @@
     </message>
     <message>
         <source>Show operator actions with their reasons and outcomes</source>
-        <translation>显示操作员的操作及其原因和结果</translation>
+        <translation>显示运维操作及其原因和结果</translation>
     </message>
     <message>
         <source>Acquire a lock manually</source>
@@ -958,11 +958,11 @@
     </message>
     <message>
         <source>Copy a link that opens this lock on this server</source>
-        <translation>复制用于在此服务器上打开此锁的链接</translation>
+        <translation>复制链接，用于打开此服务器上的这个锁</translation>
     </message>
     <message>
         <source>Copy a Markdown summary of the lock, holder, evidence and actions</source>
-        <translation>复制包含锁、持有者、依据和操作的 Markdown 摘要</translation>
+        <translation>复制 Markdown 摘要（包含锁、持有者、依据和操作）</translation>
     </message>
     <message>
         <source>Move the focus to the filter</source>
@@ -986,7 +986,7 @@
     </message>
     <message>
         <source>Check whether this deployment is safe for locks, and review permissions</source>
-        <translation>检查此部署能否安全地用于锁，并查看权限</translation>
+        <translation>检查此部署用作锁服务是否安全，并查看权限</translation>
     </message>
     <message>
         <source>Test the safety and speed of a locking strategy</source>
@@ -1086,7 +1086,7 @@
     </message>
     <message>
         <source>Show or hide the panel that groups locks by holder or key prefix</source>
-        <translation>显示或隐藏按持有者或键前缀对锁分组的面板</translation>
+        <translation>显示或隐藏分组面板（按持有者或键前缀分组）</translation>
     </message>
     <message>
         <source>Saved c&amp;onnections…</source>
@@ -1154,7 +1154,7 @@
     </message>
     <message>
         <source>Copy commands that inspect the lock and release it if the token still matches</source>
-        <translation>复制用于查看该锁、并在令牌仍匹配时释放它的命令</translation>
+        <translation>复制命令，用于查看该锁并在令牌仍匹配时将其释放</translation>
     </message>
     <message>
         <source>Fil&amp;ter</source>
@@ -1162,7 +1162,7 @@
     </message>
     <message>
         <source>Group similar short-lived locks into one row; locks with problems are still listed separately</source>
-        <translation>将相似的短时锁合并为一行；有问题的锁仍单独列出</translation>
+        <translation>将相似的短期锁合并为一行；有问题的锁仍单独列出</translation>
     </message>
     <message>
         <source>Alert &amp;on this filter…</source>
@@ -1293,7 +1293,7 @@
     </message>
     <message>
         <source>Reported by a keyspace notification</source>
-        <translation>由键空间通知报告</translation>
+        <translation>来自键空间通知</translation>
     </message>
     <message>
         <source>Detected by reading the key</source>
@@ -1305,7 +1305,7 @@
     </message>
     <message>
         <source>Inferred from the server&apos;s state: the lock disappeared before its TTL expired</source>
-        <translation>根据服务器状态推断：锁在 TTL 过期前消失</translation>
+        <translation>根据服务器状态推断：锁在 TTL 到期前消失</translation>
     </message>
     <message>
         <source>Inferred: the lock disappeared before its expiry time, so it was released or evicted</source>
@@ -1337,7 +1337,7 @@
     </message>
     <message>
         <source>The lock was released or expired before its holder could be identified</source>
-        <translation>在识别出持有者之前，锁已被释放或过期</translation>
+        <translation>尚未识别出持有者，锁就已被释放或过期</translation>
     </message>
     <message>
         <source>The server did not report whether the previous holder released the lock or let it expire</source>
@@ -1391,7 +1391,7 @@
     </message>
     <message>
         <source>the holder keeps running, and cannot extend or release the lock</source>
-        <translation>持有者继续运行，但无法延长或释放锁</translation>
+        <translation>持有者继续运行，但无法为锁续期或释放锁</translation>
     </message>
     <message>
         <source>the holder is not notified and keeps running</source>
@@ -1419,7 +1419,7 @@
     </message>
     <message>
         <source>a slow holder may delete the next holder&apos;s lock when it finishes</source>
-        <translation>较慢的持有者在完成时可能删除下一个持有者的锁</translation>
+        <translation>执行较慢的持有者在结束时可能删除下一个持有者的锁</translation>
     </message>
     <message>
         <source>the holder keeps running; its renewal does not recreate the key</source>
@@ -1439,11 +1439,11 @@
     </message>
     <message>
         <source>the holder keeps running; `extend` and `release` then fail to reach a quorum</source>
-        <translation>持有者继续运行；之后 `extend` 和 `release` 无法达到法定多数</translation>
+        <translation>持有者继续运行；之后调用 `extend` 和 `release` 会因达不到法定多数而失败</translation>
     </message>
     <message>
         <source>the holder keeps running; by default, extending the lock recreates a missing key</source>
-        <translation>持有者继续运行；默认情况下，延长锁会重新创建缺失的键</translation>
+        <translation>持有者继续运行；默认情况下，续期时若键不存在，会重新创建该键</translation>
     </message>
     <message>
         <source>the holder keeps running; another request may write to the same session</source>
@@ -1459,7 +1459,7 @@
     </message>
     <message>
         <source>the job keeps running, and a duplicate may be queued</source>
-        <translation>作业继续运行，重复的作业可能入队</translation>
+        <translation>作业继续运行，且可能有重复的作业入队</translation>
     </message>
     <message>
         <source>the job keeps running, and another worker may also start it</source>
@@ -1519,11 +1519,11 @@
     </message>
     <message>
         <source>the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job</source>
-        <translation>工作进程继续运行，并在作业结束时报错；停滞检查会将作业重新入队</translation>
+        <translation>工作进程继续运行，并在作业结束时报错；停滞作业检查会将该作业重新入队</translation>
     </message>
     <message>
         <source>Releasing the lock marks the job as stalled, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires when its TTL elapses</source>
-        <translation>释放锁会使作业被标记为停滞，停滞两次的作业将永久失败（`maxStalledCount` 默认为 1）。如果工作进程已退出，锁会在 TTL 到期后过期</translation>
+        <translation>释放锁会使作业被标记为停滞，停滞两次的作业将永久失败（`maxStalledCount` 默认为 1）。如果工作进程已退出，锁会在 TTL 结束后自动过期</translation>
     </message>
     <message>
         <source>the holder keeps running and later logs a warning that it held the lock too long</source>
@@ -1531,7 +1531,7 @@
     </message>
     <message>
         <source>the holder is notified through HandleLostToken. A crashed reader&apos;s ID stays in the set as long as other readers renew the lock</source>
-        <translation>持有者会通过 HandleLostToken 收到通知。只要其他读者仍在续期，已崩溃读者的 ID 就会留在集合中</translation>
+        <translation>持有者会通过 HandleLostToken 收到通知。只要其他读锁持有者仍在续期，已崩溃的读锁持有者的 ID 就会留在集合中</translation>
     </message>
     <message>
         <source>the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes the key when it finishes, even if another client holds the lock</source>
@@ -1571,7 +1571,7 @@
     </message>
     <message>
         <source>the holder keeps running; its `unlock()` call throws an exception. A crashed reader&apos;s field remains as long as other readers renew the lock</source>
-        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读者仍在续期，已崩溃读者的字段就会保留</translation>
+        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读锁持有者仍在续期，已崩溃的读锁持有者的字段就会保留</translation>
     </message>
     <message>
         <source>if the holder later returns its permit, the semaphore ends up with an extra permit</source>
@@ -1579,7 +1579,7 @@
     </message>
     <message>
         <source>the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum</source>
-        <translation>持有者继续运行；之后延长或释放锁时将无法达到法定多数</translation>
+        <translation>持有者继续运行；之后续期或释放锁时，会因达不到法定多数而失败</translation>
     </message>
     <message>
         <source>the holder keeps running. If another client acquires the same token, the original holder&apos;s `unlock` call still returns that token to the pool, which admits an extra holder</source>
@@ -1607,7 +1607,7 @@
     </message>
     <message>
         <source>the task keeps running, and a second instance may start. When the first instance finishes, it deletes the key even if another client holds the lock</source>
-        <translation>任务继续运行，并可能启动第二个实例。第一个实例结束时会删除该键，即使锁已由其他客户端持有</translation>
+        <translation>任务继续运行，并可能启动第二个实例。即使锁已由其他客户端持有，第一个实例结束时仍会删除该键</translation>
     </message>
     <message>
         <source>the holder keeps scheduling jobs, and its heartbeat extends the next holder&apos;s lock. When it exits, it deletes the key even if another client holds the lock</source>
@@ -1679,7 +1679,7 @@
     </message>
     <message>
         <source>the holder keeps running; its next renewal or release then reports a failure</source>
-        <translation>持有者会继续运行；其下次续期或释放会报告失败</translation>
+        <translation>持有者继续运行；其下次续期或释放会返回失败</translation>
     </message>
     <message>
         <source>the holder keeps running, and another node can deliver the same message or run the same task</source>
@@ -1820,7 +1820,7 @@
     </message>
     <message>
         <source>Saved, but the changes take effect only after you fix the errors below.</source>
-        <translation>已保存，但修正下方错误后更改才会生效。</translation>
+        <translation>已保存，但需修正下方的错误后，更改才会生效。</translation>
     </message>
     <message>
         <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
@@ -1854,7 +1854,7 @@
     </message>
     <message>
         <source>this hook has no &apos;command&apos;</source>
-        <translation>此钩子没有“command”</translation>
+        <translation>此钩子缺少“command”</translation>
     </message>
     <message>
         <source>this rule has neither &apos;filter&apos; nor &apos;condition&apos;</source>
@@ -1914,11 +1914,11 @@
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; valid values: %2</source>
-        <translation>未知的“%1”；有效值：%2</translation>
+        <translation>无法识别“%1”；有效值：%2</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown (did you mean &apos;%2&apos;?)</source>
-        <translation>未知的“%1”（是否指“%2”？）</translation>
+        <translation>无法识别“%1”（是否想输入“%2”？）</translation>
     </message>
     <message>
         <source>&apos;%1&apos;: expected a duration such as 500ms, 30s, 5m, 2h or 1d</source>
@@ -1946,7 +1946,7 @@
     </message>
     <message>
         <source>another program is already evaluating alerts for %1</source>
-        <translation>另一个程序已在评估 %1 的告警</translation>
+        <translation>另一个进程已在评估 %1 的告警</translation>
     </message>
     <message>
         <source>the scan is not complete yet</source>
@@ -2002,7 +2002,7 @@
     </message>
     <message>
         <source>%1 was written by a newer version</source>
-        <translation>%1 由更高版本写入</translation>
+        <translation>%1 由更高版本的程序生成</translation>
     </message>
     <message>
         <source>Lock state is unknown: alert evaluation has stopped</source>
@@ -2054,19 +2054,19 @@
     </message>
     <message>
         <source>%1 has been held much longer than usual</source>
-        <translation>%1 的持有时间远长于平常</translation>
+        <translation>%1 的持有时间远超平时</translation>
     </message>
     <message>
         <source>%1 locks have been held much longer than usual</source>
-        <translation>%1 个锁的持有时间远长于平常</translation>
+        <translation>%1 个锁的持有时间远超平时</translation>
     </message>
     <message>
         <source>%1 has no TTL, and its holder is gone</source>
-        <translation>%1 没有 TTL，且持有者已消失</translation>
+        <translation>%1 没有 TTL，且持有者已不存在</translation>
     </message>
     <message>
         <source>%1 locks have no TTL, and their holders are gone</source>
-        <translation>%1 个锁没有 TTL，且持有者已消失</translation>
+        <translation>%1 个锁没有 TTL，且持有者已不存在</translation>
     </message>
     <message>
         <source>%1 is no longer being renewed</source>
@@ -2078,19 +2078,19 @@
     </message>
     <message>
         <source>waiters are piling up on %1</source>
-        <translation>%1 的等待者正在堆积</translation>
+        <translation>%1 的等待者不断积压</translation>
     </message>
     <message>
         <source>waiters are piling up on %1 locks</source>
-        <translation>%1 个锁的等待者正在堆积</translation>
+        <translation>%1 个锁的等待者不断积压</translation>
     </message>
     <message>
         <source>the fencing token of %1 decreased</source>
-        <translation>%1 的防护令牌变小了</translation>
+        <translation>%1 的防护令牌出现回退</translation>
     </message>
     <message>
         <source>the fencing tokens of %1 locks decreased</source>
-        <translation>%1 个锁的防护令牌变小了</translation>
+        <translation>%1 个锁的防护令牌出现回退</translation>
     </message>
     <message>
         <source>%1 disappeared without being released</source>
@@ -2122,7 +2122,7 @@
     </message>
     <message>
         <source>Locks that currently match the silence (%1): %2</source>
-        <translation>当前匹配此静默的锁（%1）：%2</translation>
+        <translation>当前匹配此静默规则的锁（%1 个）：%2</translation>
     </message>
     <message>
         <source>repeatedly expires without being released</source>
@@ -2162,11 +2162,11 @@
     </message>
     <message>
         <source>Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2</source>
-        <translation>可能卡住但尚未匹配任何告警规则的锁：%1。要列出这些锁，请运行：%2</translation>
+        <translation>可能卡住但尚未匹配任何告警规则的锁：%1。如需列出这些锁，请运行：%2</translation>
     </message>
     <message>
         <source>Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a stuck holder from a busy one. To trace the oldest lock, run: %2</source>
-        <translation>持有超过一分钟的锁：%1。不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。追踪持有最久的锁：%2</translation>
+        <translation>持有超过一分钟的锁：%1。未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。要追踪持有最久的锁，请运行：%2</translation>
     </message>
     <message>
         <source>has a fencing token that is lower than an earlier one</source>
@@ -2190,11 +2190,11 @@
     </message>
     <message>
         <source>Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before you release the lock.</source>
-        <translation>不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。释放锁之前请先运行追踪。</translation>
+        <translation>未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。释放锁之前请先运行追踪。</translation>
     </message>
     <message>
         <source>The silence does not match any lock that is currently held.</source>
-        <translation>此静默不匹配任何当前持有的锁。</translation>
+        <translation>此静默规则不匹配当前被持有的任何锁。</translation>
     </message>
     <message>
         <source>has a growing number of waiters, and none of them has acquired the lock</source>
@@ -2206,7 +2206,7 @@
     </message>
     <message>
         <source>The silence applies to all alerts from rule %1.</source>
-        <translation>此静默适用于规则 %1 的所有告警。</translation>
+        <translation>此静默规则适用于告警规则 %1 的所有告警。</translation>
     </message>
     <message>
         <source>the Redis user is not allowed to read keys that may be locks</source>
@@ -2264,7 +2264,7 @@
     </message>
     <message>
         <source>Other clients have been polling the key for at least %1.</source>
-        <translation>其他客户端轮询该键已至少 %1。</translation>
+        <translation>其他客户端已持续轮询该键至少 %1。</translation>
     </message>
     <message>
         <source>The rule triggered a trace, but the trace did not complete: %1</source>
@@ -2280,7 +2280,7 @@
     </message>
     <message>
         <source>clients are probably waiting for %1 locks whose holders have not changed</source>
-        <translation>很可能有客户端在等待 %1 个持有者一直未变的锁</translation>
+        <translation>很可能有客户端在等待 %1 个锁，且这些锁的持有者一直未变</translation>
     </message>
     <message>
         <source>clients are waiting for %1, and its holder does not change</source>
@@ -2375,7 +2375,7 @@
     </message>
     <message>
         <source>Alerting is paused until the locks can be read</source>
-        <translation>告警已暂停，直到可以读取锁</translation>
+        <translation>告警已暂停，能够读取锁后将恢复</translation>
     </message>
     <message>
         <source>Alerts are pending</source>
@@ -2399,7 +2399,7 @@
     </message>
     <message>
         <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
-        <translation>告警规则或静默有错误。上一次有效的规则和静默仍然生效。</translation>
+        <translation>告警规则或静默规则有误。将继续使用最近一次有效的配置。</translation>
     </message>
     <message>
         <source>Alert &amp;on this filter…</source>
@@ -2494,7 +2494,7 @@
     <name>lockscope::AskStrip</name>
     <message>
         <source>&amp;Ask the holder first</source>
-        <translation>先请求持有者(&amp;A)</translation>
+        <translation>先请求持有者释放(&amp;A)</translation>
     </message>
     <message>
         <source>Subscribers</source>
@@ -2522,22 +2522,22 @@
     </message>
     <message>
         <source>Publishes a request to release the lock. If the holder subscribes to these requests, it can release the lock itself.</source>
-        <translation>发布一条释放锁的请求。如果持有者订阅了此类请求，它可以自行释放锁。</translation>
+        <translation>发布一条请求释放锁的消息。如果持有者订阅了此类消息，即可自行释放锁。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Assessment</name>
     <message>
         <source>The holder is gone: its pod no longer exists.</source>
-        <translation>持有者已消失：其 Pod 已不存在。</translation>
+        <translation>持有者已不存在：找不到其 Pod。</translation>
     </message>
     <message>
         <source>The holder is gone: its connection %1 was last seen %2 ago.</source>
-        <translation>持有者已消失：其连接 %1 最后一次出现在 %2 前。</translation>
+        <translation>持有者已不存在：最后一次发现其连接 %1 是在 %2 前。</translation>
     </message>
     <message>
         <source>The holder is gone: its connection closed, and the lock has not been renewed for %1.</source>
-        <translation>持有者已消失：其连接已关闭，且锁已有 %1 未续期。</translation>
+        <translation>持有者已不存在：其连接已关闭，且锁已有 %1 未续期。</translation>
     </message>
     <message>
         <source>Unknown: the server has not confirmed this lock.</source>
@@ -2558,12 +2558,12 @@
     <message numerus="yes">
         <source>the holder is gone, %n clients waiting</source>
         <translation>
-            <numerusform>持有者已消失，%n 个客户端在等待</numerusform>
+            <numerusform>持有者已不存在，%n 个客户端在等待</numerusform>
         </translation>
     </message>
     <message>
         <source>the holder is gone</source>
-        <translation>持有者已消失</translation>
+        <translation>持有者已不存在</translation>
     </message>
     <message>
         <source>renewals stopped at least %1 ago</source>
@@ -2571,7 +2571,7 @@
     </message>
     <message>
         <source>held much longer than similar locks, no renewal for at least %1</source>
-        <translation>持有时间远超同类锁，至少 %1 未续期</translation>
+        <translation>持有时间远超同类锁，且已至少 %1 未续期</translation>
     </message>
     <message>
         <source>no TTL, held for at least %1 without activity</source>
@@ -2607,19 +2607,19 @@
     </message>
     <message>
         <source>The holder is alive: it renewed the lock %1 ago.</source>
-        <translation>持有者存活：%1 前为锁续期过。</translation>
+        <translation>持有者仍存活：%1 前刚续期过该锁。</translation>
     </message>
     <message>
         <source>The holder is alive: it checked its lock %1 ago.</source>
-        <translation>持有者存活：它在 %1 前检查过该锁。</translation>
+        <translation>持有者仍存活：%1 前检查过该锁。</translation>
     </message>
     <message>
         <source>The holder is silent: it renewed the lock every %1, but stopped %2 ago.</source>
-        <translation>持有者静默：它原本每 %1 续期一次，但在 %2 前停止了。</translation>
+        <translation>持有者无活动：原本每 %1 续期一次，但已于 %2 前停止。</translation>
     </message>
     <message>
         <source>The holder is silent: no renewal for at least %1. It may still be working.</source>
-        <translation>持有者静默：至少 %1 未续期。它可能仍在工作。</translation>
+        <translation>持有者无活动：已至少 %1 未续期，但可能仍在工作。</translation>
     </message>
     <message>
         <source>No waiters detected.</source>
@@ -2635,7 +2635,7 @@
     </message>
     <message>
         <source>%1 waiting as of %2 ago: %3</source>
-        <translation>%2 前有 %1 个在等待：%3</translation>
+        <translation>%1 个等待者（截至 %2 前）：%3</translation>
     </message>
     <message>
         <source>the holders wait for each other</source>
@@ -2643,18 +2643,18 @@
     </message>
     <message>
         <source>clients are probably waiting, no handover for at least %1</source>
-        <translation>很可能有客户端在等待，至少 %1 未更换持有者</translation>
+        <translation>很可能有客户端在等待，持有者已至少 %1 未变</translation>
     </message>
     <message numerus="yes">
         <source>%n clients waiting, no handover for about %1</source>
         <translation>
-            <numerusform>%n 个客户端在等待，约 %1 未更换持有者</numerusform>
+            <numerusform>%n 个客户端在等待，持有者已约 %1 未变</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n clients waiting, no handover for at least %1</source>
         <translation>
-            <numerusform>%n 个客户端在等待，至少 %1 未更换持有者</numerusform>
+            <numerusform>%n 个客户端在等待，持有者已至少 %1 未变</numerusform>
         </translation>
     </message>
     <message>
@@ -2793,7 +2793,7 @@
     </message>
     <message>
         <source>Locks held: %1. Observed without MONITOR for %2.</source>
-        <translation>被持有的锁：%1 个。在未使用 MONITOR 的情况下观察了 %2。</translation>
+        <translation>被持有的锁：%1 个。观察时长：%2（未使用 MONITOR）。</translation>
     </message>
     <message>
         <source>Locks held: %1.</source>
@@ -2868,20 +2868,20 @@
     <message numerus="yes">
         <source>%n locks of one process: %1</source>
         <translation>
-            <numerusform>同一进程的 %n 个锁：%1</numerusform>
+            <numerusform>同一进程持有的 %n 个锁：%1</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is alive, no handover for %2</source>
-        <translation>%1 仍存活，%2 未更换持有者</translation>
+        <translation>%1 仍存活，持有者已 %2 未变</translation>
     </message>
     <message>
         <source>%1 is silent, no handover for %2</source>
-        <translation>%1 静默，%2 未更换持有者</translation>
+        <translation>%1 无活动，持有者已 %2 未变</translation>
     </message>
     <message>
         <source>%1 holds the lock, no handover for %2</source>
-        <translation>%1 持有该锁，%2 未更换持有者</translation>
+        <translation>%1 持有该锁，持有者已 %2 未变</translation>
     </message>
     <message numerus="yes">
         <source>%n blocked</source>
@@ -2905,7 +2905,7 @@
     </message>
     <message>
         <source>Locks held: %1. Observed for %2, including a MONITOR trace.</source>
-        <translation>持有中的锁：%1。观察了 %2，其间进行了 MONITOR 追踪。</translation>
+        <translation>被持有的锁：%1 个。观察时长：%2（含 MONITOR 追踪）。</translation>
     </message>
 </context>
 <context>
@@ -2984,7 +2984,7 @@
     </message>
     <message>
         <source>Refused; nothing was changed.</source>
-        <translation>被拒绝；没有更改任何内容。</translation>
+        <translation>已拒绝；未做任何更改。</translation>
     </message>
     <message>
         <source>acquired</source>
@@ -3040,11 +3040,11 @@
     </message>
     <message>
         <source>The key is free. The lock will be restored without a TTL.</source>
-        <translation>该键空闲。恢复后的锁没有 TTL。</translation>
+        <translation>该键未被占用。恢复后的锁没有 TTL。</translation>
     </message>
     <message>
         <source>The lock would already have expired, so there is nothing to restore.</source>
-        <translation>该锁此时本应已过期，因此无需恢复。</translation>
+        <translation>按原 TTL 计算，该锁现已过期，因此无需恢复。</translation>
     </message>
     <message>
         <source>Outcome unknown: the reply was lost, and the command is not retried. Check the lock.</source>
@@ -3068,11 +3068,11 @@
     </message>
     <message>
         <source>The key is free. The lock will be restored with a TTL of %1.</source>
-        <translation>该键空闲。恢复后锁的 TTL 为 %1。</translation>
+        <translation>该键未被占用。恢复后锁的 TTL 为 %1。</translation>
     </message>
     <message>
         <source>The lock has a new holder, so it will not be changed.</source>
-        <translation>锁已有新的持有者，因此不会更改。</translation>
+        <translation>该锁已有新的持有者，因此不会做任何更改。</translation>
     </message>
     <message>
         <source>This holder&apos;s lock cannot be restored, because it has been acquired again since it was released.</source>
@@ -3199,7 +3199,7 @@
     </message>
     <message>
         <source>restored by entry %1</source>
-        <translation>由条目 %1 恢复</translation>
+        <translation>已恢复（见条目 %1）</translation>
     </message>
     <message>
         <source>Select an entry to see its details.</source>
@@ -3386,7 +3386,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
         <translation>
-            <numerusform>问题：%1。之前的 %2 行完好。请保留该文件，并查明哪些人曾有权访问。</numerusform>
+            <numerusform>问题：%1。之前的 %2 行完好。请保留该文件，并查明哪些人曾有权访问该文件。</numerusform>
         </translation>
     </message>
     <message>
@@ -3532,7 +3532,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restores each lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holders are not notified and may no longer be running.</source>
-        <translation>以原值和剩余 TTL 恢复每个锁，除非该锁已被其他客户端获取。原持有者不会收到通知，且可能已不在运行。</translation>
+        <translation>按原值和剩余 TTL 恢复各个锁（已被其他客户端获取的除外）。原持有者不会收到通知，且可能已不在运行。</translation>
     </message>
 </context>
 <context>
@@ -3547,7 +3547,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>last active %1 ago</source>
-        <translation>%1 前最后活动</translation>
+        <translation>最后活动于 %1 前</translation>
     </message>
     <message>
         <source>%1, connection closed</source>
@@ -3579,7 +3579,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Times are relative to the end of the trace.</source>
-        <translation>时间相对于追踪结束的时刻。</translation>
+        <translation>所示时间以追踪结束时刻为基准。</translation>
     </message>
     <message>
         <source>%1 (db %2)</source>
@@ -3684,7 +3684,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 has no option --%2</source>
-        <translation>%1 没有选项 --%2</translation>
+        <translation>%1 不支持选项 --%2</translation>
     </message>
     <message>
         <source>unexpected argument &apos;%1&apos;</source>
@@ -3891,7 +3891,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>complete: %1 of %2 keys scanned, %3 read, in %4</source>
         <translation>
-            <numerusform>完整：已扫描 %1 / %2 个键，读取 %3 个，用时 %4</numerusform>
+            <numerusform>已完成：扫描了 %1 / %2 个键，读取 %3 个，用时 %4</numerusform>
         </translation>
     </message>
     <message>
@@ -4008,14 +4008,13 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 s  %2 sections  %3/s  wait p99 %4 ms  %5 waiting  %6 violations</source>
-        <translation>%1 秒  %2 个临界区  %3/秒  等待 p99 %4 毫秒  %5 个在等待  %6 次违规</translation>
+        <translation>%1 秒  进入临界区 %2 次  %3/秒  等待 p99 %4 毫秒  %5 个等待者  %6 次违规</translation>
     </message>
     <message numerus="yes">
         <source>%1: %2 sections in %3 s, %4/s
 </source>
         <translation>
-            <numerusform>%1：%2 个临界区，用时 %3 秒，%4/秒
-</numerusform>
+            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒</numerusform>
         </translation>
     </message>
     <message>
@@ -4178,7 +4177,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 has no option --%2; did you mean --%3?</source>
-        <translation>%1 没有选项 --%2；您是否想输入 --%3？</translation>
+        <translation>%1 不支持选项 --%2；您是否想输入 --%3？</translation>
     </message>
     <message>
         <source>Servers and lock libraries</source>
@@ -4202,7 +4201,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; did you mean %2?</source>
-        <translation>未知的“%1”；您是否想输入 %2？</translation>
+        <translation>无法识别“%1”；您是否想输入 %2？</translation>
     </message>
     <message>
         <source>held by %1</source>
@@ -4358,12 +4357,12 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was recorded at that time</source>
-        <translation>该时间没有录制内容</translation>
+        <translation>该时间点没有录制数据</translation>
     </message>
     <message numerus="yes">
         <source>%1 locks at %2</source>
         <translation>
-            <numerusform>%2 时有 %1 个锁</numerusform>
+            <numerusform>截至 %2，共 %1 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -4376,7 +4375,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source> (lockscope-cli audit lists the entries)</source>
-        <translation> （lockscope-cli audit 列出条目）</translation>
+        <translation>（可用 lockscope-cli audit 列出条目）</translation>
     </message>
     <message>
         <source>see %1</source>
@@ -4464,7 +4463,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show current alerts, check rules, and manage silences</source>
-        <translation>显示当前告警、检查规则和管理静默</translation>
+        <translation>显示当前告警、检查告警规则并管理静默规则</translation>
     </message>
     <message>
         <source>show firing, pending and recently resolved alerts</source>
@@ -4484,7 +4483,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>evaluate the rules against a recording instead of the server</source>
-        <translation>基于录制而非服务器评估规则</translation>
+        <translation>使用录制数据（而非服务器）评估规则</translation>
     </message>
     <message>
         <source>with --rehearse: start time</source>
@@ -4564,7 +4563,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>(restored by entry %1)</source>
-        <translation>（由条目 %1 恢复）</translation>
+        <translation>（已恢复，见条目 %1）</translation>
     </message>
     <message numerus="yes">
         <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
@@ -4618,7 +4617,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>NO REPLY: the data is %1 old</source>
-        <translation>无响应：数据来自 %1 前</translation>
+        <translation>无响应：当前显示的是 %1 前的数据</translation>
     </message>
     <message>
         <source>show only possibly stuck locks</source>
@@ -4634,7 +4633,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>freeze or unfreeze the rows</source>
-        <translation>冻结或解冻各行</translation>
+        <translation>冻结或解冻列表</translation>
     </message>
     <message>
         <source>pause or resume</source>
@@ -4674,7 +4673,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>at most %1, based on the timestamp in the token</source>
-        <translation>最多 %1，依据令牌中的时间戳</translation>
+        <translation>最多 %1（根据令牌中的时间戳推算）</translation>
     </message>
     <message>
         <source>never: the lock has no TTL</source>
@@ -4710,11 +4709,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>explore an unfamiliar server</source>
-        <translation>探查不熟悉的服务器</translation>
+        <translation>了解不熟悉的服务器</translation>
     </message>
     <message>
         <source>check whether the deployment is safe for locks</source>
-        <translation>检查部署能否安全地用于锁</translation>
+        <translation>检查此部署用作锁服务是否安全</translation>
     </message>
     <message>
         <source>show every finding and its fix</source>
@@ -4726,7 +4725,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>extend a lock using its token</source>
-        <translation>使用令牌延长锁</translation>
+        <translation>使用令牌延长锁的有效期</translation>
     </message>
     <message>
         <source>read the token from standard input</source>
@@ -4758,7 +4757,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>check this families file for errors</source>
-        <translation>检查此锁库文件中的错误</translation>
+        <translation>检查此锁库定义文件是否有误</translation>
     </message>
     <message>
         <source>show which keys on the server match the declared families</source>
@@ -4788,7 +4787,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>release regardless of the holder</source>
-        <translation>无论持有者是谁都释放</translation>
+        <translation>无论持有者是谁，一律释放</translation>
     </message>
     <message>
         <source>incident ticket, recorded in the audit log</source>
@@ -4864,7 +4863,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>without --dry-run, this command would be refused: %1</source>
-        <translation>若没有 --dry-run，此命令将被拒绝：%1</translation>
+        <translation>如果不加 --dry-run，此命令会被拒绝：%1</translation>
     </message>
     <message>
         <source>Inspect locks</source>
@@ -4929,7 +4928,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 more overlapping holds</source>
         <translation>
-            <numerusform>另有 %1 次重叠的持有</numerusform>
+            <numerusform>另有 %1 条时间重叠的持锁记录</numerusform>
         </translation>
     </message>
     <message>
@@ -4950,7 +4949,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>export the selected part of the recording to a file</source>
-        <translation>将录制中选定的部分导出到文件</translation>
+        <translation>将录制数据中选定的部分导出到文件</translation>
     </message>
     <message>
         <source>with --out: anonymize keys, holders and servers</source>
@@ -4970,7 +4969,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This message tests the hook %1. No lock is affected.</source>
-        <translation>此消息用于测试钩子 %1。不影响任何锁。</translation>
+        <translation>此消息用于测试钩子 %1，不涉及任何锁。</translation>
     </message>
     <message>
         <source>hook %1: the %2 test alert was delivered</source>
@@ -4998,7 +4997,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>list locks that expire within five minutes, oldest first</source>
-        <translation>列出五分钟内过期的锁，持有最久的在前</translation>
+        <translation>列出将在五分钟内过期的锁，持有时间最长的排在最前</translation>
     </message>
     <message>
         <source>list possibly stuck locks after watching for 30 seconds</source>
@@ -5023,13 +5022,13 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
         <translation>
-            <numerusform>不完整：目前 %1，已扫描约 %3 个键中的 %2 个</numerusform>
+            <numerusform>结果不完整：目前找到 %1，已扫描 %2 个键（共约 %3 个）</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, complete: %2 keys scanned in %3</source>
         <translation>
-            <numerusform>%1，完整：已扫描 %2 个键，用时 %3</numerusform>
+            <numerusform>%1，扫描完成：共扫描 %2 个键，用时 %3</numerusform>
         </translation>
     </message>
     <message>
@@ -5046,15 +5045,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown. Valid values: %2</source>
-        <translation>未知的“%1”。有效值：%2</translation>
+        <translation>无法识别“%1”。有效值：%2</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; did you mean %2? Valid values: %3</source>
-        <translation>未知的“%1”；您是否想输入 %2？有效值：%3</translation>
+        <translation>无法识别“%1”；您是否想输入 %2？有效值：%3</translation>
     </message>
     <message>
         <source>recording to read (default: the connection&apos;s recording)</source>
-        <translation>要读取的录制（默认：该连接的录制）</translation>
+        <translation>要读取的录制文件（默认：该连接的录制文件）</translation>
     </message>
     <message>
         <source>record lock events for later analysis</source>
@@ -5070,7 +5069,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>file to write (default: the connection&apos;s recording)</source>
-        <translation>要写入的文件（默认：该连接的录制）</translation>
+        <translation>要写入的文件（默认：该连接的录制文件）</translation>
     </message>
     <message>
         <source>serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)</source>
@@ -5124,7 +5123,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock is now held with token %1</source>
-        <translation>该锁现由令牌 %1 持有</translation>
+        <translation>该锁现已被持有，令牌为 %1</translation>
     </message>
     <message>
         <source>restored; remaining %1</source>
@@ -5234,7 +5233,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>how much load a scan may put on the server (default: auto)</source>
-        <translation>扫描可对服务器造成的负载（默认：auto）</translation>
+        <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
     </message>
     <message>
         <source>enable the keyspace notifications needed for watching</source>
@@ -5290,7 +5289,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>do not ask for confirmation</source>
-        <translation>不要求确认</translation>
+        <translation>跳过确认</translation>
     </message>
     <message>
         <source>unknown: %1</source>
@@ -5354,8 +5353,7 @@ are recorded here before anything is sent to a server.</source>
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>
-            <numerusform>防护令牌阻止了 %1 次原本会成功的过期写入
-</numerusform>
+            <numerusform>防护令牌阻止了 %1 次陈旧写入（否则这些写入会成功）</numerusform>
         </translation>
     </message>
     <message>
@@ -5384,7 +5382,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>stop after this many critical sections</source>
-        <translation>完成指定数量的临界区后停止</translation>
+        <translation>临界区执行达到此次数后停止</translation>
     </message>
     <message>
         <source>number of client threads</source>
@@ -5396,7 +5394,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>random seed; the same seed produces the same schedule</source>
-        <translation>随机种子；相同的种子产生相同的调度</translation>
+        <translation>随机种子；种子相同，调度顺序也相同</translation>
     </message>
     <message>
         <source>expected a whole number of at least 1</source>
@@ -5472,7 +5470,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>start without asking for confirmation</source>
-        <translation>不请求确认，直接开始</translation>
+        <translation>跳过确认，直接开始</translation>
     </message>
     <message>
         <source>exit with code 5 if there is a warning or a critical finding</source>
@@ -5500,7 +5498,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1: free after %2</source>
-        <translation>%1：%2 后已空闲</translation>
+        <translation>%1：等待 %2 后锁已空闲</translation>
     </message>
     <message>
         <source>polling; short holds can be missed</source>
@@ -5512,7 +5510,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server sends keyspace events, but this user is not permitted to subscribe to them: %1</source>
-        <translation>服务器会发送键空间事件，但此用户无权订阅：%1</translation>
+        <translation>服务器会发送键空间事件，但此用户无权订阅这些事件：%1</translation>
     </message>
     <message>
         <source>this user is not permitted to subscribe to keyspace events: %1</source>
@@ -5520,7 +5518,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server sends no keyspace events, and this user is not permitted to enable them: %1</source>
-        <translation>服务器不发送键空间事件，且此用户无权启用：%1</translation>
+        <translation>服务器未发送键空间事件，且此用户无权启用这些事件：%1</translation>
     </message>
     <message>
         <source>the server sends no keyspace events, and --read-only prevents enabling them: %1</source>
@@ -5542,7 +5540,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server is responding again</source>
-        <translation>服务器恢复响应</translation>
+        <translation>服务器已恢复响应</translation>
     </message>
     <message numerus="yes">
         <source>%1 events were dropped because the buffer was full</source>
@@ -5552,7 +5550,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>replay a recording instead of watching a server</source>
-        <translation>回放录制，而不是监视服务器</translation>
+        <translation>回放录制文件，而不是监视服务器</translation>
     </message>
     <message>
         <source>with --in: replay speed (default: 1)</source>
@@ -5580,7 +5578,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Press y to continue without MONITOR, or F to run MONITOR without the load check.</source>
-        <translation>按 y 在没有 MONITOR 的情况下继续，或按 F 跳过负载检查运行 MONITOR。</translation>
+        <translation>按 y 不使用 MONITOR 继续；按 F 跳过负载检查并运行 MONITOR。</translation>
     </message>
     <message>
         <source>Tracing: %1 of %2 s</source>
@@ -5616,15 +5614,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Trace of all locks</source>
-        <translation>所有锁的追踪</translation>
+        <translation>所有锁的追踪结果</translation>
     </message>
     <message>
         <source>also issue a fencing token from a counter stored alongside the lock</source>
-        <translation>同时从随锁存储的计数器发放防护令牌</translation>
+        <translation>同时发放防护令牌（由与锁一起存储的计数器生成）</translation>
     </message>
     <message>
         <source>%1 of %2 holders (press Esc to change the selection)</source>
-        <translation>%1 个持有者，共 %2 个（按 Esc 更改选择）</translation>
+        <translation>已选 %1 个持有者，共 %2 个（按 Esc 更改选择）</translation>
     </message>
     <message>
         <source>Sort by (select the same column again to reverse)</source>
@@ -5684,15 +5682,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Nothing was sent: the lock changed after you confirmed the action.</source>
-        <translation>未发送任何命令：锁在您确认操作后发生了变化。</translation>
+        <translation>未发送任何命令：您确认操作后，锁已发生变化。</translation>
     </message>
     <message>
         <source>History is read-only: locks cannot be released here.</source>
-        <translation>历史为只读：无法在此释放锁。</translation>
+        <translation>历史记录为只读，无法在此释放锁。</translation>
     </message>
     <message>
         <source>This connection is read-only. To release locks, run watch without --read-only.</source>
-        <translation>此连接为只读。要释放锁，请在运行 watch 时不使用 --read-only。</translation>
+        <translation>此连接为只读。要释放锁，请去掉 --read-only 后重新运行 watch。</translation>
     </message>
     <message>
         <source>Done. Press Esc to go back.</source>
@@ -5708,7 +5706,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>PRODUCTION is read-only. Enable writes for one minute? Type yes: </source>
-        <translation>生产环境为只读。是否启用写入一分钟？请输入 yes： </translation>
+        <translation>生产环境为只读。是否启用写入（一分钟内有效）？请输入 yes：</translation>
     </message>
     <message>
         <source>Restore the lock with its previous value and remaining TTL? Type yes: </source>
@@ -5724,7 +5722,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock was not held at this time</source>
-        <translation>该锁在此时间未被持有</translation>
+        <translation>该锁在这一时刻未被持有</translation>
     </message>
     <message>
         <source>Checking the lock again before sending…</source>
@@ -5748,7 +5746,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>write the result for each lock as CSV, or as JSON if the file name ends in .json</source>
-        <translation>以 CSV 格式写入每个锁的结果；如果文件名以 .json 结尾，则使用 JSON</translation>
+        <translation>将每个锁的处理结果写入 CSV 文件；文件名以 .json 结尾时写为 JSON</translation>
     </message>
     <message>
         <source>%1 (use --deep to read these keys)</source>
@@ -5762,11 +5760,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>record overnight to a separate file</source>
-        <translation>整夜录制到单独的文件</translation>
+        <translation>通宵录制，并保存到单独的文件</translation>
     </message>
     <message>
         <source>record the first N bytes (typically 8) of each token so that you can search for the token in application logs</source>
-        <translation>记录每个令牌的前 N 个字节（通常为 8），用于搜索应用日志</translation>
+        <translation>记录每个令牌的前 N 个字节（通常为 8），以便在应用日志中搜索该令牌</translation>
     </message>
     <message>
         <source>%1. Recording continues, and metrics will be served when the port becomes available.</source>
@@ -5774,7 +5772,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>not sent: the batch was stopped before it reached this lock</source>
-        <translation>未发送：批处理在处理到此锁之前已停止</translation>
+        <translation>未发送：批量操作已停止，尚未处理到此锁</translation>
     </message>
     <message>
         <source>left alone: the lock would already have expired</source>
@@ -5802,7 +5800,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.</source>
-        <translation>正在追踪：%1 / %2，锁：%3。按 Ctrl+C 停止。</translation>
+        <translation>正在追踪：%1 / %2，锁数量：%3。按 Ctrl+C 停止。</translation>
     </message>
     <message>
         <source>%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2</source>
@@ -5814,7 +5812,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>print events for one minute, then save the locks that are still held</source>
-        <translation>输出一分钟的事件，然后保存仍被持有的锁</translation>
+        <translation>持续输出事件一分钟，然后保存仍被持有的锁</translation>
     </message>
     <message>
         <source>the lock was not acquired, because renewing and releasing it would require Lua scripts, which are not allowed</source>
@@ -5914,7 +5912,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>live (client tracking): releases and expirations are inferred</source>
-        <translation>实时（客户端跟踪）：释放和过期由推断得出</translation>
+        <translation>实时（客户端跟踪）：释放和过期事件为推断结果</translation>
     </message>
     <message>
         <source>select or deselect this lock</source>
@@ -5926,7 +5924,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>release the next batch, using the same reason</source>
-        <translation>使用相同的原因释放下一批</translation>
+        <translation>释放下一批锁，沿用相同的原因</translation>
     </message>
     <message>
         <source>undo the last force-release by restoring its locks</source>
@@ -5934,7 +5932,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>move back or forward ten seconds (use &lt; and &gt; to move one minute)</source>
-        <translation>后退或前进十秒（用 &lt; 和 &gt; 移动一分钟）</translation>
+        <translation>后退或前进十秒（用 &lt; 和 &gt; 可后退或前进一分钟）</translation>
     </message>
     <message>
         <source>go back, clear the selection, or clear the filter</source>
@@ -5946,11 +5944,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>inferred: the server did not report how the hold ended</source>
-        <translation>推断：服务器未报告此次持有如何结束</translation>
+        <translation>推断结果：服务器未报告此次持锁是如何结束的</translation>
     </message>
     <message>
         <source>%1 of %2 holders (Tab: next, Space: select, a: select all or none)</source>
-        <translation>%2 个持有者中的 %1 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
+        <translation>已选 %1 个持有者，共 %2 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
     </message>
     <message>
         <source>Holder</source>
@@ -6004,7 +6002,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This connection is read-only. To release locks, turn off read_only for the saved connection, and run watch without --read-only.</source>
-        <translation>此连接为只读。要释放锁，请关闭已保存连接的 read_only 设置，并在运行 watch 时不使用 --read-only。</translation>
+        <translation>此连接为只读。要释放锁，请关闭已保存连接的 read_only 设置，并去掉 --read-only 后重新运行 watch。</translation>
     </message>
     <message>
         <source>None of these locks can be released.</source>
@@ -6070,7 +6068,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server&apos;s current load makes a trace risky. Press F to trace anyway.</source>
-        <translation>服务器当前负载较高，追踪有风险。按 F 仍然追踪。</translation>
+        <translation>服务器当前负载较高，追踪有风险。如仍要追踪，请按 F。</translation>
     </message>
     <message>
         <source>the exact key, with \xHH escapes; use this option for keys that begin with a dash</source>
@@ -6108,11 +6106,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>search every database, but only for keys that match a pattern</source>
-        <translation>搜索所有数据库，但只查找与模式匹配的键</translation>
+        <translation>搜索所有数据库，但只查找与指定模式匹配的键</translation>
     </message>
     <message>
         <source>for cron jobs: print one line per finding, and exit with code 5 if any finding is serious</source>
-        <translation>用于 cron 任务：每项发现输出一行；有严重问题时退出码为 5</translation>
+        <translation>用于 cron 任务：每个问题输出一行；有严重问题时以退出码 5 退出</translation>
     </message>
     <message>
         <source>set the lock to expire five minutes from now, using the token saved by the acquire command</source>
@@ -6124,7 +6122,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>check your families file for errors</source>
-        <translation>检查锁库声明文件是否有错误</translation>
+        <translation>检查锁库定义文件是否有错误</translation>
     </message>
     <message>
         <source>mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the database</source>
@@ -6132,7 +6130,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 in db %2 of %3 is no longer marked and will be classified automatically</source>
-        <translation>已清除 %3 数据库 %2 中 %1 的标记，将自动识别</translation>
+        <translation>已清除 %1 的标记（位于 %3 的数据库 %2），此后将自动识别该键</translation>
     </message>
     <message>
         <source>preview the holder, its recent activity, and the effect of a release</source>
@@ -6184,7 +6182,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>list only possibly stuck locks and the evidence for each, starting with the most suspicious</source>
-        <translation>只列出可能卡住的锁，最可疑的在前，并附证据</translation>
+        <translation>仅列出可能卡住的锁及判断依据，最可疑的排在最前</translation>
     </message>
     <message>
         <source>how long to watch before listing (in seconds if no unit is given)</source>
@@ -6192,7 +6190,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--in requires --at to select a time within the recording</source>
-        <translation>--in 需要用 --at 指定录制中的时间点</translation>
+        <translation>使用 --in 时，必须用 --at 指定录制文件中的时间点</translation>
     </message>
     <message>
         <source>the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds</source>
@@ -6208,7 +6206,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>record until stopped; the history command and the Lockscope window can read the file while recording continues</source>
-        <translation>持续录制直到停止；录制期间 history 命令和 Lockscope 窗口可以读取该文件</translation>
+        <translation>持续录制，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
     </message>
     <message>
         <source>record two saved connections in one process</source>
@@ -6340,7 +6338,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>maximum number of keys to verify per second (default: adapts to server load)</source>
-        <translation>每秒最多校验的键数（默认：随服务器负载调整）</translation>
+        <translation>每秒最多校验的键数（默认：随服务器负载自动调整）</translation>
     </message>
     <message>
         <source>--ttl %1 means %1 milliseconds; for seconds, use %1s</source>
@@ -6356,7 +6354,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Cannot list the locks that match the silence: %1</source>
-        <translation>无法列出匹配该静默的锁：%1</translation>
+        <translation>无法列出与该静默规则匹配的锁：%1</translation>
     </message>
     <message>
         <source>A violation was expected, but none occurred.</source>
@@ -6408,7 +6406,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>renew the lock each time one third of its TTL has elapsed</source>
-        <translation>每过三分之一 TTL 续期一次</translation>
+        <translation>每经过 TTL 的三分之一，就为锁续期一次</translation>
     </message>
     <message>
         <source>delay between attempts for clients that poll (default: 50ms..250ms)</source>
@@ -6476,11 +6474,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lockscope has been disconnected since %1, so any later changes to locks are unknown</source>
-        <translation>Lockscope 自 %1 起已断开连接，因此之后的锁变更未知</translation>
+        <translation>Lockscope 自 %1 起已断开连接，无法得知此后锁的变化</translation>
     </message>
     <message>
         <source>the server has not replied since %1, so any later changes to locks are unknown</source>
-        <translation>服务器自 %1 起没有响应，此后的锁变更未知</translation>
+        <translation>服务器自 %1 起没有响应，无法得知此后锁的变化</translation>
     </message>
     <message>
         <source>--sort and --columns cannot be used with --json, which prints events instead of a table</source>
@@ -6500,7 +6498,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show which alerts would have fired last night under the current rules</source>
-        <translation>显示按当前规则昨晚会触发哪些告警</translation>
+        <translation>按当前规则，显示昨晚本会触发哪些告警</translation>
     </message>
     <message>
         <source>send a test alert through this hook, followed by a resolved notification</source>
@@ -6521,16 +6519,16 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
         <translation>
-            <numerusform>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</numerusform>
+            <numerusform>仅为抽样结果：已扫描 %1 个键（共约 %2 个），读取 %3 个，用时 %4</numerusform>
         </translation>
     </message>
     <message>
         <source>include possible locks, and show why each one might not be a lock</source>
-        <translation>包含疑似锁，并显示各自可能不是锁的原因</translation>
+        <translation>包含疑似锁，并逐一说明为何可能不是锁</translation>
     </message>
     <message>
         <source>force-release requires --yes when no terminal is available for confirmation</source>
-        <translation>没有终端可供确认时，force-release 需要 --yes</translation>
+        <translation>没有可用于确认的终端时，force-release 需要指定 --yes</translation>
     </message>
     <message>
         <source>show which locks were held the longest and which expired without being released</source>
@@ -6542,7 +6540,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>restore requires --yes when no terminal is available for confirmation</source>
-        <translation>没有终端可供确认时，restore 需要 --yes</translation>
+        <translation>没有可用于确认的终端时，restore 需要指定 --yes</translation>
     </message>
     <message>
         <source>show who holds this lock and who is waiting for it</source>
@@ -6612,7 +6610,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>whole: %1 in %2 (%3); head %4</source>
-        <translation>完整：%1，共 %2（%3）；链头 %4</translation>
+        <translation>完好：%1，共 %2（%3）；链头 %4</translation>
     </message>
     <message numerus="yes">
         <source>%1 entries</source>
@@ -6636,7 +6634,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the alert rules are not being evaluated</source>
-        <translation>当前没有评估告警规则</translation>
+        <translation>当前未在评估告警规则</translation>
     </message>
     <message>
         <source>move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)</source>
@@ -6644,7 +6642,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show the lock&apos;s details and the effect of releasing it</source>
-        <translation>显示锁的详情以及释放的影响</translation>
+        <translation>显示锁的详情，以及释放该锁的影响</translation>
     </message>
     <message>
         <source>preview and force-release this lock or the selected locks</source>
@@ -6664,7 +6662,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: neither the key nor the token contains an acquisition time</source>
-        <translation>未知：键和令牌都不包含获取时间</translation>
+        <translation>未知：键和令牌中都不含锁的获取时间</translation>
     </message>
     <message>
         <source>Enter open   Esc back</source>
@@ -6708,7 +6706,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>has no effect, because clusters are detected automatically</source>
-        <translation>不起作用，因为会自动检测集群</translation>
+        <translation>此选项不起作用，因为集群会被自动识别</translation>
     </message>
     <message>
         <source>ACL username (audit has its own --user option)</source>
@@ -6820,7 +6818,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>diagnose one lock without running MONITOR</source>
-        <translation>在不运行 MONITOR 的情况下诊断一个锁</translation>
+        <translation>诊断单个锁，不运行 MONITOR</translation>
     </message>
     <message>
         <source>run MONITOR without asking for confirmation</source>
@@ -6844,7 +6842,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the diagnosis continues without MONITOR</source>
-        <translation>诊断将在不使用 MONITOR 的情况下继续</translation>
+        <translation>诊断将继续，但不使用 MONITOR</translation>
     </message>
     <message>
         <source>Observing locks with MONITOR</source>
@@ -6852,11 +6850,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 Use --force to accept the risk.</source>
-        <translation>%1 使用 --force 可接受此风险。</translation>
+        <translation>%1 如愿意承担此风险，请使用 --force。</translation>
     </message>
     <message>
         <source>the diagnosis continues without MONITOR: %1</source>
-        <translation>诊断将在不使用 MONITOR 的情况下继续：%1</translation>
+        <translation>诊断将继续，但不使用 MONITOR：%1</translation>
     </message>
     <message>
         <source>Observing locks</source>
@@ -6864,7 +6862,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock patterns were found in the keys that were read.</source>
-        <translation>在已读取的键中未找到锁的模式。</translation>
+        <translation>在已读取的键中未找到锁的键模式。</translation>
     </message>
     <message>
         <source>use --deep to read every key</source>
@@ -6872,7 +6870,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the selection is incomplete: %1</source>
-        <translation>选择不完整：%1</translation>
+        <translation>选中的锁不完整：%1</translation>
     </message>
     <message>
         <source>to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN</source>
@@ -6932,7 +6930,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A filter selects locks for --filter, alert rules and silences. Separate terms with spaces; a lock must match all of them. Put text that contains spaces in double quotes.</source>
-        <translation>筛选条件用于在 --filter、告警规则和静默中选择锁。 各条件之间用空格分隔，锁必须匹配所有条件。 包含空格的文本请用双引号括起来。</translation>
+        <translation>筛选条件用于在 --filter、告警规则和静默中选择锁。各条件之间用空格分隔，锁必须满足所有条件。包含空格的文本请用双引号括起来。</translation>
     </message>
     <message>
         <source>Terms</source>
@@ -7049,8 +7047,7 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3
 </source>
-        <translation>失败的尝试：%1，被中断的尝试：%2，结束时仍在等待的客户端：%3
-</translation>
+        <translation>失败的尝试次数：%1，被中断的尝试次数：%2，结束时仍在等待的客户端数：%3</translation>
     </message>
     <message>
         <source>STALLED: %1
@@ -7086,7 +7083,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--filter can be specified only once; combine all conditions in one filter</source>
-        <translation>--filter 只能指定一次；请将所有条件合并到一个筛选条件中</translation>
+        <translation>--filter 只能指定一次；请将所有条件写在同一个 --filter 中</translation>
     </message>
     <message>
         <source>alerts that would have fired as of %1: %2</source>
@@ -7106,7 +7103,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>start even if high traffic, CPU usage or memory usage makes MONITOR risky</source>
-        <translation>即使流量、CPU 或内存使用率过高使 MONITOR 存在风险，也仍然开始</translation>
+        <translation>即使流量、CPU 或内存使用率过高，运行 MONITOR 有风险，也强制开始</translation>
     </message>
     <message>
         <source>also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)</source>
@@ -7122,11 +7119,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>release only if the lock is still held with this token; specify once for all keys, or once per key</source>
-        <translation>仅当锁仍由此令牌持有时才释放；可为所有键指定一次，或为每个键各指定一次</translation>
+        <translation>仅当锁的令牌仍为此值时才释放；可只指定一次（用于所有键），也可为每个键各指定一次</translation>
     </message>
     <message>
         <source>specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)</source>
-        <translation>请为所有键指定一次 --expect-token，或为每个键各指定一次（键：%1 个，令牌：%2 个）</translation>
+        <translation>--expect-token 应只指定一次（用于所有键），或为每个键各指定一次（键：%1 个，令牌：%2 个）</translation>
     </message>
     <message>
         <source>nothing was done, because the answer was not the requested text</source>
@@ -7150,7 +7147,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing</source>
-        <translation>单次快照无法显示续期。添加 --duration 30s 可在列出前先监视续期</translation>
+        <translation>单次快照无法反映续期情况。添加 --duration 30s 可先监视续期，再列出锁</translation>
     </message>
     <message>
         <source>keys that contain … are truncated. To see a full key, pass the truncated key to show KEY</source>
@@ -7207,7 +7204,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this server is saved as the production connection &apos;%1&apos;, but production safeguards apply only with --connection or --environment production</source>
-        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护才会生效</translation>
+        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护措施才会生效</translation>
     </message>
     <message>
         <source>the lock&apos;s age is at least (&gt;) or at most (&lt;) the value shown</source>
@@ -7228,7 +7225,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::CommandBox</name>
     <message>
         <source>Show the e&amp;xact command</source>
-        <translation>显示确切的命令(&amp;X)</translation>
+        <translation>显示完整命令(&amp;X)</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -7455,7 +7452,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 of about %2 keys scanned</source>
         <translation>
-            <numerusform>约 %2 个键中已扫描 %1 个</numerusform>
+            <numerusform>已扫描 %1 个键（共约 %2 个）</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -7490,7 +7487,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>on the master, not on a replica</source>
-        <translation>在主节点上扫描，而不是副本</translation>
+        <translation>在主节点而非副本上扫描</translation>
     </message>
     <message>
         <source>complete, live</source>
@@ -7550,7 +7547,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server is not responding. The data shown is %1 old.</source>
-        <translation>服务器没有响应。显示的数据来自 %1 前。</translation>
+        <translation>服务器没有响应。当前显示的是 %1 前的数据。</translation>
     </message>
     <message>
         <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
@@ -7558,7 +7555,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The number of locks that have changed since you paused the table. To resume, press Space in the table.</source>
-        <translation>暂停表格以来发生变更的锁数。在表格中按空格可继续。</translation>
+        <translation>暂停表格后发生变化的锁的数量。在表格中按空格键可恢复更新。</translation>
     </message>
     <message>
         <source>sampled, live</source>
@@ -7755,7 +7752,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking and then to polling.</source>
-        <translation>如果已启用键空间通知，则使用通知；否则依次回退到客户端跟踪和轮询。</translation>
+        <translation>如果已启用键空间通知，则使用通知；否则回退到客户端跟踪，仍不可用时再回退到轮询。</translation>
     </message>
     <message>
         <source>Keyspace notifications</source>
@@ -7767,7 +7764,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Puts the least load on the server and does not require the CONFIG command. Releases and expirations are inferred.</source>
-        <translation>对服务器负载最小，且不需要 CONFIG 命令。释放和过期由推断得出。</translation>
+        <translation>对服务器造成的负载最小，且不需要 CONFIG 命令。释放和过期事件为推断结果。</translation>
     </message>
     <message>
         <source>Polling</source>
@@ -7978,7 +7975,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>paste an address: redis://user:password@host:port/db, host:port or a redis-cli command</source>
-        <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令行</translation>
+        <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令</translation>
     </message>
     <message>
         <source>user@host or an alias from your SSH configuration; default: no SSH</source>
@@ -8042,7 +8039,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope notifies you and scans the master instead.</source>
-        <translation>在副本上找到的锁会先在主节点上确认再显示。如果副本无法访问或滞后，Lockscope 会改为扫描主节点并给出提示。</translation>
+        <translation>在副本上找到的锁会先经主节点确认再显示。如果副本无法访问或存在复制延迟，Lockscope 会给出提示并改为扫描主节点。</translation>
     </message>
     <message>
         <source>Username</source>
@@ -8377,7 +8374,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::Connector</name>
     <message>
         <source>The %1 setting could not be saved for this server and will be lost on restart.</source>
-        <translation>无法为此服务器保存 %1 设置，重启后该设置将丢失。</translation>
+        <translation>无法为此服务器保存 %1 设置，Lockscope 重启后该设置将丢失。</translation>
     </message>
     <message>
         <source>The password for this connection could not be retrieved.</source>
@@ -8585,11 +8582,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sandbox with %1 masters</source>
-        <translation>含 %1 台主节点的沙箱</translation>
+        <translation>含 %1 个主节点的沙箱</translation>
     </message>
     <message>
         <source>%1 independent masters: %2</source>
-        <translation>%1 台独立主节点：%2</translation>
+        <translation>%1 个独立主节点：%2</translation>
     </message>
     <message>
         <source>%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)</source>
@@ -8750,7 +8747,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks can still be read, and they still expire after their TTL</source>
-        <translation>仍可读取锁，锁也仍会在 TTL 结束后过期</translation>
+        <translation>锁仍可读取，且仍会在 TTL 结束后过期</translation>
     </message>
     <message>
         <source>the server refuses writes because it has too few healthy replicas</source>
@@ -8762,7 +8759,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks can still be released, and they still expire after their TTL</source>
-        <translation>仍可释放锁，锁也仍会在 TTL 结束后过期</translation>
+        <translation>锁仍可释放，且仍会在 TTL 结束后过期</translation>
     </message>
     <message>
         <source>wait until loading finishes; acquire --wait does this automatically</source>
@@ -8854,7 +8851,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>bring the replicas back online. To allow writes in the meantime, run this command</source>
-        <translation>请恢复副本。如需在此期间允许写入，请运行此命令</translation>
+        <translation>请让副本重新上线。如需在此期间允许写入，请运行此命令</translation>
     </message>
     <message>
         <source>free up memory or raise the memory limit. To see memory usage, run this command</source>
@@ -8973,7 +8970,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The cluster has too few masters to fail over</source>
-        <translation>集群的主节点太少，无法故障转移</translation>
+        <translation>集群的主节点太少，无法进行故障转移</translation>
     </message>
     <message>
         <source>cluster_size %1</source>
@@ -9019,7 +9016,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 has a known defect</source>
-        <translation>%1 有已知缺陷</translation>
+        <translation>%1 存在已知缺陷</translation>
     </message>
     <message>
         <source>%1 %2.</source>
@@ -9043,11 +9040,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks survive a restart</source>
-        <translation>重启后锁仍在</translation>
+        <translation>重启后锁不会丢失</translation>
     </message>
     <message>
         <source>There is no quorum</source>
-        <translation>没有达到法定多数</translation>
+        <translation>未达到法定多数</translation>
     </message>
     <message>
         <source>The quorum has an even number of masters</source>
@@ -9055,7 +9052,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Use an odd number of masters: three or five.</source>
-        <translation>使用奇数个主节点：三个或五个。</translation>
+        <translation>请使用奇数个主节点（3 个或 5 个）。</translation>
     </message>
     <message>
         <source>The masters form a quorum</source>
@@ -9199,7 +9196,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the audit log omits the Redis user, and missing permissions are detected only when a command fails</source>
-        <translation>审计日志不包含 Redis 用户，且只有命令失败时才能发现权限缺失</translation>
+        <translation>审计日志不会记录 Redis 用户，且只有在命令失败时才能发现缺少权限</translation>
     </message>
     <message>
         <source>the user is unknown</source>
@@ -9207,7 +9204,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This setting could not be verified and may be unsafe.</source>
-        <translation>无法验证此设置，可能存在风险。</translation>
+        <translation>无法核实此设置，其取值可能不安全。</translation>
     </message>
     <message>
         <source>Grant this user permission to run the command, or check manually as an administrator.</source>
@@ -9224,7 +9221,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>, %1 clients disconnected since startup</source>
         <translation>
-            <numerusform>，启动以来断开了 %1 个客户端</numerusform>
+            <numerusform>，自启动以来已断开 %1 个客户端</numerusform>
         </translation>
     </message>
     <message>
@@ -9233,7 +9230,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Stalled subscribers are never disconnected</source>
-        <translation>停滞的订阅者永远不会被断开</translation>
+        <translation>停止读取的订阅者永远不会被断开</translation>
     </message>
     <message>
         <source>Clients were disconnected for reading too slowly</source>
@@ -9269,7 +9266,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restore the failed nodes, or assign the slots.</source>
-        <translation>请恢复故障节点，或分配这些槽位。</translation>
+        <translation>请恢复故障节点，或分配尚未分配的槽位。</translation>
     </message>
     <message>
         <source>A failover requires votes from a majority of the masters.</source>
@@ -9281,7 +9278,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>One unavailable slot blocks all locks</source>
-        <translation>一个槽位不可用就会阻塞所有锁</translation>
+        <translation>只要有一个槽位不可用，所有锁操作都会受阻</translation>
     </message>
     <message>
         <source>If one master and its replicas are down, the other masters also refuse lock operations.</source>
@@ -9289,7 +9286,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>If partial availability is acceptable, configure the cluster to keep serving healthy slots.</source>
-        <translation>如果可以接受部分可用，请将集群配置为继续为正常的槽位提供服务。</translation>
+        <translation>如果可以接受部分可用，请配置集群，使正常的槽位继续提供服务。</translation>
     </message>
     <message>
         <source>not reported</source>
@@ -9298,7 +9295,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>, %1 keys evicted since startup</source>
         <translation>
-            <numerusform>，启动以来淘汰了 %1 个键</numerusform>
+            <numerusform>，自启动以来已淘汰 %1 个键</numerusform>
         </translation>
     </message>
     <message>
@@ -9347,7 +9344,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Any client that can reach the server can connect without a password</source>
-        <translation>任何能访问服务器的客户端无需密码即可连接</translation>
+        <translation>任何能访问服务器的客户端都可以免密码连接</translation>
     </message>
     <message>
         <source>These clients can acquire or delete any lock and change the configuration.</source>
@@ -9363,7 +9360,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Find the client in the slow log. Replace KEYS with SCAN, and read or delete large values in batches.</source>
-        <translation>请在慢日志中找到该客户端。用 SCAN 代替 KEYS，并分批读取或删除大值。</translation>
+        <translation>请通过慢日志找出发送慢命令的客户端。用 SCAN 代替 KEYS，并分批读取或删除大键。</translation>
     </message>
     <message>
         <source>Server stalls</source>
@@ -9411,7 +9408,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No stalls were recorded</source>
-        <translation>没有记录到停顿</translation>
+        <translation>未记录到停顿</translation>
     </message>
     <message>
         <source>Stall monitoring is disabled</source>
@@ -9419,7 +9416,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>recreates a missing lock on renewal, so a force-released lock can reappear</source>
-        <translation>续期时会重新创建缺失的锁，因此被强制释放的锁可能重新出现</translation>
+        <translation>续期时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
         <source>uses its local clock to decide whether it still holds the lock, then deletes the key without checking the token</source>
@@ -9463,7 +9460,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sync to disk every second.</source>
-        <translation>请每秒同步一次到磁盘。</translation>
+        <translation>请配置为每秒刷盘一次。</translation>
     </message>
     <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
@@ -9491,7 +9488,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>One server is counted twice, so a lock can be acquired without a true majority.</source>
-        <translation>同一台服务器被计算了两次，因此未达到真正的多数也可能获取到锁。</translation>
+        <translation>同一台服务器被重复计数，因此即使未真正过半，也可能获取到锁。</translation>
     </message>
     <message>
         <source>Specify each independent server once.</source>
@@ -9535,7 +9532,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock can be acquired, extended or released until loading finishes.</source>
-        <translation>加载完成之前，无法获取、延长或释放任何锁。</translation>
+        <translation>加载完成之前，无法获取或释放任何锁，也无法延长其 TTL。</translation>
     </message>
     <message>
         <source>role %1, master_link_status %2, last contact with the master %3 s ago</source>
@@ -9547,11 +9544,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Add a replica to this master.</source>
-        <translation>为此主节点增加一个副本。</translation>
+        <translation>请为此主节点添加副本。</translation>
     </message>
     <message>
         <source>A master in the quorum has replicas</source>
-        <translation>法定多数组中的某个主节点有副本</translation>
+        <translation>Redlock 的某个主节点配有副本</translation>
     </message>
     <message>
         <source>min-replicas-to-write %1, healthy replicas %2</source>
@@ -9599,7 +9596,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Grant the missing permissions.</source>
-        <translation>授予所缺的权限。</translation>
+        <translation>请授予缺少的权限。</translation>
     </message>
     <message>
         <source>This user lacks optional read permissions</source>
@@ -9647,11 +9644,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A hung script can be killed</source>
-        <translation>挂起的脚本可以终止</translation>
+        <translation>可以终止卡死的脚本</translation>
     </message>
     <message>
         <source>A hung script cannot be killed</source>
-        <translation>挂起的脚本无法终止</translation>
+        <translation>无法终止卡死的脚本</translation>
     </message>
     <message>
         <source>A script can hang for a long time before it can be killed</source>
@@ -9757,7 +9754,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a crafted database file could execute arbitrary code on the server</source>
-        <translation>精心构造的数据库文件可能在服务器上执行任意代码</translation>
+        <translation>恶意构造的数据库文件可能导致在服务器上执行任意代码</translation>
     </message>
     <message>
         <source>a user could crash the server</source>
@@ -9765,7 +9762,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>TTLs keep counting down while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
-        <translation>服务器停顿期间 TTL 仍在倒计时。续期会延迟到达，锁会在使用过程中过期。</translation>
+        <translation>服务器停顿期间 TTL 仍在倒计时。续期请求会被延迟，导致锁在使用过程中过期。</translation>
     </message>
     <message>
         <source>has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
@@ -9798,12 +9795,12 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 of %2 locks (%3), found in %4</source>
         <translation>
-            <numerusform>%2 个锁中的 %1 个（%3），发现于 %4</numerusform>
+            <numerusform>%2 个锁中有 %1 个（%3），检查范围：%4</numerusform>
         </translation>
     </message>
     <message>
         <source>changes are detected with CLIENT TRACKING, so releases and expirations are inferred</source>
-        <translation>通过 CLIENT TRACKING 检测变更，因此释放和过期由推断得出</translation>
+        <translation>通过 CLIENT TRACKING 检测变更，因此锁是被释放还是过期只能靠推断</translation>
     </message>
     <message>
         <source>Lockscope cannot tell whether notifications are enabled until an event arrives, and doctor runs fewer checks; %1</source>
@@ -9811,7 +9808,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks cannot be extended, and only locks stored as strings can be released (using WATCH and MULTI)</source>
-        <translation>无法延长锁，且只能释放以字符串存储的锁（使用 WATCH 和 MULTI）</translation>
+        <translation>无法延长锁的 TTL，且只能释放以字符串形式存储的锁（使用 WATCH 和 MULTI）</translation>
     </message>
     <message>
         <source>missing permissions are detected only when a command fails, so Lockscope cannot disable unavailable actions in advance</source>
@@ -9827,7 +9824,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Set limits that are high enough to absorb a burst of messages.</source>
-        <translation>请将上限设得足以容纳突发消息。</translation>
+        <translation>请调高上限，使缓冲区足以容纳突发消息。</translation>
     </message>
     <message>
         <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock differences also affect libraries that store timestamps in their locks.</source>
@@ -9891,7 +9888,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>stores the expiry time in a second key instead of setting a TTL, so a crashed holder&apos;s keys remain until the next client acquires the lock</source>
-        <translation>将过期时间保存在另一个键中而不设置 TTL，因此持有者崩溃后，其键会一直保留到下一个客户端获取该锁</translation>
+        <translation>将过期时间保存在另一个键中而不设置 TTL，因此持有者崩溃后，相关的键会一直残留，直到下一个客户端获取该锁</translation>
     </message>
     <message>
         <source>checks the token and deletes the key in separate commands, so it can delete a lock that another client acquired in between</source>
@@ -9903,7 +9900,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token atomically in a script.</source>
-        <translation>请确保工作耗时远小于 TTL，并改用在脚本中以原子方式检查令牌的锁库或模式。</translation>
+        <translation>请确保任务耗时远小于 TTL，并改用能通过脚本原子地校验令牌的锁库或模式。</translation>
     </message>
     <message>
         <source>Without notifications, Lockscope uses client tracking or polling and must infer whether a lock expired or was released.</source>
@@ -9923,7 +9920,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock can be acquired, extended or released until the server can save its data again (MISCONF). Check the server log for the cause, which is usually a full or read-only disk.</source>
-        <translation>在服务器恢复保存数据之前，无法获取、延长或释放任何锁（MISCONF）。请在服务器日志中查找原因，通常是磁盘已满或只读。</translation>
+        <translation>在服务器能够重新保存数据之前，无法获取或释放任何锁，也无法延长其 TTL（MISCONF）。请在服务器日志中查找原因，通常是磁盘已满或只读。</translation>
     </message>
     <message>
         <source>Bring masters back online until a majority is reachable.</source>
@@ -9939,7 +9936,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Bring the server back online, or remove it from the deployment.</source>
-        <translation>恢复该服务器，或将其移出部署。</translation>
+        <translation>请恢复该服务器，或将其从部署中移除。</translation>
     </message>
     <message>
         <source>reads succeed, but the server does not reply to an empty test script</source>
@@ -9951,7 +9948,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>If a replica is promoted before a lock has been replicated to it, another client can acquire the same lock on that node. Redlock assumes that masters fail independently.</source>
-        <translation>如果副本在锁复制过来之前被提升，其他客户端就能在该节点上获取同一个锁。Redlock 假定各主节点独立故障。</translation>
+        <translation>如果锁尚未复制到副本，副本就被提升为主节点，其他客户端便能在该节点上获取同一个锁。Redlock 假定各主节点的故障相互独立。</translation>
     </message>
     <message>
         <source>The master grants a lock before replicating it. If the master fails in between, the promoted replica can grant the same lock to a second client.</source>
@@ -9963,7 +9960,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>After acquiring a critical lock, wait for a replica to acknowledge the write, and release the lock if no acknowledgment arrives. Alternatively, use fencing tokens or a quorum of independent masters.</source>
-        <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌，或由独立主节点组成的法定多数组。</translation>
+        <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌（fencing token），或改用多个独立主节点，过半数成功才算获取到锁。</translation>
     </message>
     <message>
         <source>If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.</source>
@@ -10023,17 +10020,17 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>ACL GETUSER default shows the nopass flag</source>
-        <translation>ACL GETUSER default 有 nopass 标志</translation>
+        <translation>ACL GETUSER default 的输出包含 nopass 标志</translation>
     </message>
     <message numerus="yes">
         <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
         <translation>
-            <numerusform>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</numerusform>
+            <numerusform>最近 %2 条记录中有 %1 条，最慢的一条耗时 %3 毫秒</numerusform>
         </translation>
     </message>
     <message>
         <source>Enable monitoring of stalls longer than 100 ms.</source>
-        <translation>请启用对超过 100 毫秒的停顿的监控。</translation>
+        <translation>请启用停顿监控，记录超过 100 毫秒的停顿。</translation>
     </message>
     <message>
         <source>The server has experienced stalls</source>
@@ -10041,15 +10038,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks in this library&apos;s format were found</source>
-        <translation>发现了此锁库格式的锁</translation>
+        <translation>发现了符合此锁库格式的锁</translation>
     </message>
     <message>
         <source>Recently acquired Redlock locks may be lost in a power failure</source>
-        <translation>断电可能丢失最近获取的 Redlock 锁</translation>
+        <translation>最近获取的 Redlock 锁可能在断电时丢失</translation>
     </message>
     <message>
         <source>Recently acquired locks may be lost in a power failure</source>
-        <translation>断电可能丢失最近获取的锁</translation>
+        <translation>最近获取的锁可能在断电时丢失</translation>
     </message>
     <message>
         <source>Sync every lock to disk before granting it, or wait longer than the longest TTL before restarting a crashed master.</source>
@@ -10065,7 +10062,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Recently acquired locks may be lost in a failover</source>
-        <translation>故障转移可能丢失最近获取的锁</translation>
+        <translation>最近获取的锁可能在故障转移时丢失</translation>
     </message>
     <message>
         <source>Configure the master to refuse writes when no replica is connected. Locks then cannot be acquired or released until a replica connects.</source>
@@ -10089,7 +10086,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>此发布分支中没有包含修复的版本。请升级到更新的分支。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
+        <translation>此版本分支的所有版本均未修复这些漏洞。请升级到更新的分支。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
     </message>
     <message>
         <source>Slow commands were found in the slow log</source>
@@ -10226,7 +10223,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1. Checked at %2.</source>
-        <translation>%1。检查于 %2。</translation>
+        <translation>%1。检查时间：%2。</translation>
     </message>
     <message>
         <source>The server is not responding. The checks will run as soon as it responds.</source>
@@ -10380,7 +10377,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the key name does not suggest a lock, and the TTL is unusually long for a lock</source>
-        <translation>键名不像锁，且 TTL 对锁而言过长</translation>
+        <translation>从键名看不像是锁，且 TTL 远长于一般的锁</translation>
     </message>
     <message>
         <source>the key may also be a cached flag or a rate limit counter</source>
@@ -10455,11 +10452,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 h %2 m</source>
-        <translation>%1 时 %2 分</translation>
+        <translation>%1 小时 %2 分</translation>
     </message>
     <message>
         <source>%1 d %2 h</source>
-        <translation>%1 天 %2 时</translation>
+        <translation>%1 天 %2 小时</translation>
     </message>
 </context>
 <context>
@@ -10550,7 +10547,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No locks were held at that time</source>
-        <translation>当时没有被持有的锁</translation>
+        <translation>当时没有任何锁被持有</translation>
     </message>
     <message>
         <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
@@ -10574,7 +10571,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No locks were recorded at that time</source>
-        <translation>该时间没有记录到锁</translation>
+        <translation>当时没有锁的记录</translation>
     </message>
 </context>
 <context>
@@ -10648,7 +10645,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock is not held with that token</source>
-        <translation>该令牌并未持有此锁</translation>
+        <translation>该锁当前并非由此令牌持有</translation>
     </message>
     <message>
         <source>outcome unknown</source>
@@ -10664,7 +10661,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server may be blocked or stopped; try a longer --timeout</source>
-        <translation>服务器可能被阻塞或已停止；可尝试更长的 --timeout</translation>
+        <translation>服务器可能被阻塞或已停止；可尝试增大 --timeout</translation>
     </message>
     <message>
         <source>check free space and permissions</source>
@@ -10736,11 +10733,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
-        <translation>请检查服务器是否正在运行、是否监听此地址，以及是否被防火墙拦截</translation>
+        <translation>请确认服务器正在运行、正在监听此地址，且未被防火墙拦截</translation>
     </message>
     <message>
         <source>provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file</source>
-        <translation>请在 URI 中、$REDISCLI_AUTH 中或用 --password-file 提供用户名和密码</translation>
+        <translation>请通过 URI、$REDISCLI_AUTH 或 --password-file 提供用户名和密码</translation>
     </message>
     <message>
         <source>ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for observers and operators</source>
@@ -10748,7 +10745,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was changed; try again when the connection is restored</source>
-        <translation>没有任何更改；请在连接恢复后重试</translation>
+        <translation>未做任何更改；请在连接恢复后重试</translation>
     </message>
     <message>
         <source>check that the host and port belong to a Redis server</source>
@@ -10768,7 +10765,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>another client may now hold the lock; use a longer TTL, or renew earlier</source>
-        <translation>该锁现在可能由其他客户端持有；请使用更长的 TTL，或提前续期</translation>
+        <translation>该锁现在可能由其他客户端持有；请使用更长的 TTL，或更早续期</translation>
     </message>
     <message>
         <source>run the command again if needed</source>
@@ -10800,7 +10797,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this operation requires a different server, file, program or setting</source>
-        <translation>此操作需要其他服务器、文件、程序或设置</translation>
+        <translation>此操作需要改用其他服务器、文件、程序或设置</translation>
     </message>
     <message>
         <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
@@ -10844,7 +10841,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>bring the failed masters back online; a majority must be reachable</source>
-        <translation>请恢复故障的主节点；必须有过半数可访问</translation>
+        <translation>请恢复故障的主节点；必须有过半数的主节点可以访问</translation>
     </message>
     <message>
         <source>see docs/test-your-own-lock.md for the adapter protocol</source>
@@ -10935,7 +10932,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>There is no families file yet.</source>
-        <translation>还没有锁库文件。</translation>
+        <translation>尚未创建锁库定义文件。</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -10951,7 +10948,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Search by library, family name or key</source>
-        <translation>按锁库、锁库声明名称或键搜索</translation>
+        <translation>按锁库、声明名称或键搜索</translation>
     </message>
     <message>
         <source>All libraries</source>
@@ -11022,15 +11019,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Your families file is active, but has warnings.</source>
-        <translation>您的锁库文件已生效，但存在警告。</translation>
+        <translation>您的锁库定义文件已生效，但存在警告。</translation>
     </message>
     <message>
         <source>Your families file has errors. The previous declarations remain active.</source>
-        <translation>您的锁库文件有错误。之前的声明仍然有效。</translation>
+        <translation>您的锁库定义文件有错误。之前的声明仍然有效。</translation>
     </message>
     <message>
         <source>Your families file has errors and was not loaded.</source>
-        <translation>您的锁库文件有错误，未能加载。</translation>
+        <translation>您的锁库定义文件有错误，未能加载。</translation>
     </message>
 </context>
 <context>
@@ -11061,7 +11058,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>more than %1 families</source>
-        <translation>锁库多于 %1 个</translation>
+        <translation>锁库数量超过 %1 个</translation>
     </message>
     <message>
         <source>declared in %1, line %2</source>
@@ -11069,7 +11066,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown key &apos;%1&apos; (did you mean &apos;%2&apos;?)</source>
-        <translation>未知的键“%1”（是否指“%2”？）</translation>
+        <translation>未知的配置项“%1”（是否应为“%2”？）</translation>
     </message>
     <message>
         <source>unknown key &apos;%1&apos;</source>
@@ -11085,11 +11082,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this section has no &apos;pattern&apos;</source>
-        <translation>此小节没有“pattern”</translation>
+        <translation>此节缺少“pattern”</translation>
     </message>
     <message>
         <source>this family has no &apos;key&apos;</source>
-        <translation>此锁库没有“key”</translation>
+        <translation>此锁库缺少“key”</translation>
     </message>
     <message>
         <source>a name is missing</source>
@@ -11193,7 +11190,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the placeholder &lt;%1&gt; is missing from some of this family&apos;s key patterns; use &lt;key&gt;, which is always available</source>
-        <translation>此锁库的部分键模式中缺少占位符 &lt;%1&gt;；请使用始终可用的 &lt;key&gt;</translation>
+        <translation>此锁库的部分键模式中缺少占位符 &lt;%1&gt;；请改用 &lt;key&gt;，它在所有模式中都可用</translation>
     </message>
     <message>
         <source>&apos;length&apos; must be a byte count from 0 to 1024, or a range such as 16-32</source>
@@ -11213,7 +11210,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;. Placeholder names can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
-        <translation>“&lt;”表示占位符（如 &lt;name&gt;）的开始，其名称只能包含字母、数字、连字符和下划线；字面的“&lt;”请写作 \&lt;</translation>
+        <translation>“&lt;”表示占位符（如 &lt;name&gt;）的开始。占位符名称只能包含字母、数字、连字符和下划线；要表示“&lt;”本身，请写作 \&lt;</translation>
     </message>
     <message>
         <source>a pattern must be 1 to 1024 characters long</source>
@@ -11312,7 +11309,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sample only: %1, %2</source>
-        <translation>仅为抽样：%1，%2</translation>
+        <translation>仅为抽样结果：%1，%2</translation>
     </message>
     <message>
         <source>No key matches these families: %1</source>
@@ -11406,7 +11403,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No faults are scheduled.</source>
-        <translation>未计划任何故障。</translation>
+        <translation>没有计划注入的故障。</translation>
     </message>
     <message>
         <source>Scheduled faults</source>
@@ -11575,19 +11572,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown field; you can compare ttl, held, renewals, waiters, missed or db. To search for text, enclose it in double quotes</source>
-        <translation>未知字段；比较支持 ttl、held、renewals、waiters、missed 或 db。要搜索文本，请加双引号</translation>
+        <translation>未知字段；可比较的字段有 ttl、held、renewals、waiters、missed 和 db。要搜索文本，请用双引号将其括起来</translation>
     </message>
     <message>
         <source>&apos;or&apos; is not supported; a lock must match all terms of the filter</source>
-        <translation>不支持 &apos;or&apos;：筛选条件的所有项都必须匹配</translation>
+        <translation>不支持 &apos;or&apos;；锁必须满足所有筛选条件</translation>
     </message>
     <message>
         <source>to negate a term, put ! directly in front of it</source>
-        <translation>要对某项取反，请将 ! 紧接在该项之前</translation>
+        <translation>要对某个条件取反，请在其前面直接加上 !</translation>
     </message>
     <message>
         <source>not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
-        <translation>不是有效的项。请用空格分隔各项，或加双引号以搜索文本</translation>
+        <translation>不是有效的条件。请用空格分隔各个条件。要搜索文本，请用双引号将其括起来</translation>
     </message>
 </context>
 <context>
@@ -11656,7 +11653,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
-        <translation>对键空间抽样，并推荐看起来像锁的键模式。不会更改服务器上的任何内容。</translation>
+        <translation>对键空间抽样，并列出疑似锁的键模式。不会更改服务器上的任何内容。</translation>
     </message>
     <message>
         <source>Searching for locks</source>
@@ -11684,7 +11681,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock patterns were found in the keys that were read.</source>
-        <translation>在已读取的键中未找到锁的模式。</translation>
+        <translation>在已读取的键中未找到锁的键模式。</translation>
     </message>
     <message>
         <source>Not every key was read.</source>
@@ -11734,7 +11731,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>History is read-only. Press Esc to return to the live view.</source>
-        <translation>历史为只读。按 Esc 返回实时视图。</translation>
+        <translation>历史视图为只读。按 Esc 返回实时视图。</translation>
     </message>
     <message>
         <source>Production is read-only. Enable writes first.</source>
@@ -11839,7 +11836,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The lock has changed since you selected it. Nothing was sent.</source>
-        <translation>锁在您选择之后发生了变化。未发送任何命令。</translation>
+        <translation>选中该锁后，其状态已发生变化。未发送任何命令。</translation>
     </message>
     <message>
         <source>Review the change and confirm again.</source>
@@ -11939,7 +11936,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The selection is incomplete.</source>
-        <translation>选择不完整。</translation>
+        <translation>部分匹配的锁可能未被选中。</translation>
     </message>
     <message>
         <source>Restores the previous token if the lock still has your token</source>
@@ -12134,15 +12131,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Group locks by holder, or by colon-separated key prefix</source>
-        <translation>按持有者或以冒号分隔的键前缀对锁分组</translation>
+        <translation>对锁分组：按持有者或按键前缀（以冒号分隔）</translation>
     </message>
     <message>
         <source>Locks that expire within five seconds</source>
-        <translation>五秒内过期的锁</translation>
+        <translation>将在 5 秒内过期的锁</translation>
     </message>
     <message>
         <source>Number of distinct holders</source>
-        <translation>不同持有者的数量</translation>
+        <translation>持有者数量（去重）</translation>
     </message>
     <message>
         <source>Click or press Enter to filter the table: %1</source>
@@ -12151,7 +12148,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%Ln with an unknown holder</source>
         <translation>
-            <numerusform>%Ln 个持有者未知</numerusform>
+            <numerusform>%Ln 个锁的持有者未知</numerusform>
         </translation>
     </message>
 </context>
@@ -12171,7 +12168,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>How much load a scan may put on the server: auto, gentle or full.</source>
-        <translation>扫描可对服务器造成的负载：auto、gentle 或 full。</translation>
+        <translation>允许扫描对服务器造成的负载级别：auto、gentle 或 full。</translation>
     </message>
     <message>
         <source>Command timeout in milliseconds.</source>
@@ -12267,7 +12264,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Environment of the server: production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting). Production is read-only unless you enable writes.</source>
-        <translation>服务器所属环境：production、staging 或 development（默认：$LOCKSCOPE_ENVIRONMENT，或上次使用的设置）。除非启用写入，生产环境为只读。</translation>
+        <translation>服务器所属环境：production、staging 或 development（默认：$LOCKSCOPE_ENVIRONMENT，或上次使用的设置）。生产环境在启用写入之前为只读。</translation>
     </message>
     <message>
         <source>Treat only keys that match this pattern as locks. Can be specified more than once.</source>
@@ -12299,7 +12296,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>specify either a single recording or a server, but not both</source>
-        <translation>请指定单个录制文件或一台服务器，不能同时指定两者</translation>
+        <translation>请指定一个录制文件或一台服务器，不能同时指定两者</translation>
     </message>
     <message>
         <source>Inspect and safely release distributed locks in Redis.</source>
@@ -12342,7 +12339,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 will be looked up when the server responds.</source>
-        <translation>服务器响应后将查找 %1。</translation>
+        <translation>连接成功后将查找 %1。</translation>
     </message>
     <message>
         <source>%1 is not held.</source>
@@ -12475,11 +12472,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>entry %1 was altered</source>
-        <translation>条目 %1 被更改</translation>
+        <translation>条目 %1 已被修改</translation>
     </message>
     <message>
         <source>the audit log has no entry %1</source>
-        <translation>审计日志没有条目 %1</translation>
+        <translation>审计日志中没有条目 %1</translation>
     </message>
     <message>
         <source>locked by %1</source>
@@ -12663,11 +12660,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Replaces keys, holders and servers with consistent pseudonyms</source>
-        <translation>将键、持有者和服务器替换为前后一致的化名</translation>
+        <translation>将键、持有者和服务器替换为化名（同一名称始终使用同一化名）</translation>
     </message>
     <message>
         <source>Connect to a server or open a recording to see its history.</source>
-        <translation>连接到服务器或打开录制即可查看历史。</translation>
+        <translation>连接到服务器或打开录制文件即可查看历史。</translation>
     </message>
     <message>
         <source>No matching holds were recorded. Try a longer period or a different filter.</source>
@@ -12679,7 +12676,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Export part of the recording</source>
-        <translation>导出部分录制</translation>
+        <translation>导出部分录制内容</translation>
     </message>
     <message>
         <source>Lockscope recordings (*.lockrec)</source>
@@ -12711,7 +12708,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Nothing was recorded at that time. Lockscope records only while this window is open. For continuous recording, use lockscope-cli record.</source>
-        <translation>该时间没有录制内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
+        <translation>当时没有录制任何内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
     </message>
     <message>
         <source>No matching holds were recorded, but the recording is incomplete (see below).</source>
@@ -12746,11 +12743,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>lost in a flush</source>
-        <translation>因清空而丢失</translation>
+        <translation>因清空数据库而丢失</translation>
     </message>
     <message>
         <source>lost by the server</source>
-        <translation>被服务器丢失</translation>
+        <translation>在服务器端丢失</translation>
     </message>
 </context>
 <context>
@@ -12831,7 +12828,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>You hold no locks. Use Acquire to take one.</source>
-        <translation>您未持有任何锁。可使用“获取”来获取锁。</translation>
+        <translation>您未持有任何锁。点击“获取”即可加锁。</translation>
     </message>
     <message>
         <source>Clear inac&amp;tive</source>
@@ -12939,12 +12936,12 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
         <translation>
-            <numerusform>%1 个打开的连接似乎都不属于此持有者。这并不能证明持有者已消失。</numerusform>
+            <numerusform>在 %1 个现有连接中，未发现属于此持有者的连接。但这并不能证明持有者已退出。</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown: the token does not identify a client.</source>
-        <translation>未知：令牌无法标识客户端。</translation>
+        <translation>未知：无法根据令牌确定客户端。</translation>
     </message>
     <message>
         <source>Unknown: this user lacks permission to list clients (+client|list).</source>
@@ -12984,7 +12981,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a value that is not a token</source>
-        <translation>不是令牌的值</translation>
+        <translation>非令牌值</translation>
     </message>
     <message>
         <source>%1 (to be changed)</source>
@@ -13008,7 +13005,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)</source>
-        <translation>此用户缺少所需的权限：%1（授予方法：ACL SETUSER %2 %3）</translation>
+        <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>
         <source>Acquired by %2 after %1</source>
@@ -13367,11 +13364,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No matching key exists. The text is used exactly as typed.</source>
-        <translation>不存在匹配的键。将按输入的原文使用。</translation>
+        <translation>没有匹配的键。将原样使用输入的文本。</translation>
     </message>
     <message>
         <source>The key could not be looked up. The text is used exactly as typed.</source>
-        <translation>无法查找该键。将按输入的原文使用。</translation>
+        <translation>无法查找该键。将原样使用输入的文本。</translation>
     </message>
     <message>
         <source>Interpreted as %1</source>
@@ -13385,7 +13382,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock matches this truncated name. The text is used exactly as typed.</source>
-        <translation>没有锁与此截断的名称匹配。将按输入的原文使用。</translation>
+        <translation>没有锁与此截断的名称匹配。将原样使用输入的文本。</translation>
     </message>
     <message numerus="yes">
         <source>Matched an existing key by its display name (%Ln bytes).</source>
@@ -13477,7 +13474,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
-        <translation>成功获取尝试的延迟中位数和 p99</translation>
+        <translation>成功加锁的延迟中位数和 p99</translation>
     </message>
     <message>
         <source>Acquisition attempts per critical section; the minimum is 1</source>
@@ -13540,7 +13537,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sandbox: a private server</source>
-        <translation>沙箱：一个私有服务器</translation>
+        <translation>沙箱：专用服务器</translation>
     </message>
     <message numerus="yes">
         <source>Sandbox: %Ln masters</source>
@@ -13678,7 +13675,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Rene&amp;w leases after one third of the TTL</source>
-        <translation>在 TTL 的三分之一处续期(&amp;W)</translation>
+        <translation>TTL 经过三分之一时续期(&amp;W)</translation>
     </message>
     <message>
         <source>Allow manual &amp;network faults</source>
@@ -13690,7 +13687,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Unit of the run length</source>
-        <translation>运行长度的单位</translation>
+        <translation>运行时长或次数的单位</translation>
     </message>
     <message>
         <source>Stop after:</source>
@@ -13702,7 +13699,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The same seed produces the same schedule</source>
-        <translation>相同的种子产生相同的调度</translation>
+        <translation>相同的种子会生成相同的调度序列</translation>
     </message>
     <message>
         <source>Leases and rate</source>
@@ -13811,11 +13808,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
-        <translation>一个客户端暂停了 %1，超过了 %2 的 TTL。请使用防护令牌。</translation>
+        <translation>一个客户端暂停了 %1，超过了锁的 TTL（%2）。请使用防护令牌。</translation>
     </message>
     <message>
         <source>A client paused for longer than the lock&apos;s TTL of %1. Use fencing tokens.</source>
-        <translation>一个客户端的暂停时间超过了 %1 的 TTL。请使用防护令牌。</translation>
+        <translation>一个客户端的暂停时间超过了锁的 TTL（%1）。请使用防护令牌。</translation>
     </message>
     <message>
         <source>A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock and fencing tokens.</source>
@@ -13855,7 +13852,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 at %2, clients %3 and %4</source>
-        <translation>%1，%2，客户端 %3 和 %4</translation>
+        <translation>%1（%2），客户端 %3 和 %4</translation>
     </message>
     <message>
         <source>waited</source>
@@ -13955,7 +13952,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Only %1 of %2 masters up, but the quorum is %3; unreachable: %4. Reconnecting…</source>
-        <translation>%2 个主节点中只有 %1 个在线，而法定多数为 %3；无法访问：%4。正在重新连接…</translation>
+        <translation>%2 个主节点中只有 %1 个在线，未达到法定多数（%3 个）；无法访问：%4。正在重新连接…</translation>
     </message>
     <message>
         <source>Changes since %1 may be missing. Rescanning…</source>
@@ -13974,7 +13971,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>short holds can be missed</source>
-        <translation>可能错过短暂的持有</translation>
+        <translation>可能漏掉短暂持有的锁</translation>
     </message>
     <message>
         <source>Notifications on</source>
@@ -13986,11 +13983,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks held for less than %1 may be missed.</source>
-        <translation>可能错过持有时间不足 %1 的锁。</translation>
+        <translation>持有时间不足 %1 的锁可能被漏掉。</translation>
     </message>
     <message>
         <source>Locks held for less than the scan interval may be missed.</source>
-        <translation>可能错过持有时间短于扫描间隔的锁。</translation>
+        <translation>持有时间短于扫描间隔的锁可能被漏掉。</translation>
     </message>
     <message>
         <source>Keyspace notifications are off, or do not include the required event classes.</source>
@@ -14002,7 +13999,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Client tracking is not supported by the server, or not permitted for this user.</source>
-        <translation>服务器不支持客户端跟踪，或此用户无权使用。</translation>
+        <translation>服务器不支持客户端跟踪，或此用户无权使用该功能。</translation>
     </message>
     <message>
         <source>FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.</source>
@@ -14022,11 +14019,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>releases and expirations are inferred</source>
-        <translation>释放和过期由推断得出</translation>
+        <translation>释放和过期事件由推断得出</translation>
     </message>
     <message>
         <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it expired, was released or was evicted.</source>
-        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被淘汰。</translation>
+        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断该锁是已过期、被释放还是被淘汰。</translation>
     </message>
     <message>
         <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
@@ -14235,7 +14232,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Renewals observed for the current holder.</source>
-        <translation>观察到的当前持有者的续期次数。</translation>
+        <translation>已观察到的续期次数（仅限当前持有者）。</translation>
     </message>
     <message>
         <source>The Redis database number.</source>
@@ -14247,7 +14244,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The renewal interval and the number of missed renewals. Sorts overdue locks first.</source>
-        <translation>续期间隔和错过的续期次数。排序时逾期的锁在前。</translation>
+        <translation>续期间隔和错过的续期次数。续期逾期的锁排在最前。</translation>
     </message>
     <message>
         <source>The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score.</source>
@@ -14267,7 +14264,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 held, %2 per second</source>
-        <translation>%1 个被持有，每秒 %2 个</translation>
+        <translation>当前持有 %1 个，每秒 %2 个</translation>
     </message>
     <message>
         <source>ended</source>
@@ -14370,7 +14367,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This is a fingerprint. Recordings do not store full tokens.</source>
-        <translation>这是指纹。录制不保存完整的令牌。</translation>
+        <translation>此处显示的是指纹。录制文件不保存完整的令牌。</translation>
     </message>
     <message>
         <source>The token does not identify its holder.</source>
@@ -14535,15 +14532,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: the server does not permit CLIENT LIST</source>
-        <translation>未知：服务器不允许 CLIENT LIST</translation>
+        <translation>未知：服务器不允许执行 CLIENT LIST</translation>
     </message>
     <message>
         <source>unknown: there are too many clients to list without blocking the server</source>
-        <translation>未知：客户端太多，列出它们会阻塞服务器</translation>
+        <translation>未知：客户端过多，全部列出会阻塞服务器</translation>
     </message>
     <message>
         <source>unknown: the token does not identify a connection</source>
-        <translation>未知：令牌无法标识连接</translation>
+        <translation>未知：无法根据令牌确定连接</translation>
     </message>
     <message>
         <source>unreachable</source>
@@ -14594,7 +14591,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::LockLink</name>
     <message>
         <source>the database in the link is not a number</source>
-        <translation>链接中的数据库不是数字</translation>
+        <translation>链接中的数据库编号不是数字</translation>
     </message>
     <message>
         <source>the link contains no usable server address</source>
@@ -14629,7 +14626,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The audit log could not be read, so the note does not include operator actions.</source>
-        <translation>无法读取审计日志，因此故障记录不包含操作员的操作。</translation>
+        <translation>无法读取审计日志，因此故障记录不包含人工操作。</translation>
     </message>
     <message>
         <source>You cannot link to a sandbox, because the sandbox stops when its tab closes.</source>
@@ -14802,7 +14799,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 of %2 masters report this holder; %3 are required.</source>
-        <translation>%2 个主节点中有 %1 个报告此持有者；需要 %3 个。</translation>
+        <translation>%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
     </message>
     <message>
         <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes that it is.</source>
@@ -14810,7 +14807,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Other masters report a different holder. The vote is split, and no client can acquire the lock until some of the keys expire or are released.</source>
-        <translation>其他主节点报告了不同的持有者。投票出现分裂，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
+        <translation>其他主节点报告了不同的持有者。各节点意见不一致，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
     </message>
     <message>
         <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
@@ -14822,7 +14819,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock library was recognized. The key is listed because it matches your pattern.</source>
-        <translation>未识别出锁库。列出该键是因为它匹配您的模式。</translation>
+        <translation>未识别出锁库。该键与您指定的模式匹配，因此被列出。</translation>
     </message>
     <message>
         <source>Probably a %1 lock (%2% confidence).</source>
@@ -14854,7 +14851,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lost by the server</source>
-        <translation>被服务器丢失</translation>
+        <translation>在服务器端丢失</translation>
     </message>
     <message>
         <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, choose Mark as › A lock in the row&apos;s menu.</source>
@@ -14870,7 +14867,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
-        <translation>上次检查时，%2 个主节点中有 %1 个报告此持有者；需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
+        <translation>上次检查时，%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -15038,7 +15035,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%n keys were skipped because a sample of similar keys contained no locks</source>
         <translation>
-            <numerusform>已跳过 %n 个键，因为相似键的样本中没有锁</numerusform>
+            <numerusform>已跳过 %n 个键，因为对同类键抽样时未发现锁</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -15064,7 +15061,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>You have lost the lock %1: %2</source>
-        <translation>您已丢失锁 %1：%2</translation>
+        <translation>您已失去锁 %1：%2</translation>
     </message>
     <message>
         <source>Review and force-release the selected locks (%1)</source>
@@ -15087,7 +15084,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::Operations</name>
     <message>
         <source>the TTL must be at least 1 ms</source>
-        <translation>TTL 至少为 1 毫秒</translation>
+        <translation>TTL 必须至少为 1 毫秒</translation>
     </message>
     <message>
         <source>no master serves the slot of this key</source>
@@ -15107,7 +15104,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>; the lock is not held with this request&apos;s token</source>
-        <translation>；此请求的令牌未持有该锁</translation>
+        <translation>；该锁当前未以此请求的令牌持有</translation>
     </message>
     <message>
         <source>; if the lock was acquired anyway, its token is %1</source>
@@ -15131,7 +15128,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the connection with this ID and address no longer exists</source>
-        <translation>具有此 ID 和地址的连接已不存在</translation>
+        <translation>与此 ID 和地址对应的连接已不存在</translation>
     </message>
     <message>
         <source>No client is subscribed to %1, so the holder is unlikely to receive the request.</source>
@@ -15163,7 +15160,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a force-release requires at least one lock and a reason</source>
-        <translation>强制释放至少需要一个锁和一个原因</translation>
+        <translation>强制释放需要至少选择一个锁并填写原因</translation>
     </message>
     <message>
         <source>enabling writes requires a reason</source>
@@ -15171,7 +15168,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 of %2 masters agreed, but %3 are required; these failed: %4</source>
-        <translation>%2 个主节点中有 %1 个同意，但需要 %3 个；以下节点失败：%4</translation>
+        <translation>%2 个主节点中有 %1 个同意，但至少需要 %3 个；失败的主节点：%4</translation>
     </message>
     <message>
         <source>the lock is held with another token</source>
@@ -15187,7 +15184,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>another client holds the lock on %1 of %2 masters</source>
-        <translation>其他客户端在 %2 个主节点中的 %1 个上持有该锁</translation>
+        <translation>%2 个主节点中，有 %1 个上的锁由其他客户端持有</translation>
     </message>
     <message>
         <source>the lock is missing on %1 of %2 masters</source>
@@ -15203,7 +15200,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>only %1 of %2 masters accepted the new token, so the lock is not held with that token</source>
-        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此该锁并未以该令牌持有</translation>
+        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此未能用该令牌持有锁</translation>
     </message>
     <message>
         <source>%1 (continue only if the value is %2)</source>
@@ -15247,7 +15244,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a lock requires a key and a TTL of at least 1 ms</source>
-        <translation>锁需要一个键和至少 1 毫秒的 TTL</translation>
+        <translation>加锁需要指定键，且 TTL 至少为 1 毫秒</translation>
     </message>
     <message>
         <source>the lock has no token to check; use force-release instead</source>
@@ -15263,7 +15260,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from the application that holds it</source>
-        <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
+        <translation>此操作需要 Lua 脚本，但服务器不允许执行 EVAL。无法使用脚本时，Lockscope 只能释放字符串类型的锁（值为令牌）。请启用 EVAL（ACL 用户需授予 +eval），或在持有锁的应用中释放该锁</translation>
     </message>
     <message>
         <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
@@ -15295,7 +15292,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the age of the lock is unproven: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
-        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请在不带持有时长条件的情况下释放该锁</translation>
+        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
     </message>
 </context>
 <context>
@@ -15310,11 +15307,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 stores alerts or silences. Choose another file</source>
-        <translation>%1 保存着告警或静默。请选择其他文件</translation>
+        <translation>%1 用于保存告警或静默规则。请选择其他文件</translation>
     </message>
     <message>
         <source>%1 is in use by an active recording. Choose another file</source>
-        <translation>%1 正被进行中的录制使用。请选择其他文件</translation>
+        <translation>%1 正用于录制。请选择其他文件</translation>
     </message>
     <message>
         <source>%1 is also an input file for this operation. Choose another file</source>
@@ -15470,14 +15467,14 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The system keychain may be waiting to be unlocked.</source>
-        <translation>系统密钥环可能正在等待解锁。</translation>
+        <translation>系统密钥环可能正在等待您解锁。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::PastControl</name>
     <message>
         <source>Connect to a server, or open a recording.</source>
-        <translation>连接到服务器，或打开录制。</translation>
+        <translation>请连接服务器，或打开录制文件。</translation>
     </message>
     <message>
         <source>Reading…</source>
@@ -15658,7 +15655,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The maximum rate at which keys are read for scans and verification, per deployment.</source>
-        <translation>每个部署中扫描和校验的最大读取速率。</translation>
+        <translation>扫描和校验时读取键的最大速率（按每个部署计算）。</translation>
     </message>
     <message>
         <source>&amp;Safety limit:</source>
@@ -15670,7 +15667,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The safety limit is still %1 because another line in %2 overrides this setting.</source>
-        <translation>由于 %2 中的另一行设置，安全上限仍为 %1。</translation>
+        <translation>安全上限仍为 %1，因为 %2 中的另一行配置覆盖了此设置。</translation>
     </message>
 </context>
 <context>
@@ -15730,7 +15727,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The file omits operator actions: %1</source>
-        <translation>文件中缺少操作员的操作：%1</translation>
+        <translation>文件中缺少人工操作记录：%1</translation>
     </message>
 </context>
 <context>
@@ -15794,7 +15791,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Closes one client connection by ID and address. The lock remains until it expires. The client may reconnect immediately and continue as the holder.</source>
-        <translation>按 ID 和地址关闭一个客户端连接。锁会保留到过期为止。客户端可能立即重新连接，并继续作为持有者运行。</translation>
+        <translation>按 ID 和地址关闭一个客户端连接。锁会保留到过期为止。客户端可能立即重新连接并继续持有该锁。</translation>
     </message>
     <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
@@ -15802,7 +15799,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
-        <translation>如果锁仍由此持有者持有，则无论其重入多少次都删除锁，清除公平锁队列中已失效的等待者，并像 Redisson 那样唤醒下一个等待者。防护令牌计数器保留。持有者继续运行，其 unlock() 将失败。</translation>
+        <translation>如果持有者未变，则删除该锁，无论重入多少次。同时像 Redisson 那样清除公平锁队列中已失效的等待者，并唤醒下一个等待者。防护计数器会保留。持有者会继续运行，但其 unlock() 将失败。</translation>
     </message>
     <message>
         <source>A latch is a counter that clients wait on. It has no holder, TTL or token.</source>
@@ -15854,7 +15851,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires automatically.</source>
-        <translation>如果锁仍由此令牌持有且没有 TTL，则设置 TTL。之后锁会自动过期。</translation>
+        <translation>如果锁的令牌未变且没有 TTL，则为其设置 TTL。之后锁会自动过期。</translation>
     </message>
     <message>
         <source>This lock has no TTL by design: a second key stores its expiry time. Use the &apos;Shorten the TTL&apos; action instead.</source>
@@ -15870,7 +15867,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
-        <translation>如果该键及其同组键仍保存此令牌，则将其删除。过半数的键被删除后，持有者的上下文会立即取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
+        <translation>如果该键及其同组键仍保存此令牌，则删除这些键。过半数的键被删除后，持有者的 context 会立即被取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
     </message>
     <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
@@ -15930,7 +15927,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
-        <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
+        <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 将设为这些读者中最长的剩余 TTL。等待者会在下次尝试时发现变更。</translation>
     </message>
     <message>
         <source>Deletes the key if its value is unchanged. This releases all holders of a semaphore.</source>
@@ -15942,7 +15939,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL is reset to its full value.</source>
-        <translation>如果锁仍由此令牌持有，则缩短 TTL。此操作不会延长 TTL。如果持有者续期，TTL 会恢复为完整时长。</translation>
+        <translation>如果锁的令牌未变，则缩短 TTL。此操作不会延长 TTL。如果持有者续期，TTL 会恢复为完整时长。</translation>
     </message>
     <message>
         <source>Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key and notifies all waiters. The waiters then proceed, even though the work they were waiting for has not finished.</source>
@@ -15962,23 +15959,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file.</source>
-        <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库文件中的声明唤醒等待者。</translation>
+        <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库定义文件中的声明唤醒等待者。</translation>
     </message>
     <message>
         <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept.</source>
-        <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库文件中的声明唤醒等待者。哈希的其他字段保持不变。</translation>
+        <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库定义文件中的声明唤醒等待者。哈希的其他字段保持不变。</translation>
     </message>
     <message>
         <source>Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder remains, the lock and its auxiliary keys are deleted.</source>
-        <translation>如果此持有者仍存在，则将其移除，并按锁库文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。</translation>
+        <translation>如果此持有者仍存在，则将其移除，并按锁库定义文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library.</source>
-        <translation>如果键仍为此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。</translation>
+        <translation>如果键仍保存此令牌，则删除该键。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。</translation>
     </message>
     <message>
         <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted.</source>
-        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。</translation>
+        <translation>如果哈希仍属于此持有者且只包含锁信息，则删除该哈希。如果哈希还包含其他数据，则只删除持有者字段。</translation>
     </message>
     <message>
         <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job within two checks. If the worker is still running, the job runs twice.</source>
@@ -16037,11 +16034,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was recorded at that time</source>
-        <translation>该时间没有录制内容</translation>
+        <translation>该时间点没有录制数据</translation>
     </message>
     <message>
         <source>the recording %1: %2</source>
-        <translation>录制 %1：%2</translation>
+        <translation>录制文件 %1：%2</translation>
     </message>
     <message>
         <source>another program</source>
@@ -16049,7 +16046,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the recording %1 cannot be opened: %2</source>
-        <translation>无法打开录制 %1：%2</translation>
+        <translation>无法打开录制文件 %1：%2</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
@@ -16101,7 +16098,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>lost by the server</source>
-        <translation>被服务器丢失</translation>
+        <translation>在服务器端丢失</translation>
     </message>
     <message>
         <source>passed to another holder</source>
@@ -16109,7 +16106,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>force-released by %1, &quot;%2&quot;</source>
-        <translation>被强制释放：%1，“%2”</translation>
+        <translation>被 %1 强制释放，“%2”</translation>
     </message>
     <message>
         <source>released, or %1</source>
@@ -16157,7 +16154,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: changes could not be received from the server %1</source>
-        <translation>未知：无法从服务器接收变更（%1）</translation>
+        <translation>未知：录制器无法从服务器接收变更（%1）</translation>
     </message>
     <message>
         <source>unknown: the recording could not be written %1</source>
@@ -16193,7 +16190,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>other locks are not shown because this export contains only %1</source>
-        <translation>未显示其他锁，因为此导出只包含%1</translation>
+        <translation>未显示其他锁，因为此导出文件只包含%1</translation>
     </message>
     <message>
         <source>other locks are not shown because the recorder watched only %1</source>
@@ -16213,7 +16210,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a recording keeps only the first %1 bytes of a key</source>
-        <translation>录制文件只保留键的前 %1 个字节</translation>
+        <translation>录制文件只保留键名的前 %1 个字节</translation>
     </message>
     <message>
         <source>the file was truncated</source>
@@ -16252,7 +16249,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lock events are not being saved. Retrying automatically.</source>
-        <translation>锁事件未被保存。正在自动重试。</translation>
+        <translation>当前无法保存锁事件。正在自动重试。</translation>
     </message>
     <message>
         <source>&amp;Copy file path</source>
@@ -16260,7 +16257,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lock events are not being recorded. Click for recording options.</source>
-        <translation>未在录制锁事件。点击查看录制选项。</translation>
+        <translation>当前未录制锁事件。点击可查看录制选项。</translation>
     </message>
     <message>
         <source>Retention and other &amp;preferences…</source>
@@ -16299,7 +16296,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the URI has no scheme; use redis://HOST:PORT</source>
-        <translation>URI 缺少协议；请使用 redis://HOST:PORT</translation>
+        <translation>URI 缺少协议前缀；请使用 redis://HOST:PORT</translation>
     </message>
     <message>
         <source>the URI scheme must be followed by ://</source>
@@ -16379,7 +16376,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the SSH host cannot reach the server or does not allow forwarding (AllowTcpForwarding, PermitOpen)</source>
-        <translation>SSH 主机无法访问服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
+        <translation>SSH 主机无法访问服务器，或不允许端口转发（AllowTcpForwarding、PermitOpen）</translation>
     </message>
     <message>
         <source>the text contains no server address; use redis://HOST:PORT</source>
@@ -16427,7 +16424,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the database must be a non-negative integer</source>
-        <translation>数据库必须是非负整数</translation>
+        <translation>数据库编号必须是非负整数</translation>
     </message>
     <message>
         <source>the URI contains an option that is not supported for its scheme</source>
@@ -16479,7 +16476,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is specified twice; the masters in a quorum must all be different</source>
-        <translation>%1 指定了两次；法定多数组中的主节点必须各不相同</translation>
+        <translation>%1 被指定了两次；Redlock 节点组中的主节点不能重复</translation>
     </message>
     <message>
         <source>only production connections require writes to be enabled</source>
@@ -16535,7 +16532,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no running pod matches %1 in the namespace %2</source>
-        <translation>命名空间 %2 中没有与 %1 匹配的运行中的 Pod</translation>
+        <translation>命名空间 %2 中与 %1 匹配的 Pod 不存在或均未运行</translation>
     </message>
     <message>
         <source>the namespace %1 has no service named %2</source>
@@ -16571,7 +16568,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the service %1 selects no pods. Specify a pod as the target, and put the service&apos;s address in the URI</source>
-        <translation>服务 %1 未选择任何 Pod。请指定一个 Pod 作为目标，并在 URI 中给出该服务的地址</translation>
+        <translation>服务 %1 未匹配到任何 Pod。请指定一个 Pod 作为目标，并在 URI 中填写该服务的地址</translation>
     </message>
     <message>
         <source>%1 has several ports, and none has a Redis port name. Specify the port in a URI, such as redis://%2:%3</source>
@@ -16836,7 +16833,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Not released: the lock is now held with another token, %1.</source>
-        <translation>未释放：该锁现由其他令牌 %1 持有。</translation>
+        <translation>未释放：该锁的令牌已变为 %1。</translation>
     </message>
     <message>
         <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in families.conf</source>
@@ -16848,7 +16845,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Not sent: the batch was stopped before it reached this lock.</source>
-        <translation>未发送：批处理在处理到此锁之前已停止。</translation>
+        <translation>未发送：批量操作在轮到此锁之前已停止。</translation>
     </message>
     <message>
         <source>Released. The row remains as long as the lock has other holders.</source>
@@ -16880,11 +16877,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A later check found that the lock was still held with the same token.</source>
-        <translation>随后的检查发现该锁仍由同一令牌持有。</translation>
+        <translation>随后的检查发现该锁仍被持有，且令牌未变。</translation>
     </message>
     <message>
         <source>%1 keys have this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
-        <translation>有 %1 个键具有此令牌和过期时间，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选择它</translation>
+        <translation>有 %1 个键的令牌和过期时间与此相同，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选中它</translation>
     </message>
     <message>
         <source>Outcome unknown: %1.</source>
@@ -16896,7 +16893,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires.</source>
-        <translation>您以令牌 %2 持有该锁，TTL 为 %1。您可以在过期前将其交还。</translation>
+        <translation>您已持有该锁（令牌为 %2，TTL 为 %1）。您可以在过期前将其交还。</translation>
     </message>
 </context>
 <context>
@@ -17003,7 +17000,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
-        <translation>条目 %1 未做任何更改（%2），因此无需恢复</translation>
+        <translation>条目 %1 对应的操作未做任何更改（%2），因此无需恢复</translation>
     </message>
     <message>
         <source>entry %1 cannot be restored: %2</source>
@@ -17063,7 +17060,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>entry %1 may already have been restored by entry %2, whose outcome is unknown</source>
-        <translation>条目 %1 可能已由条目 %2 恢复，但其结果未知</translation>
+        <translation>条目 %1 可能已由条目 %2 恢复，但后者的执行结果未知</translation>
     </message>
     <message>
         <source>this action did not remove the lock, and the holder may have released the lock since then. A restore could leave a lock with no holder</source>
@@ -17202,7 +17199,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::RightsProbe</name>
     <message>
         <source>This server does not allow %1.</source>
-        <translation>此服务器不允许 %1。</translation>
+        <translation>此服务器不允许执行 %1。</translation>
     </message>
     <message>
         <source>Open Doctor to see which features are affected.</source>
@@ -17289,7 +17286,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>timeouts of the clients waiting for a fair lock</source>
-        <translation>等待公平锁的客户端的超时时间</translation>
+        <translation>公平锁各等待者的超时时间</translation>
     </message>
     <message>
         <source>timeouts of the queued waiters</source>
@@ -17511,15 +17508,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a lock-like name and a TTL</source>
-        <translation>名称像锁，且有 TTL</translation>
+        <translation>名称具有锁的特征，且有 TTL</translation>
     </message>
     <message>
         <source>a lock-like name, a TTL and a token-like value</source>
-        <translation>名称像锁，有 TTL，且值像令牌</translation>
+        <translation>名称具有锁的特征，有 TTL，且值形似令牌</translation>
     </message>
     <message>
         <source>a token-like value and a TTL</source>
-        <translation>值像令牌，且有 TTL</translation>
+        <translation>值形似令牌，且有 TTL</translation>
     </message>
     <message>
         <source>metadata appended to the token</source>
@@ -17551,7 +17548,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key prefixed with &apos;lock.&apos; that has a 13-digit value and a TTL</source>
-        <translation>前缀为“lock.”、值为 13 位数字且有 TTL 的键</translation>
+        <translation>键的前缀为“lock.”，值为 13 位数字，且有 TTL</translation>
     </message>
     <message>
         <source>the key was specified by the operator and has a TTL</source>
@@ -17559,7 +17556,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key prefixed with &apos;lock:&apos; that stores 18 random bytes in base64</source>
-        <translation>前缀为“lock:”、保存 base64 编码的 18 个随机字节的键</translation>
+        <translation>键的前缀为“lock:”，值为 18 个随机字节（base64 编码）</translation>
     </message>
     <message>
         <source>a string key prefixed with &apos;lock:&apos; on a server that has cached the python-redis-lock scripts</source>
@@ -17571,23 +17568,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash that stores a holder, expire_time and lock_count for each locked value, but lacks the TTL that Redisson sets</source>
-        <translation>为每个被锁定的值保存持有者、expire_time 和 lock_count 的哈希，但缺少 Redisson 会设置的 TTL</translation>
+        <translation>哈希中保存了每个被锁定值的持有者、expire_time 和 lock_count，但缺少 Redisson 通常会设置的 TTL</translation>
     </message>
     <message>
         <source>a hash that has a TTL, a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields</source>
-        <translation>有 TTL、“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段的哈希</translation>
+        <translation>哈希有 TTL，且包含“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段</translation>
     </message>
     <message>
         <source>a hash that has a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields, but lacks the TTL that Redisson sets</source>
-        <translation>有“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段的哈希，但缺少 Redisson 会设置的 TTL</translation>
+        <translation>哈希包含“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段，但缺少 Redisson 通常会设置的 TTL</translation>
     </message>
     <message>
         <source>a number in a key with a semaphore-like name</source>
-        <translation>名称像信号量的键中的数字</translation>
+        <translation>键名形似信号量，且值为数字</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;rueidislock:&apos; that has a 24-byte value and a TTL</source>
-        <translation>前缀为“rueidislock:”、值为 24 字节且有 TTL 的键</translation>
+        <translation>键的前缀为“rueidislock:”，值为 24 字节，且有 TTL</translation>
     </message>
     <message>
         <source>a Kombu key that contains a UUID</source>
@@ -17615,7 +17612,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
-        <translation>前缀为“gitlab:exclusive_lease:”、有 TTL 且包含随机 UUID 的键</translation>
+        <translation>前缀为“gitlab:exclusive_lease:”的键，有 TTL，值为随机 UUID</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;php-malkusch-lock:&quot; that contains 64 hexadecimal digits</source>
@@ -17623,7 +17620,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key prefixed with &quot;mutex:&quot; that has a TTL and contains a random UUID</source>
-        <translation>前缀为“mutex:”、有 TTL 且包含随机 UUID 的键</translation>
+        <translation>前缀为“mutex:”的键，有 TTL，值为随机 UUID</translation>
     </message>
     <message>
         <source>a random UUID in a key whose name contains &quot;quartz&quot; and ends in &quot;lock&quot;</source>
@@ -17643,7 +17640,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 random bytes encoded as padded base64</source>
-        <translation>有 TTL 且包含 16 个随机字节（带填充的 base64 编码）的键</translation>
+        <translation>键有 TTL，值为 16 个随机字节（带填充的 base64 编码）</translation>
     </message>
     <message>
         <source>a version 1 UUID written as 32 hexadecimal digits</source>
@@ -17667,15 +17664,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a session hash with a positive `lock` field and a `pid` field that identifies the host and process</source>
-        <translation>会话哈希，其字段 `lock` 为正数，`pid` 中包含主机和进程</translation>
+        <translation>会话哈希，其 `lock` 字段为正数，`pid` 字段标识主机和进程</translation>
     </message>
     <message>
         <source>a task or resource key that has no TTL and contains the name of a Pulp worker</source>
-        <translation>没有 TTL 且包含 Pulp 工作进程名称的任务键或资源键</translation>
+        <translation>任务键或资源键，没有 TTL，值包含 Pulp 工作进程名称</translation>
     </message>
     <message>
         <source>a set of workers in a key prefixed with `pulp:resource_lock:`</source>
-        <translation>前缀为 `pulp:resource_lock:` 的键中的工作进程集合</translation>
+        <translation>工作进程集合（键名前缀为 `pulp:resource_lock:`）</translation>
     </message>
     <message>
         <source>a key prefixed with `query_hash_job:` that contains a job ID</source>
@@ -17691,7 +17688,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that is named after a coordinator task and contains the address of a Seata server</source>
-        <translation>以协调器任务命名且包含 Seata 服务器地址的键</translation>
+        <translation>以协调器任务命名的键，值包含 Seata 服务器地址</translation>
     </message>
     <message>
         <source>a hash that has a TTL and fields of the form `EX:SESSION` or `SH:SESSION`</source>
@@ -17699,7 +17696,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash that has a TTL and contains only fields of the form `SH:SESSION`</source>
-        <translation>有 TTL 且仅包含形如 `SH:SESSION` 的字段的哈希</translation>
+        <translation>有 TTL 的哈希，所有字段均形如 `SH:SESSION`</translation>
     </message>
     <message>
         <source>a key that has a TTL and a name ending in `_#RL#`</source>
@@ -17731,15 +17728,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set that contains MACHINE_PID_GUID members with expiry times, but has no TTL</source>
-        <translation>包含 MACHINE_PID_GUID 成员及其过期时间的有序集合，但没有 TTL</translation>
+        <translation>有序集合，包含 MACHINE_PID_GUID 成员及其过期时间，但没有 TTL</translation>
     </message>
     <message>
         <source>a key with a 16-letter value, a TTL and a lock-like name</source>
-        <translation>值为 16 个字母、有 TTL 且名称像锁的键</translation>
+        <translation>键名符合锁的特征，有 TTL，值为 16 个字母</translation>
     </message>
     <message>
         <source>a key with a 16-letter value, a lock-like name, and a TTL that includes go-zero&apos;s extra 500 ms</source>
-        <translation>值为 16 个字母，键名像锁，且 TTL 含有 go-zero 附加的 500 毫秒</translation>
+        <translation>键名符合锁的特征，值为 16 个字母，且 TTL 包含 go-zero 附加的 500 毫秒</translation>
     </message>
     <message>
         <source>a key with a 16-letter value and a TTL</source>
@@ -17763,7 +17760,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 alphanumeric characters</source>
-        <translation>有 TTL、名称像锁且包含 16 个字母或数字的键</translation>
+        <translation>键名符合锁的特征，有 TTL，值为 16 位字母或数字</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 alphanumeric characters</source>
@@ -17839,7 +17836,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a short TTL and contains a single token with a hold count</source>
-        <translation>TTL 较短且包含单个令牌及其持有计数的键</translation>
+        <translation>TTL 较短的键，包含一个令牌及其持有计数</translation>
     </message>
     <message>
         <source>the key name indicates a lock, and one of the hash fields identifies the holder</source>
@@ -17847,7 +17844,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url</source>
-        <translation>有 TTL、名称像锁且包含 16 个随机字节（base64url 编码）的键</translation>
+        <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）</translation>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url, followed by text</source>
@@ -17855,7 +17852,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 random bytes encoded as base64url</source>
-        <translation>有 TTL 且包含 16 个随机字节（base64url 编码）的键</translation>
+        <translation>键有 TTL，值为 16 个随机字节（base64url 编码）</translation>
     </message>
     <message>
         <source>a hash named rql:lock:NAME with the fields acq_id, hst_id, ts and ini_ttl</source>
@@ -17879,19 +17876,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash that has a TTL and a single CLIENT_UUID:THREAD field with a hold count</source>
-        <translation>有 TTL 的哈希，仅有一个带持有计数的 CLIENT_UUID:THREAD 字段</translation>
+        <translation>有 TTL 的哈希，仅有一个 CLIENT_UUID:THREAD 字段，其值为持有计数</translation>
     </message>
     <message>
         <source>a hash that has a single CLIENT_UUID:THREAD field with a hold count, but lacks the TTL that Redisson sets</source>
-        <translation>仅有一个带持有计数的 CLIENT_UUID:THREAD 字段的哈希，但缺少 Redisson 会设置的 TTL</translation>
+        <translation>哈希仅有一个 CLIENT_UUID:THREAD 字段（值为持有计数），但缺少 Redisson 通常会设置的 TTL</translation>
     </message>
     <message>
         <source>a key that is named like a Redisson latch, stores a number and has no TTL</source>
-        <translation>键名像 Redisson 闭锁，保存数字且没有 TTL</translation>
+        <translation>键名符合 Redisson 闭锁的命名，值为数字，没有 TTL</translation>
     </message>
     <message>
         <source>the Redisson client ID, which is the same for all locks held by one process</source>
-        <translation>Redisson 客户端 ID，同一进程持有的所有锁的该 ID 都相同</translation>
+        <translation>Redisson 客户端 ID（同一进程持有的所有锁共用此 ID）</translation>
     </message>
     <message>
         <source>the Java thread ID that follows the Redisson client ID</source>
@@ -17907,11 +17904,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the waiter queue of a fair lock that has no holder; the first waiter is blocking all the others</source>
-        <translation>没有持有者的公平锁的等待队列；第一个等待者阻塞了其他所有等待者</translation>
+        <translation>公平锁的等待队列（该锁没有持有者）；第一个等待者阻塞了其他所有等待者</translation>
     </message>
     <message>
         <source>a number in a key named HASH:semaphore, which is how Redisson stores the semaphores of a map</source>
-        <translation>名为 HASH:semaphore 的键中的数字，Redisson 以这种方式存储映射的信号量</translation>
+        <translation>键名为 HASH:semaphore，值为数字（Redisson 以这种方式存储 Map 的信号量）</translation>
     </message>
     <message>
         <source>the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL</source>
@@ -17919,7 +17916,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 20 random bytes</source>
-        <translation>有 TTL、名称像锁且包含 20 个随机字节的键</translation>
+        <translation>键名符合锁的特征，有 TTL，值为 20 个随机字节</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 20 random bytes</source>
@@ -17955,7 +17952,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set that contains 32-byte tokens in base64 (or the __write__ marker) with expiry times, but has no TTL</source>
-        <translation>包含 base64 编码的 32 字节令牌（或 __write__ 标记）及其过期时间的有序集合，但没有 TTL</translation>
+        <translation>有序集合，包含 base64 编码的 32 字节令牌（或 __write__ 标记）及其过期时间，但没有 TTL</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 32 hexadecimal digits</source>
@@ -17983,7 +17980,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash that has a TTL and a sequence number in the field `index`</source>
-        <translation>有 TTL 且字段 `index` 中是序号的哈希</translation>
+        <translation>有 TTL 的哈希，其 `index` 字段为序号</translation>
     </message>
     <message>
         <source>a key that has a binary name with a queue or task lock prefix, and stores an expiry time</source>
@@ -17999,7 +17996,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
-        <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
+        <translation>哈希，键名为 `lockf` 或 `lockp` 后接 inode 编号，其字段标识会话和锁持有者</translation>
     </message>
     <message>
         <source>the value indicates a locked state</source>
@@ -18015,7 +18012,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set of running queries for one PostHog team or organization</source>
-        <translation>记录某个 PostHog 团队或组织正在运行的查询的有序集合</translation>
+        <translation>有序集合，记录某个 PostHog 团队或组织正在运行的查询</translation>
     </message>
     <message>
         <source>a cache entry whose name and value are the type name of a nopCommerce task</source>
@@ -18023,7 +18020,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key prefixed with `api:workflow:engine:` that has a TTL and is named after a workflow run</source>
-        <translation>以 `api:workflow:engine:` 为前缀、有 TTL 且以工作流运行 ID 命名的键</translation>
+        <translation>前缀为 `api:workflow:engine:` 的键，有 TTL，以工作流运行 ID 命名</translation>
     </message>
     <message>
         <source>a neural network&apos;s hash with the fields `lock` and `hostname`</source>
@@ -18035,7 +18032,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a hash of the users who are working on one PYBOSSA task</source>
-        <translation>记录正在处理某个 PYBOSSA 任务的用户的哈希</translation>
+        <translation>哈希，记录正在处理某个 PYBOSSA 任务的用户</translation>
     </message>
     <message>
         <source>the value is the time at which the key expires</source>
@@ -18162,7 +18159,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Critical sections entered per second</source>
-        <translation>每秒进入的临界区数</translation>
+        <translation>每秒进入临界区的次数</translation>
     </message>
     <message>
         <source>Zoom in (+)</source>
@@ -18194,11 +18191,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This is not proof of safety. The result applies only to this load, these faults and this seed.</source>
-        <translation>这并不能证明安全性。该结果仅适用于此负载、这些故障和此种子。</translation>
+        <translation>这并不能证明锁是安全的。该结果仅适用于本次的负载、故障和随机种子。</translation>
     </message>
     <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
-        <translation>成功获取尝试的延迟中位数和 p99</translation>
+        <translation>成功加锁的延迟中位数和 p99</translation>
     </message>
     <message>
         <source>The number of waiting clients, and the number of attempts refused per second because the lock was held</source>
@@ -18238,7 +18235,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>No ordering of these operations is consistent with the lock service&apos;s replies: %1.</source>
-        <translation>以下操作的任何顺序都与锁服务的响应不一致：%1。</translation>
+        <translation>以下操作无论如何排序，都与锁服务的响应不一致：%1。</translation>
     </message>
 </context>
 <context>
@@ -18383,7 +18380,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. Locks that have not been replicated yet are detected through the master&apos;s notifications or by a later scan.</source>
-        <translation>在副本上找到的锁会先在主节点上确认再显示。尚未复制的锁通过主节点的通知或之后的扫描发现。</translation>
+        <translation>在副本上找到的锁会先在主节点上确认再显示。尚未复制到副本的锁会通过主节点的通知或后续扫描发现。</translation>
     </message>
 </context>
 <context>
@@ -18444,7 +18441,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 is enclosed in quotes, and the quotes were sent as part of the value</source>
-        <translation>%1 被引号括起，引号已作为值的一部分发送</translation>
+        <translation>%1 两端带有引号，引号已作为值的一部分发送</translation>
     </message>
     <message>
         <source>the first line is empty; the value must be on the first line</source>
@@ -18555,7 +18552,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the server does not permit CLIENT LIST</source>
-        <translation>服务器不允许 CLIENT LIST</translation>
+        <translation>服务器不允许执行 CLIENT LIST</translation>
     </message>
     <message numerus="yes">
         <source>partial: %1 locks so far</source>
@@ -18681,7 +18678,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The server does not permit SCRIPT EXISTS.</source>
-        <translation>服务器不允许 SCRIPT EXISTS。</translation>
+        <translation>服务器不允许执行 SCRIPT EXISTS。</translation>
     </message>
     <message>
         <source>on the master</source>
@@ -18779,7 +18776,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Bytes sent and received</source>
-        <translation>已收发的字节</translation>
+        <translation>已收发的字节数</translation>
     </message>
     <message>
         <source>Notifications for watched keys, per second</source>
@@ -18827,7 +18824,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts do not identify the library version.</source>
-        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）。无法通过脚本确定锁库的版本。</translation>
+        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
     </message>
 </context>
 <context>
@@ -18928,7 +18925,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>There are no active silences.</source>
-        <translation>没有生效中的静默。</translation>
+        <translation>当前没有生效的静默规则。</translation>
     </message>
     <message>
         <source>Active silences:</source>
@@ -18967,7 +18964,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Time since the displayed data was last updated</source>
-        <translation>所显示的数据距上次更新的时间</translation>
+        <translation>当前数据自上次更新以来经过的时间</translation>
     </message>
     <message>
         <source>Merged with a pending read: %1</source>
@@ -19086,15 +19083,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>ms since the start</source>
-        <translation>距开始的毫秒数</translation>
+        <translation>自开始以来的毫秒数</translation>
     </message>
     <message>
         <source>The history was not written: %1</source>
-        <translation>未能写入历史：%1</translation>
+        <translation>未能写入历史记录：%1</translation>
     </message>
     <message>
         <source>%1 keys with the prefix %2 could not be removed.</source>
-        <translation>带前缀 %2 的 %1 个键未能删除。</translation>
+        <translation>有 %1 个前缀为 %2 的键未能删除。</translation>
     </message>
     <message>
         <source>nothing</source>
@@ -19118,7 +19115,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>each strategy can appear only once in a comparison</source>
-        <translation>比较中每种策略只能出现一次</translation>
+        <translation>每种策略在一次比较中只能出现一次</translation>
     </message>
     <message>
         <source>closes a connection while commands are in flight</source>
@@ -19154,7 +19151,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
-        <translation>发现锁已有新的持有者：原持有者会延长新持有者的租约并继续工作</translation>
+        <translation>检测到锁已易主：原持有者会延长新持有者的租约并继续工作</translation>
     </message>
     <message>
         <source>one holder at a time as long as no client is slow</source>
@@ -19174,7 +19171,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a valid value for &apos;%3&apos;</source>
-        <translation>%1：“%2”不是“%3”的有效值</translation>
+        <translation>%1：“%2”不是参数“%3”的有效值</translation>
     </message>
     <message>
         <source>no server was specified</source>
@@ -19264,7 +19261,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 sections per second (latency is measured from the scheduled start)</source>
-        <translation>每秒 %1 个临界区（延迟从计划的开始时刻算起）</translation>
+        <translation>每秒 %1 个临界区（延迟从计划开始时间算起）</translation>
     </message>
     <message>
         <source>sections per second</source>
@@ -19388,7 +19385,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>no reply to %1 within %2.</source>
-        <translation>%2 内没有收到 %1 的响应。</translation>
+        <translation>%2 内未收到对 %1 的响应。</translation>
     </message>
     <message>
         <source>Flush standard output after each reply, and do not block when a lock is held. If the adapter is just slow, increase --timeout</source>
@@ -19440,7 +19437,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>whatever your library guarantees</source>
-        <translation>您的锁库所保证的内容</translation>
+        <translation>以您的锁库提供的保证为准</translation>
     </message>
     <message>
         <source>support Cluster, TLS, SSH or the clock-jump fault</source>
@@ -19468,7 +19465,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>delivers commands but drops the replies, then closes the connections (default: for=100ms)</source>
-        <translation>送达命令但丢弃响应，然后关闭连接（默认：for=100ms）</translation>
+        <translation>正常转发命令但丢弃响应，然后关闭连接（默认：for=100ms）</translation>
     </message>
     <message>
         <source>closes all connections and refuses new ones (default: for=1s)</source>
@@ -19476,7 +19473,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>kills a server with SIGKILL, then restarts it without its data (default: for=1s)</source>
-        <translation>用 SIGKILL 终止服务器，然后以空数据重启（默认：for=1s）</translation>
+        <translation>用 SIGKILL 终止服务器，然后重启，不保留数据（默认：for=1s）</translation>
     </message>
     <message>
         <source>The adapter reported an error in %1</source>
@@ -19488,11 +19485,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>recover quickly from a crashed waiter, which blocks the queue until its entry times out</source>
-        <translation>从等待者崩溃中快速恢复：崩溃的等待者会阻塞队列，直到其条目超时</translation>
+        <translation>在等待者崩溃后快速恢复：崩溃的等待者会阻塞队列，直到其条目超时</translation>
     </message>
     <message>
         <source>issues an increasing fencing token with each acquisition</source>
-        <translation>每次获取都发放递增的防护令牌</translation>
+        <translation>每次获取锁时都发放递增的防护令牌</translation>
     </message>
     <message>
         <source>that a holder whose lock has expired cannot write, as long as the resource rejects lower tokens</source>
@@ -19500,7 +19497,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>prevent two clients from running at the same time, or survive the loss of the fencing counter</source>
-        <translation>阻止两个客户端同时运行，或承受防护计数器丢失</translation>
+        <translation>阻止两个客户端同时运行，也无法应对防护计数器丢失</translation>
     </message>
     <message>
         <source>provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in use</source>
@@ -19516,7 +19513,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>prevent writer starvation, because new readers can always join existing ones</source>
-        <translation>防止写者饥饿，因为新的读者总能加入</translation>
+        <translation>防止写者饥饿，因为只要已有读者持有锁，新的读者就总能加入</translation>
     </message>
     <message>
         <source>stores the lock as a hash in Redisson&apos;s format; each release publishes a message that wakes one waiter</source>
@@ -19540,7 +19537,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>acquires the lock with SET NX PX, and releases it with an atomic compare-and-delete</source>
-        <translation>用 SET NX PX 获取锁，用原子的比较并删除释放锁</translation>
+        <translation>用 SET NX PX 获取锁，通过原子的“比较并删除”操作释放锁</translation>
     </message>
     <message>
         <source>one holder at a time, as long as the server keeps its data and every holder finishes before its lock expires</source>
@@ -19552,11 +19549,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>renews the lock with PEXPIRE without checking the token, and sends one late renewal after the release</source>
-        <translation>用 PEXPIRE 续期而不校验令牌，并在释放后再发送一次迟到的续期</translation>
+        <translation>用 PEXPIRE 续期而不校验令牌，且在释放锁后还会多发送一次续期命令</translation>
     </message>
     <message>
         <source>releases the lock in separate steps: GET, a comparison in the client, then DEL</source>
-        <translation>分步释放锁：先 GET，在客户端比较，再 DEL</translation>
+        <translation>分步释放锁：先执行 GET，在客户端比较令牌，再执行 DEL</translation>
     </message>
     <message>
         <source>detect that the lock expired between GET and DEL, so a client can delete the next holder&apos;s lock</source>
@@ -19576,7 +19573,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>recover from a crashed holder: the lock is never released</source>
-        <translation>从持有者崩溃中恢复：锁永远不会释放</translation>
+        <translation>在持有者崩溃后恢复：锁永远不会释放</translation>
     </message>
     <message>
         <source>acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command</source>
@@ -19588,7 +19585,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>recover from a holder that crashes before it sends EXPIRE: the lock is never released</source>
-        <translation>在持有者发送 EXPIRE 前崩溃后恢复：锁永远不会释放</translation>
+        <translation>应对持有者在发送 EXPIRE 前崩溃的情况：锁永远不会释放</translation>
     </message>
     <message>
         <source>nothing after the TTL has elapsed</source>
@@ -19664,7 +19661,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1: &apos;%2&apos; must have the form NAME=VALUE</source>
-        <translation>%1：“%2”应为 NAME=VALUE</translation>
+        <translation>%1：“%2”的格式必须为 NAME=VALUE</translation>
     </message>
     <message>
         <source>clock-jump only shifts simulated clocks, so it cannot affect an adapter process</source>
@@ -19718,7 +19715,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Every attempt succeeded, so the lock was never contended. Use more clients, fewer keys or a longer hold time.</source>
-        <translation>每次尝试都成功了，说明锁从未发生争用。请增加客户端、减少键或延长持有时间。</translation>
+        <translation>每次尝试都成功了，说明锁从未发生争用。请增加客户端数、减少键数或延长持有时间。</translation>
     </message>
     <message>
         <source>%1 of %2 scheduled critical sections never acquired their lock. The rate was too high, or there were too few clients.</source>
@@ -19754,7 +19751,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; value from the init request.</source>
-        <translation>适配器写入了键 %1。所有键都必须以 init 请求中的 &quot;prefix&quot; 开头。</translation>
+        <translation>适配器写入了键 %1。所有键都必须以 init 请求中 &quot;prefix&quot; 的值开头。</translation>
     </message>
     <message>
         <source>The check for bad habits stopped when a server went down.</source>
@@ -19766,7 +19763,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the adapter must send exactly one reply to each request, with the same id as the request</source>
-        <translation>每个请求必须恰好有一个响应，并带有该请求的 id</translation>
+        <translation>适配器必须对每个请求返回且仅返回一个响应，其 id 须与请求相同</translation>
     </message>
     <message>
         <source>expected a reply with id %2 to the %1 request</source>
@@ -19774,7 +19771,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the adapter wrote more than %1 MiB to standard error without replying</source>
-        <translation>适配器向标准错误写入了超过 %1 MiB，却没有任何响应</translation>
+        <translation>适配器向标准错误写入了超过 %1 MiB 的数据，却没有任何响应</translation>
     </message>
     <message>
         <source>Adapter&apos;s standard error:</source>
@@ -19810,7 +19807,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The fault %1 was never injected, because the run ended first. Use a longer run or an earlier at= time.</source>
-        <translation>故障 %1 未注入，因为运行已先结束。请延长运行时间，或将 at= 时间提前。</translation>
+        <translation>故障 %1 未注入，因为运行在注入前就已结束。请延长运行时间，或将 at= 时间提前。</translation>
     </message>
     <message>
         <source>The fault %1 was never injected, because its target client did not acquire a lock before the run ended. Use a longer run or fewer clients.</source>
@@ -19842,17 +19839,17 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>buffers all traffic, then delivers it (default: for=1s)</source>
-        <translation>缓冲所有流量，随后再送达（默认：for=1s）</translation>
+        <translation>缓冲所有流量，随后再转发（默认：for=1s）</translation>
     </message>
     <message numerus="yes">
         <source>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</source>
         <translation>
-            <numerusform>运行已停滞：客户端等待 %n 个锁最长达 %1，此后没有任何客户端再获取到这些锁。</numerusform>
+            <numerusform>运行已停滞：%n 个锁再未被任何客户端获取，客户端最长等待了 %1。</numerusform>
         </translation>
     </message>
     <message>
         <source>No ordering of these operations is consistent with the server&apos;s replies:</source>
-        <translation>以下操作的任何顺序都与服务器的响应不一致：</translation>
+        <translation>以下操作无论如何排序，都与服务器的响应不一致：</translation>
     </message>
     <message>
         <source>%1 of %2 sections were not checked, because the lock may already have expired when the adapter reported the acquisition. Use a longer TTL or fewer clients.</source>
@@ -19911,7 +19908,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The work took longer than the lease.</source>
-        <translation>工作时间超过了租约。</translation>
+        <translation>工作耗时超过了租约时长。</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -19979,7 +19976,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The second client extended a lock that it no longer held.</source>
-        <translation>第二个客户端延长了自己已不再持有的锁。</translation>
+        <translation>第二个客户端在已不再持有锁的情况下为其续期。</translation>
     </message>
     <message>
         <source>Deleted by another client</source>
@@ -20018,7 +20015,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message numerus="yes">
         <source>%Ln renewals of another client&apos;s lock</source>
         <translation>
-            <numerusform>%Ln 次续期其他客户端的锁</numerusform>
+            <numerusform>%Ln 次为其他客户端的锁续期</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -20045,7 +20042,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A client renewed another client&apos;s lock because it did not check the token.</source>
-        <translation>某个客户端未校验令牌，续期了其他客户端的锁。</translation>
+        <translation>某个客户端未校验令牌，误为其他客户端的锁续期。</translation>
     </message>
     <message>
         <source>An orphaned lock did not expire at the end of its lease.</source>
@@ -20143,7 +20140,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Held for %1 without a renewal. The lock expires in %2.</source>
-        <translation>已持有 %1，没有续期。锁将在 %2 后过期。</translation>
+        <translation>已持有 %1，期间未续期。锁将在 %2 后过期。</translation>
     </message>
     <message>
         <source>The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.</source>
@@ -20340,7 +20337,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Still held with this token.</source>
-        <translation>仍由此令牌持有。</translation>
+        <translation>该锁仍以此令牌持有。</translation>
     </message>
     <message>
         <source>Gone</source>
@@ -20456,7 +20453,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A TTL was set after you selected the lock, so the lock will expire automatically.</source>
-        <translation>您选择该锁之后，它被设置了 TTL，因此会自动过期。</translation>
+        <translation>您选择该锁之后，该锁已设置 TTL，因此会自动过期。</translation>
     </message>
     <message>
         <source>The holder changed after you selected the lock, and is now %1. The lock will be released only if you select the new holder.</source>
@@ -20476,7 +20473,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>no longer held by this holder</source>
-        <translation>已不再由此持有者持有</translation>
+        <translation>此持有者已不再持有该锁</translation>
     </message>
 </context>
 <context>
@@ -20487,7 +20484,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the full-width character %1 (%2) does not match the ASCII character %3</source>
-        <translation>全角字符 %1（%2）不匹配 ASCII 字符 %3</translation>
+        <translation>全角字符 %1（%2）与 ASCII 字符 %3 不匹配</translation>
     </message>
     <message>
         <source>the file is empty</source>
@@ -20495,7 +20492,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>a string must end on the line where it begins</source>
-        <translation>字符串必须在其开始的那一行结束</translation>
+        <translation>字符串不能跨行</translation>
     </message>
     <message>
         <source>JSON does not allow comments</source>
@@ -20539,7 +20536,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the curly quote %1 is treated as part of the name; remove the quote</source>
-        <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
+        <translation>弯引号 %1 会被当作名称的一部分；请删除该引号</translation>
     </message>
     <message>
         <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if the name really ends with it</source>
@@ -20627,11 +20624,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8</source>
-        <translation>文件为 UTF-16；请这样转换：iconv -f UTF-16 -t UTF-8</translation>
+        <translation>文件为 UTF-16 编码；请用以下命令转换：iconv -f UTF-16 -t UTF-8</translation>
     </message>
     <message>
         <source>the file is not MONITOR output; create a capture with: redis-cli MONITOR &gt; FILE</source>
-        <translation>文件不是 MONITOR 输出；请这样创建捕获：redis-cli MONITOR &gt; FILE</translation>
+        <translation>文件不是 MONITOR 输出；请用以下命令捕获：redis-cli MONITOR &gt; FILE</translation>
     </message>
     <message>
         <source>standard input</source>
@@ -20639,7 +20636,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The analysis was canceled before the end of the capture.</source>
-        <translation>分析在到达捕获末尾之前被取消。</translation>
+        <translation>捕获内容尚未分析完，分析就已被取消。</translation>
     </message>
     <message>
         <source>The capture is truncated: its last line is incomplete and was ignored.</source>
@@ -20647,11 +20644,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Lines skipped because they are not MONITOR output: %1.</source>
-        <translation>因不是 MONITOR 输出而跳过的行：%1。</translation>
+        <translation>已跳过的行数（非 MONITOR 输出）：%1。</translation>
     </message>
     <message>
         <source>a trace can last at most 5 minutes</source>
-        <translation>追踪最长 5 分钟</translation>
+        <translation>追踪最多可持续 5 分钟</translation>
     </message>
     <message>
         <source>another trace is running</source>
@@ -20723,7 +20720,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>INFO does not report it</source>
-        <translation>INFO 未报告</translation>
+        <translation>INFO 未提供此信息</translation>
     </message>
     <message>
         <source>%1 commands/s</source>
@@ -20803,7 +20800,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>last active %1 ago</source>
-        <translation>%1 前最后活动</translation>
+        <translation>最后活动于 %1 前</translation>
     </message>
     <message>
         <source>connection closed</source>
@@ -20827,7 +20824,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Additional locks: %1. The JSON output lists all of them.</source>
-        <translation>其他锁：%1。JSON 输出会列出全部。</translation>
+        <translation>另有 %1 个锁。JSON 输出会列出所有锁。</translation>
     </message>
     <message>
         <source>MONITOR did not run. Locks: %1.</source>
@@ -20919,7 +20916,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 acquired %2 without a TTL and set the TTL with a second command. If the client crashes in between, the lock never expires.</source>
-        <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在其间崩溃，锁将永不过期。</translation>
+        <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在两条命令之间崩溃，锁将永不过期。</translation>
     </message>
     <message>
         <source>The cycle has lasted for at least %1.</source>
@@ -20931,7 +20928,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
-        <translation>客户端竞争 %1。失败的尝试：%2。获取次数：%3。仍在等待：%4。</translation>
+        <translation>多个客户端争用 %1。尝试失败次数：%2。获取次数：%3。仍在等待的客户端数：%4。</translation>
     </message>
     <message>
         <source>the file contains a Redis error, which indicates that the server refused MONITOR</source>
@@ -20947,7 +20944,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 deleted %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
-        <translation>%1 删除了 %3 获取的 %2。应用可能是有意移交此锁，例如作业队列。</translation>
+        <translation>%1 删除了由 %3 获取的锁 %2。应用可能是有意移交此锁，作业队列通常会这样做。</translation>
     </message>
     <message>
         <source>%1 tried to renew or release %2 after its TTL had expired (up to %3 late).</source>
@@ -20959,7 +20956,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 has %2 of free memory, but a stalled trace could force the server to buffer %3. The server would then reject writes or evict keys, including locks.</source>
-        <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
+        <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
     </message>
     <message>
         <source>the capture ends in the middle of its first command</source>
@@ -20987,7 +20984,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps only lock keys and client addresses, and discards all values.</source>
-        <translation>追踪将运行 MONITOR %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键和客户端地址，丢弃所有值。</translation>
+        <translation>追踪将运行 MONITOR，持续 %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键名和客户端地址，丢弃所有值。</translation>
     </message>
     <message>
         <source>If this machine freezes or loses its network connection, the server may keep buffering the MONITOR output.</source>
@@ -20995,19 +20992,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
-        <translation>因可能是一次性令牌而非锁而省略的键：%1。这些键在创建和删除之间没有任何争用、续期或令牌检查。要包含其中某个键，请按名称追踪。</translation>
+        <translation>已省略 %1 个键，因为它们可能是一次性令牌而不是锁。这些键从创建到删除，没有发生任何争用、续期或令牌校验。如需包含其中某个键，请按键名追踪。</translation>
     </message>
     <message>
         <source>Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.</source>
-        <translation>为限制内存使用而省略的锁：%1。已优先保留存在争用或发现问题的锁。</translation>
+        <translation>为限制内存占用，已省略 %1 个锁。存在争用或问题的锁已优先保留。</translation>
     </message>
     <message>
         <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
-        <translation>请重启其中一个客户端，或强制释放其中一个锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
+        <translation>请重启其中一个客户端，或强制释放其中一个锁。为避免死锁，请始终按相同顺序获取锁，并为每次等待设置超时。</translation>
     </message>
     <message>
         <source>Use a unique token for each acquisition, and release the lock only after acquiring it successfully. Release it with a script that checks the token before deleting the key.</source>
-        <translation>请为每次获取使用唯一令牌，并且只在获取成功后才释放锁。释放时请使用先校验令牌再删除键的脚本。</translation>
+        <translation>每次获取锁时请使用唯一的令牌，并且只在获取成功后才释放锁。释放时请使用脚本，先校验令牌再删除键。</translation>
     </message>
     <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
@@ -21095,7 +21092,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the file is %1, not MONITOR output; create a capture with: redis-cli MONITOR &gt; FILE</source>
-        <translation>该文件是 %1 格式，不是 MONITOR 输出；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
+        <translation>该文件是 %1 格式，不是 MONITOR 输出；请用以下命令捕获：redis-cli MONITOR &gt; FILE</translation>
     </message>
     <message>
         <source>the quotation marks in the capture were converted to HTML entities or curly quotes; use the original text</source>
@@ -21117,7 +21114,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>locks with keys longer than %1 bytes were not traced</source>
-        <translation>键长度超过 %1 字节的锁未被追踪</translation>
+        <translation>未追踪键名超过 %1 字节的锁</translation>
     </message>
     <message>
         <source>This finding assumes that each process holds one lock and waits for the other in the same thread. Confirm the finding with thread dumps.</source>
@@ -21176,7 +21173,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Run MONITOR without the load check</source>
-        <translation>跳过负载检查运行 MONITOR</translation>
+        <translation>跳过负载检查并运行 MONITOR</translation>
     </message>
     <message>
         <source>Tracing: %1 of %2 s</source>
@@ -21294,7 +21291,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Show host or pod names from a file in /etc/hosts format</source>
-        <translation>显示 /etc/hosts 格式文件中的主机名或 Pod 名称</translation>
+        <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
     </message>
     <message>
         <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
@@ -21302,7 +21299,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Additional findings: %1. Save the report to see all findings.</source>
-        <translation>其他发现：%1。保存报告可查看全部。</translation>
+        <translation>另有 %1 项发现。保存报告即可查看全部内容。</translation>
     </message>
     <message>
         <source>H&amp;ost names…</source>
@@ -21326,7 +21323,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Times are relative to the end of the trace.</source>
-        <translation>时间相对于追踪结束的时刻。</translation>
+        <translation>所示时间以追踪结束时刻为基准。</translation>
     </message>
     <message numerus="yes">
         <source>The Locks page lists %n more problems that this trace does not show.</source>
@@ -21351,7 +21348,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The Redis user lacks the ACL permission +monitor. An administrator can grant it with: ACL SETUSER %1 +monitor +info +client|list</source>
-        <translation>该 Redis 用户缺少 ACL 权限 +monitor。管理员可以这样授予：ACL SETUSER %1 +monitor +info +client|list</translation>
+        <translation>该 Redis 用户缺少 ACL 权限 +monitor。管理员可用以下命令授权：ACL SETUSER %1 +monitor +info +client|list</translation>
     </message>
     <message>
         <source>The trace was canceled.</source>
@@ -21382,7 +21379,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::TypedMoment</name>
     <message>
         <source>expected a time such as 03:12, &apos;yesterday 03:12&apos;, 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
-        <translation>应为 03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z 这样的时间</translation>
+        <translation>应为时间，例如 03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z</translation>
     </message>
     <message>
         <source>unknown time zone %1</source>
@@ -21423,7 +21420,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A lock can be restored until it is acquired again or its TTL elapses.</source>
-        <translation>锁在被再次获取或 TTL 到期之前可以恢复。</translation>
+        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
     <message>
         <source>TTL changed: %1.</source>
@@ -21589,7 +21586,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The value is large (%1) and was not fetched.</source>
-        <translation>该值较大（%1），未获取。</translation>
+        <translation>该值较大（%1），因此未获取。</translation>
     </message>
     <message>
         <source>Elements longer than %1 are truncated.</source>
@@ -21597,7 +21594,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 of server memory</source>
-        <translation>占服务器内存 %1</translation>
+        <translation>占用服务器内存 %1</translation>
     </message>
     <message>
         <source>Copy the visible content or the selected elements</source>
@@ -21797,11 +21794,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.</source>
-        <translation>等待者轮询该锁。只有一个等待中的写者会记录在键 NAME.writer 中。</translation>
+        <translation>等待者轮询该锁。键 NAME.writer 中只记录一个等待中的写者。</translation>
     </message>
     <message>
         <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
-        <translation>在该 gem 的版本 8 中，作业阻塞在 BLMOVE 上，CLIENT LIST 不显示它们等待的键。版本 9 不保存等待者。</translation>
+        <translation>在该 gem 的第 8 版中，作业阻塞在 BLMOVE 上，而 CLIENT LIST 不显示它们等待的键。第 9 版不记录等待者。</translation>
     </message>
     <message>
         <source>Waiting requests poll the key every 6 seconds.</source>
@@ -21888,7 +21885,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the data is %1 old</source>
-        <translation>数据来自 %1 前</translation>
+        <translation>数据已有 %1 未更新</translation>
     </message>
     <message>
         <source>Rescanning</source>
@@ -21916,7 +21913,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>large groups of similar keys were sampled</source>
-        <translation>已对大量相似的键进行抽样</translation>
+        <translation>已对包含大量相似键的分组进行抽样</translation>
     </message>
 </context>
 <context>

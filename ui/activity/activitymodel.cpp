@@ -79,8 +79,9 @@ QString doubtText(const LockEvent& event)
         return ActivityModel::tr(
             "The server did not report whether the previous holder released the lock or let it expire");
     return event.kind == LockEventKind::Expired
-        ? ActivityModel::tr("Inferred: the lock no longer existed after its expiry time")
-        : ActivityModel::tr("Inferred: the lock disappeared before its expiry time, so it was released or evicted");
+        ? ActivityModel::tr("Inferred: the lock was gone when checked after its expiry time")
+        : ActivityModel::tr(
+            "Inferred: the lock disappeared before it was due to expire, so it was released or evicted");
 }
 
 } // namespace

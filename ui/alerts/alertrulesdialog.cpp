@@ -275,7 +275,7 @@ void AlertRulesDialog::showPreview(const QList<Notice>& notices)
     m_previewAgain.start();
     m_previewTitle->setText(m_isBlind ? tr("The preview is unavailable because the locks cannot be read.")
             : notices.isEmpty()
-            ? tr("No alerts would fire now.")
+            ? tr("No alerts would fire right now.")
             : tr("%Ln alerts would fire if these conditions persist:", nullptr, int(notices.size())));
 }
 
@@ -287,7 +287,7 @@ void AlertRulesDialog::save()
     const std::optional<QByteArray> onDisk = readAlertFile(m_alerts.rulesFile()).value_or(m_fileText);
     if (std::exchange(m_fileText, onDisk) != onDisk)
         return m_message->showMessage(Tone::Warning, tr("The rules file was changed by another program."),
-            tr("Click Revert to load that version, or click Save again to overwrite it."));
+            tr("Click Revert to load the version on disk, or click Save again to overwrite it."));
     Status saved = makeFolderOf(m_alerts.rulesFile());
     if (saved)
         saved = saveFile(m_alerts.rulesFile(), m_editor->toPlainText().toUtf8());

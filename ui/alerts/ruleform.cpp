@@ -31,11 +31,11 @@ struct ConditionChoice {
 constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Any lock matches the filter"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock is held much longer than usual"), -1 },
-    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The holder's connection is gone"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The holder has disconnected"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Missed renewals reach"), 2 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Blocked waiters reach"), 10 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A fencing token decreases"), -1 },
-    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The server loses a held lock"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The server loses an active lock"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The number of locks is above"), 100 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The number of locks is below"), 1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock has no TTL"), -1 },
@@ -67,8 +67,9 @@ RuleForm::RuleForm(QWidget* parent)
     , m_rules(ruleField<QComboBox>("ruleChoice", tr("Rule"), this))
     , m_remove(new QPushButton(this))
     , m_name(ruleField<QLineEdit>("ruleName", tr("Name"), this))
-    , m_nameError(textLabel(
-          tr("The name must be unique and can have up to 40 letters, digits, hyphens, underscores or periods."), this))
+    , m_nameError(textLabel(tr("The name must be unique and at most 40 characters long. Use only letters, digits, "
+                               "hyphens, underscores and periods."),
+          this))
     , m_enabled(new QCheckBox(tr("E&nabled"), this))
     , m_filter(ruleField<QLineEdit>("ruleFilter", tr("Filter"), this))
     , m_condition(ruleField<QComboBox>("ruleCondition", tr("Condition"), this))
@@ -79,7 +80,7 @@ RuleForm::RuleForm(QWidget* parent)
 {
     m_enabled->setObjectName(QStringLiteral("ruleEnabled"));
     m_filter->setPlaceholderText(tr("All locks, or a filter such as lock:invoice:* held>10m"));
-    m_wait->setToolTip(tr("How long the condition must hold before the alert fires, such as 30s or 5m"));
+    m_wait->setToolTip(tr("How long the condition must be true before the alert fires, such as 30s or 5m"));
     m_severity->addItems({ tr("Info"), tr("Warning"), tr("Critical") });
     auto* name = new QHBoxLayout;
     name->addWidget(m_name, 1);

@@ -25,9 +25,10 @@ QString restoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
-        return result.ttlMs < 0 ? QCoreApplication::translate("lockscope::Audit", "Restored without a TTL, as before.")
-                                : QCoreApplication::translate("lockscope::Audit", "Restored. The lock expires in %1.")
-                                      .arg(durationText(Milliseconds(result.ttlMs)));
+        return result.ttlMs < 0
+            ? QCoreApplication::translate("lockscope::Audit", "Restored without a TTL, like the original lock.")
+            : QCoreApplication::translate("lockscope::Audit", "Restored. The lock expires in %1.")
+                  .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::Possible:
         if (result.isTtlChange)
             return QCoreApplication::translate(
@@ -45,8 +46,8 @@ QString restoreOutcomeText(const RestoreResult& result)
             return QCoreApplication::translate(
                 "lockscope::Audit", "The lock has been renewed, released or acquired again since its TTL was changed.");
         if (result.isOneHolder)
-            return QCoreApplication::translate("lockscope::Audit",
-                "This holder's lock cannot be restored, because it has been acquired again since it was released.");
+            return QCoreApplication::translate(
+                "lockscope::Audit", "This holder's lock cannot be restored: it was acquired again after the release.");
         return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(
@@ -70,7 +71,7 @@ QString whyNoRestore(const AuditEntry& entry)
     if (entry.action == QLatin1StringView(auditaction::writeArmed))
         return QCoreApplication::translate("lockscope::Audit", "This action did not delete anything");
     if (entry.restoredBy > 0)
-        return QCoreApplication::translate("lockscope::Audit", "Already restored by entry %1").arg(entry.restoredBy);
+        return QCoreApplication::translate("lockscope::Audit", "Already restored (see entry %1)").arg(entry.restoredBy);
     switch (entry.oldValueState) {
     case OldValueState::None:
         return QCoreApplication::translate("lockscope::Audit", "The entry has no saved value");

@@ -145,7 +145,7 @@ QWidget* AuditWindow::buildButtons()
     auto* box = new QWidget(this);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
-    m_verify->setToolTip(tr("Check that no entry was changed, removed, reordered or inserted"));
+    m_verify->setToolTip(tr("Check whether any entries were changed, removed, reordered or inserted"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     for (QPushButton* button : { m_verify, m_export, m_restore, m_reload }) {
         button->setAutoDefault(false);
@@ -234,7 +234,7 @@ void AuditWindow::setServers(const QList<ConnectionSpec>& masters)
     }
     m_scope->setItemText(0, m_hasMovingMasters ? tr("This environment") : tr("This deployment"));
     m_scope->setToolTip(m_hasMovingMasters
-            ? tr("Entries may refer to a former master, so all servers in this environment are included.")
+            ? tr("All servers in this environment are included, because entries may refer to a former master.")
             : QString());
     m_scope->setCurrentIndex(0);
     m_scope->setHidden(m_nodes.isEmpty());
@@ -334,7 +334,7 @@ void AuditWindow::updateState()
         m_empty->setText(tr("There are no entries for this deployment. Select “All servers” to see the whole log."));
     else
         m_empty->setText(tr("The audit log is empty. Force-releases, restores and requests to enable writes\nare "
-                            "recorded here before anything is sent to a server."));
+                            "recorded here before any command is sent to the server."));
     m_count->setText(m_model->total() < 0 ? QString() : tr("%Ln entries", nullptr, int(m_model->total())));
     m_export->setEnabled(!isEmpty);
 }
@@ -347,7 +347,7 @@ void AuditWindow::updateSelection()
     if (refusal.isEmpty() && !m_session.deployment())
         refusal = tr("Not connected");
     m_restore->setEnabled(refusal.isEmpty());
-    m_restore->setToolTip(refusal.isEmpty() ? tr("Restore the lock if its key is free") : refusal);
+    m_restore->setToolTip(refusal.isEmpty() ? tr("Restore the lock if no other client holds it") : refusal);
 }
 
 void AuditWindow::verify()
@@ -395,7 +395,7 @@ void AuditWindow::exportTo(const QString& file)
 {
     m_book.exportTo(file, queryNow(), [this, file](const Result<qint64>& written) {
         if (written)
-            m_message->showMessage(Tone::Positive, tr("%Ln entries were written.", nullptr, int(*written)), file);
+            m_message->showMessage(Tone::Positive, tr("Exported %Ln entries.", nullptr, int(*written)), file);
         else
             m_message->showError(written.error());
     });

@@ -27,7 +27,7 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
-    return QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 of %2.")
+    return QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 (full TTL: %2).")
         .arg(durationText(record.remaining(now)), durationText(record.lease));
 }
 
@@ -51,8 +51,8 @@ QString votesReason(const LockRecord& record)
             .arg(masters)
             .arg(votes.quorum);
     const QString tooFew = QCoreApplication::translate("lockscope::LockText",
-        "Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes "
-        "that it is.")
+        "Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client "
+        "believes that it holds the lock.")
                                .arg(votes.winning)
                                .arg(masters)
                                .arg(votes.quorum);
@@ -158,8 +158,8 @@ QString lockConfidenceText(const LockRecord& record)
         return sure;
     return sure + QLatin1Char(' ')
         + QCoreApplication::translate("lockscope::LockText",
-            "This is inferred from the key's name and value. To confirm that the key is a lock, choose Mark as › A "
-            "lock in the row's menu.");
+            "This is inferred from the key's name and value. To confirm that the key is a lock, open the row's menu "
+            "and choose Mark as › A lock.");
 }
 
 QString suspicionTitle(SuspicionKind kind)

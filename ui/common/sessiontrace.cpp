@@ -28,7 +28,7 @@ QString SessionTrace::refusal() const
     if (m_session.past())
         return tr("A trace can only run in the live view. Press Esc to return to that view.");
     if (Presentation::isOn())
-        return tr("Traces are disabled in presentation mode because they show client addresses. Press F8 to leave "
+        return tr("Traces show client addresses, so they are disabled in presentation mode. Press F8 to leave "
                   "presentation mode.");
     if (!m_session.deployment() || m_session.status().link != LinkState::Ready)
         return tr("Connect to a server to run a trace.");

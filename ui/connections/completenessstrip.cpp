@@ -61,7 +61,7 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
                                           : CompletenessStrip::tr("%1 ago").arg(durationText(age));
     }
     if (status.unreadable > 0)
-        parts += CompletenessStrip::tr("%1 of them not readable by this user").arg(countText(status.unreadable));
+        parts += CompletenessStrip::tr("this user cannot read %1 of them").arg(countText(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
         parts += CompletenessStrip::tr("%1 databases skipped", nullptr, pluralCount(status.databasesLeftOut.size()))
                      .arg(status.databasesLeftOut.size());

@@ -161,7 +161,7 @@ void ConnectionEditor::buildScope()
         tr("Puts the least load on the server and does not require the CONFIG command. Releases and expirations are "
            "inferred."));
     add(ListenChoice::Poll, tr("Polling"),
-        tr("Scans the keyspace repeatedly without subscribing. Short holds can be missed."));
+        tr("Scans the keyspace repeatedly instead of subscribing to events. Briefly held locks may be missed."));
     m_listen->setObjectName(QStringLiteral("listen"));
     m_listen->setCurrentIndex(m_listen->findData(int(m_connection.listen)));
 }
@@ -448,15 +448,16 @@ void ConnectionEditor::showPasswordRows()
     switch (chosen) {
     case PasswordSource::Keychain:
         m_sourceNote->setText(
-            tr("The password is not stored in the connections file. If you also use this connection with "
-               "lockscope-cli, use a password command instead, because the CLI cannot read the keychain."));
+            tr("The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a "
+               "password command instead if you also need this connection in the CLI."));
         break;
     case PasswordSource::Ask:
         m_sourceNote->setText(tr("The password is not stored. Lockscope asks for it when the server requires one."));
         break;
     case PasswordSource::Command:
-        m_sourceNote->setText(tr("The command runs without a shell and must print the password on its first line. The "
-                                 "command itself is stored in the connections file, so do not include secrets in it."));
+        m_sourceNote->setText(
+            tr("The command runs without a shell and must print the password as the first line of its output. The "
+               "command itself is stored in the connections file, so do not include secrets in it."));
         break;
     case PasswordSource::None:
         m_sourceNote->setText(tr("The server accepts connections without a password."));
@@ -483,8 +484,8 @@ void ConnectionEditor::offerConnect(const ConnectOptions& options)
 {
     setWindowTitle(tr("Connect"));
     m_name->setPlaceholderText(tr("only needed if you save the connection; for example, orders-production"));
-    m_environment->setToolTip(
-        tr("This setting is saved for this server. Production is read-only unless you enable writes."));
+    m_environment->setToolTip(tr("Lockscope remembers this setting for this server. Production servers are read-only "
+                                 "unless you enable writes."));
     // Ticking the box automatically would make it impossible to enable writes on production later.
     m_readOnlyTouched = true;
     m_readOnly->setChecked(m_readOnly->isChecked() || options.isAlwaysReadOnly);

@@ -179,8 +179,8 @@ void ConnectionFields::addAdvancedRows()
     m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));
     m_ssh->setObjectName(QStringLiteral("ssh"));
     m_sshNote->setText(tr("Uses this machine's ssh client, your SSH agent and ~/.ssh/config."));
-    m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH, which must be able to connect without prompting. Host "
-                                  "names and addresses are resolved on the SSH host.")));
+    m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH. The SSH login must work without interactive prompts. "
+                                  "Host names and addresses are resolved on the SSH host.")));
     m_sshNote->setWordWrap(true);
     m_sshNote->setForegroundRole(QPalette::PlaceholderText);
     m_scan->setObjectName(QStringLiteral("scan"));

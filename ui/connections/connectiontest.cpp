@@ -88,7 +88,7 @@ ConnectionTest::ConnectionTest(QWidget* parent)
     m_steps->setRootIsDecorated(false);
     m_steps->setIndentation(14);
     m_steps->setSelectionMode(QAbstractItemView::NoSelection);
-    m_steps->setAccessibleName(tr("Steps of the connection test"));
+    m_steps->setAccessibleName(tr("Connection test steps"));
     m_steps->header()->setStretchLastSection(false);
     m_steps->header()->setSectionResizeMode(StepColumn, QHeaderView::ResizeToContents);
     m_steps->header()->setSectionResizeMode(ResultColumn, QHeaderView::Stretch);

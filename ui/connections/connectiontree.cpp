@@ -297,7 +297,7 @@ void ConnectionTree::paintEvent(QPaintEvent* event)
     painter.setFont(this->font());
     painter.setPen(currentColors().muted);
     painter.drawText(QRect(area.left(), middle, area.width(), 80), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-        m_filter.isEmpty() ? m_emptyDetail : tr("The search covers names, groups, servers and notes."));
+        m_filter.isEmpty() ? m_emptyDetail : tr("You can search by name, group, server or note."));
 }
 
 void ConnectionTree::changeEvent(QEvent* event)

@@ -204,8 +204,9 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
 void Connector::refuseLink(const QString& servers)
 {
     m_notice.showMessage(Tone::Warning,
-        tr("This link points to %1, which is not an open or saved connection.").arg(servers),
-        tr("Links do not start kubectl. Connect with --kube or the connection form, then open the link again."));
+        tr("This link points to %1, which does not match any open or saved connection.").arg(servers),
+        tr("Opening a link does not start kubectl. Connect with --kube or the connection form, then open the link "
+           "again."));
 }
 
 void Connector::showPasswordNote(const QString& note)
@@ -266,7 +267,8 @@ void Connector::protect()
     connectTo(choice);
     m_notice.showMessage(Tone::Warning,
         tr("This server is marked as production, so this tab has reconnected with writes disabled."),
-        heldLocks ? tr("The locks that you held in this tab are no longer renewed and will expire.") : QString());
+        heldLocks ? tr("The locks that you acquired in this tab are no longer being renewed and will expire.")
+                  : QString());
 }
 
 } // namespace lockscope

@@ -139,7 +139,7 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
     if (!coverage.blindSpots().isEmpty())
         m_message->showMessage(coverage.isComplete() ? Tone::Info : Tone::Warning,
             report->proposals.isEmpty() ? tr("No lock patterns were found in the keys that were read.")
-                                        : tr("Not every key was read."),
+                                        : tr("Some keys were not read."),
             report->proposals.isEmpty() ? coverage.summary() + u'\n' + advice : coverage.summary());
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));

@@ -297,8 +297,8 @@ void DoctorPage::updateState()
     m_verdict->setVisible(m_report.has_value());
     m_emptyText->setText(m_running ? tr("Checking the server and its keys…")
             : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
-            : isAwaited            ? tr("The server is not responding. The checks will run as soon as it responds.")
-                                   : tr("Connect to a server to run the checks."));
+            : isAwaited ? tr("The server is not responding. The checks will run as soon as it is available again.")
+                        : tr("Connect to a server to run the checks."));
     if (!m_report)
         return;
     m_area->widget()->setEnabled(!m_isOutdated);
@@ -310,7 +310,7 @@ void DoctorPage::updateState()
             verdictIconSize, devicePixelRatioF()));
     const QString checkedAt = wallTimeText(m_report->takenAtMs);
     m_verdict->setText(m_isOutdated
-            ? tr("Outdated: a server was disconnected or replaced after the checks at %1.").arg(checkedAt)
+            ? tr("Outdated: a server has been disconnected or replaced since the checks ran at %1.").arg(checkedAt)
             : tr("%1. Checked at %2.").arg(countsText(*m_report), checkedAt));
 }
 

@@ -327,7 +327,7 @@ void FamiliesDialog::onFileLoaded()
         return readFile();
     m_changedOutside = true;
     m_message->showMessage(Tone::Warning, tr("The file was changed by another program."),
-        tr("Click Save to overwrite those changes, or Revert to load them."));
+        tr("Click Save to overwrite the external changes, or Revert to load them."));
     updateButtons();
 }
 

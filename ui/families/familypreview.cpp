@@ -111,7 +111,7 @@ void FamilyPreview::setRegistry(std::shared_ptr<const FamilyRegistry> registry)
     setBusy(m_busy);
     if (!m_registry) {
         m_pause.stop();
-        say(m_list->topLevelItemCount() > 0 ? tr("Matches for the last valid version of your declarations:")
+        say(m_list->topLevelItemCount() > 0 ? tr("Showing matches for the last valid version of your declarations:")
                                             : tr("Fix the errors to see matches."));
         return;
     }
@@ -156,7 +156,7 @@ void FamilyPreview::look()
 void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegistry& registry)
 {
     if (!report) {
-        say(report.error().kind == ErrorKind::Cancelled ? tr("This search was replaced by a newer one.")
+        say(report.error().kind == ErrorKind::Cancelled ? tr("This search was superseded by a newer one.")
                                                         : errorMessage(report.error()));
         return;
     }
@@ -181,7 +181,7 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
             without += registry.name(id);
     }
     if (!without.isEmpty())
-        text += QLatin1Char('\n') + tr("No key matches these families: %1").arg(without.join(QStringLiteral(", ")));
+        text += QLatin1Char('\n') + tr("No keys match these families: %1").arg(without.join(QStringLiteral(", ")));
     say(text);
 }
 

@@ -282,7 +282,7 @@ void JumpDialog::addLocks(const QString& typed)
         return;
     for (size_t i = 0; i < std::min(m_found.holders.size(), shownOwners); ++i) {
         const FoundHolder holder = m_found.holders[i];
-        add({ holder.owner.left(longestJumpText), tr("%Ln locks held by this holder", nullptr, int(holder.locks)), {},
+        add({ holder.owner.left(longestJumpText), tr("%Ln locks with this holder", nullptr, int(holder.locks)), {},
             themedIcon(QStringLiteral("holder")), true, [this, holder] { Q_EMIT ownerChosen(holder.owner, false); } });
     }
     if (m_found.holders.size() > shownOwners)
@@ -324,7 +324,7 @@ void JumpDialog::addKey(const QString& typed)
     add({ displayText(typed.toUtf8(), longestJumpText),
         !m_heard.isEmpty()  ? tr("exact key: %1").arg(m_heard)
             : m_isAnswering ? tr("look up this exact key on the server")
-                            : tr("look up this exact key when the server responds"),
+                            : tr("look up this exact key once connected"),
         {}, themedIcon(QStringLiteral("search")), true, [this, typed] { Q_EMIT keyChosen(typed); } });
 }
 

@@ -244,7 +244,7 @@ QWidget* LockDetailsPanel::buildHistory()
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_noHistory = textLabel({}, this);
     m_noHistory->setForegroundRole(QPalette::PlaceholderText);
-    m_noHistory->setText(tr("No events since watching started."));
+    m_noHistory->setText(tr("No events since Lockscope started watching."));
     auto* box = new QWidget;
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -419,7 +419,7 @@ void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)
                          QCoreApplication::translate("lockscope::Rules", hint.rule));
     if (lines.isEmpty() && m_record && !m_record->extras->owner.isEmpty())
         lines += m_record->extras->owner;
-    m_owner->setText(lines.isEmpty() ? tr("The token does not identify its holder.") : lines.join(QLatin1Char('\n')));
+    m_owner->setText(lines.isEmpty() ? tr("The token does not identify the holder.") : lines.join(QLatin1Char('\n')));
 }
 
 void LockDetailsPanel::showInspection(const Result<LockInspection>& inspection)
@@ -457,7 +457,7 @@ QString LockDetailsPanel::goneText() const
                 .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next ? tr("This holder no longer holds the lock. The lock has since been acquired again (%1). "
+            return next ? tr("This client no longer holds the lock. The lock has since been acquired again (%1). "
                              "Select the new row to see the current holder.")
                               .arg(wallTimeText(next->atMs))
                         : tr("The lock is gone. Last event: %1 at %2.")

@@ -217,7 +217,7 @@ void ValueViewer::take(const Result<ValuePage>& answer)
         return;
     } else if (m_request.sizeOnly) {
         showNothing(m_page->knownBytes() < 0
-                ? tr("The server did not report the size, so the value was not fetched.")
+                ? tr("The server did not report the value's size, so the value was not fetched.")
                 : tr("The value is large (%1) and was not fetched.").arg(bytesText(m_page->knownBytes())));
     } else {
         showPage();

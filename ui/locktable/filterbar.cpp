@@ -174,7 +174,7 @@ void FilterBar::setViewsMenu(QMenu* menu)
     m_views->setIcon(themedIcon(QStringLiteral("star")));
     m_views->setText(tr("Views"));
     m_views->setAccessibleName(tr("Saved views"));
-    m_views->setToolTip(tr("Saved views: named combinations of filter, sort order and columns (Ctrl+Shift+V)"));
+    m_views->setToolTip(tr("Saved views: save and reuse a filter, sort order and columns (Ctrl+Shift+V)"));
     m_views->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_views->setAutoRaise(true);
     m_views->setPopupMode(QToolButton::InstantPopup);

@@ -96,7 +96,7 @@ void ViewsMenu::askToSave(const SavedView& present)
             = std::any_of(own.begin(), own.end(), [&](const SavedView& view) { return view.name == text; });
         const bool isFull = !isTaken && own.size() >= SavedViews::maximumCount;
         save->setEnabled(SavedViews::isUsable(text) && !isFull);
-        note->setText(isTaken                           ? tr("Replaces the existing view with this name.")
+        note->setText(isTaken                           ? tr("A view with this name exists and will be replaced.")
                 : isFull                                ? tr("There are too many saved views; delete one first.")
                 : !text.isEmpty() && !save->isEnabled() ? tr("This name is reserved for a built-in view.")
                                                         : QString());

@@ -43,7 +43,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_database(new QComboBox(this))
     , m_ttl(new DurationEdit(tr("TTL"), Milliseconds(1), locks->masters() > 1 ? defaultRedlockTtl : defaultTtl, this))
     , m_wait(new DurationEdit(tr("Wait"), Milliseconds(0), Milliseconds(0), this))
-    , m_fence(new QCheckBox(tr("With a &fencing token"), this))
+    , m_fence(new QCheckBox(tr("Issue a &fencing token"), this))
     , m_renew(new QCheckBox(tr("Rene&w automatically until released"), this))
     , m_waiting(new QWidget(this))
     , m_progress(new QProgressBar(m_waiting))
@@ -111,10 +111,10 @@ void AcquireDialog::buildForm(const Start& start)
                                                     "acquired only if it is free, and expires after the TTL."),
         this);
     explanation->setWordWrap(true);
-    m_fence->setToolTip(tr("A fencing token is a number that increases with every holder. The protected resource can "
-                           "use it to reject writes from an earlier holder."));
-    m_renew->setToolTip(tr("Renews the lock each time one third of the TTL elapses, as long as this window is open. "
-                           "Without renewal, the lock expires after its TTL."));
+    m_fence->setToolTip(tr("A fencing token is a number that increases each time the lock is acquired. The protected "
+                           "resource can use it to reject writes from a previous holder."));
+    m_renew->setToolTip(tr("Renews the lock at intervals of one third of its TTL while this window is open. Without "
+                           "renewal, the lock expires after its TTL."));
     m_renew->setChecked(true);
     for (const qint32 database : start.databases)
         m_database->addItem(QString::number(database), database);
@@ -209,7 +209,7 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
         m_grant->setLock(m_locks->add(*grant, m_renew->isChecked()));
         m_grantBox->show();
     } else if (grant.error().kind == ErrorKind::Cancelled) {
-        m_message->showMessage(Tone::Info, tr("Waiting was canceled. The lock was not acquired."));
+        m_message->showMessage(Tone::Info, tr("The wait was canceled. The lock was not acquired."));
     } else {
         m_message->showError(grant.error());
         if (grant.error().kind == ErrorKind::Taken)

@@ -44,12 +44,11 @@ void ArmDialog::build()
     setMinimumWidth(armDialogWidth);
     auto* strip = new EnvironmentStrip(this);
     strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation
-        = new QLabel(tr("Allows this tab to change locks on this server for the selected duration. Each action "
-                        "still requires confirmation. The reason is recorded in the audit log."),
-            this);
+    auto* explanation = new QLabel(tr("Allows this tab to modify locks on this server for the selected duration. Each "
+                                      "action still requires confirmation. The reason is recorded in the audit log."),
+        this);
     explanation->setWordWrap(true);
-    m_reason->setPlaceholderText(tr("for example INC-118, stuck deploy lock"));
+    m_reason->setPlaceholderText(tr("for example: INC-118, stuck deploy lock"));
     m_reason->setAccessibleName(tr("Reason"));
     for (const int minutes : { 2, 5, 10 })
         m_duration->addItem(tr("%Ln minutes", nullptr, minutes), minutes * minuteMs);

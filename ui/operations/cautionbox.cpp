@@ -19,7 +19,7 @@ CautionBox::CautionBox(ReleaseCaution caution, QWidget* parent)
     const bool isNoLock = caution == ReleaseCaution::MayBeNoLock;
     setObjectName(isNoLock ? QStringLiteral("cautionNoLock") : QStringLiteral("cautionNoWayBack"));
     m_yes->setText(
-        isNoLock ? tr("This key is a lock: release it any&way") : tr("Release even thou&gh it cannot be restored"));
+        isNoLock ? tr("This key is a lock: release it any&way") : tr("Release even thou&gh this cannot be undone"));
     m_reason->setWordWrap(true);
     m_reason->setTextFormat(Qt::PlainText);
     QFont bold = m_reason->font();

@@ -190,7 +190,7 @@ void ForceReleaseDialog::buildLimit(const Options& options)
         options.limitFault.isEmpty()
             ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
                 int(options.limit))
-            : tr("The safety limit is one lock until this setting is fixed: %1").arg(options.limitFault));
+            : tr("The safety limit is one lock per action until you fix this setting: %1").arg(options.limitFault));
     m_nextBatch = m_limit->addButton(tr("Next %n locks…", nullptr, int(std::min(m_leftCount, options.limit))));
     m_nextBatch->setObjectName(QStringLiteral("nextBatch"));
     m_nextBatch->setAutoDefault(false);
@@ -239,7 +239,7 @@ QLayout* ForceReleaseDialog::buildButtons()
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
     m_tryAgain->setToolTip(tr("Reads the lock again and asks for confirmation before sending anything"));
-    m_handBack->setToolTip(tr("Restores the previous token if the lock still has your token"));
+    m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_missing, 1);
@@ -448,7 +448,7 @@ QString ForceReleaseDialog::missing() const
     if (review().targetCount() == 0)
         return tr("Nothing to release");
     if (review().lacksYes())
-        return tr("Confirm the warning above first");
+        return tr("Acknowledge the warning above first");
     if (m_form->order().reason.trimmed().isEmpty())
         return tr("A reason is required");
     return m_form->confirms(review()) ? QString() : tr("Type the four confirmation characters");

@@ -65,8 +65,8 @@ QString unknownText(const ForceReleaseResult& result)
     text += QLatin1Char(' ');
     if (!result.afterwards)
         return text
-            + QCoreApplication::translate(
-                "lockscope::ReleaseReview", "The key could not be read afterwards. Check it before you continue.");
+            + QCoreApplication::translate("lockscope::ReleaseReview",
+                "The key could not be read after the action. Check the key before you continue.");
     if (!result.afterwards->exists)
         return text
             + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found that the key is gone.");

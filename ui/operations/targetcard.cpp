@@ -212,7 +212,7 @@ void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
     m_token->setBytes(seen.token);
     m_fingerprint->setText(seen.hasToken
             ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
-            : tr("The value is not a token. The lock can only be released without a token check."));
+            : tr("The value is not a token, so releasing this lock requires skipping the token check."));
     m_owner->setText(seen.extras->owner);
 }
 
@@ -239,7 +239,7 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
     if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
         facts = currentImpactLines(candidate, m_isBrief);
         if (m_isUnconfirmed)
-            facts.alive.text = tr("Unknown: the server has not confirmed this lock.");
+            facts.alive.text = tr("Unknown: this lock's state could not be confirmed with the server.");
     }
     QList<ImpactLine> lines = facts.all();
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
@@ -355,9 +355,9 @@ void TargetCard::showChange()
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     m_note->setText(m_anyToken
-            ? tr("The lock is now held by %1. It will be released regardless of the holder.").arg(newHolder)
-            : tr("The holder changed after you selected the lock, and is now %1. The lock will be released only if you "
-                 "select the new holder.")
+            ? tr("The lock is now held by %1. The lock will be released regardless of who holds it.").arg(newHolder)
+            : tr("The holder changed after you selected the lock. The holder is now %1. The lock will be released only "
+                 "if you select the new holder.")
                   .arg(newHolder));
 }
 
@@ -368,7 +368,7 @@ void TargetCard::showResult(const ForceReleaseResult& result)
     showOutcome(m_badge, shownOutcome(result));
     QStringList lines { result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards && !result.metFailover
             ? tr("The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock "
-                 "as soon as the server responds.")
+                 "as soon as the server responds again.")
             : releaseResultText(result) };
     if (m_candidate.holderResults.size() > 1) {
         constexpr qsizetype mostHolders = 10;

@@ -48,7 +48,7 @@ std::optional<qint64> GoToTimeDialog::interpret()
     const bool isPast = !typed.isEmpty() && ms && *ms <= now.toMSecsSinceEpoch();
     m_go->setEnabled(isPast);
     if (typed.isEmpty())
-        m_meaning->setText(tr("Enter a time or an age, or paste a timestamp from a log."));
+        m_meaning->setText(tr("Enter an absolute or relative time, or paste a timestamp from a log."));
     else if (!ms)
         m_meaning->setText(ms.error().detail);
     else if (!isPast)

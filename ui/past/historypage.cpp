@@ -162,13 +162,13 @@ QWidget* HistoryPage::buildFilters()
 QWidget* HistoryPage::buildPrefixHint()
 {
     m_prefixHint = new QWidget(this);
-    auto* text = new QLabel(tr("Tokens are recorded as #fingerprints. To find a holder, paste its whole token above."));
+    auto* text = new QLabel(tr("Tokens are recorded as #fingerprints. To find a holder, paste its full token above."));
     text->setWordWrap(true);
     text->setForegroundRole(QPalette::PlaceholderText);
     auto* button = new QPushButton(tr("Record token &prefixes…"));
     button->setObjectName(QStringLiteral("historyTokenPrefixes"));
-    button->setToolTip(tr("Opens Preferences, where you can record the start of each token to search for it in "
-                          "application logs"));
+    button->setToolTip(tr("Opens Preferences, where you can enable recording of token prefixes. You can then search "
+                          "application logs for a prefix"));
     connect(button, &QPushButton::clicked, this, &HistoryPage::preferencesWanted);
     auto* layout = new QHBoxLayout(m_prefixHint);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -344,7 +344,7 @@ void HistoryPage::setLock(const std::optional<LockName>& lock)
     m_onlyLock->setEnabled(lock.has_value());
     m_onlyLock->setText(lock ? tr("Only %1").arg(
                             displayText(lock->key, longestNameOfLock).replace(QLatin1Char('&'), QLatin1String("&&")))
-                             : tr("Only the selected lock"));
+                             : tr("Selected lock only"));
     if (m_onlyLock->isChecked() && isVisible())
         reload();
 }
@@ -390,11 +390,11 @@ void HistoryPage::showState()
         m_empty->setText(tr("Nothing was recorded at that time. Lockscope records only while this window is open. For "
                             "continuous recording, use lockscope-cli record."));
     else if (!limitsOf(*history).isComplete() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
-        m_empty->setText(tr("No matching holds were recorded, but the recording is incomplete (see below)."));
+        m_empty->setText(tr("No matching lock activity was recorded, but the recording is incomplete (see below)."));
     else if (isFiltered || !limitTexts(*history).isEmpty())
-        m_empty->setText(tr("No matching holds were recorded. Try a longer period or a different filter."));
+        m_empty->setText(tr("No matching lock activity was recorded. Try a longer period or a different filter."));
     else
-        m_empty->setText(tr("No holds were recorded at that time."));
+        m_empty->setText(tr("No locks were recorded as held at that time."));
     m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
     m_coverage->setVisible(!m_coverage->text().isEmpty());
     m_prefixHint->setVisible(!m_isOpened && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());

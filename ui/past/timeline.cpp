@@ -385,7 +385,7 @@ void Timeline::paintEvent(QPaintEvent*)
             Qt::AlignCenter | Qt::TextWordWrap,
             m_filter.isEmpty() || !history() || history()->intervals.empty()
                 ? m_emptyText
-                : tr("No recorded hold matches the filter."));
+                : tr("No recorded locks match the filter."));
     }
 }
 

@@ -63,7 +63,7 @@ QString memoryPolicyText(const ServerFacts& report)
         return policy + QStringLiteral(": ") + ServerText::tr("locks are not evicted");
     if (report.memoryLimitBytes == 0)
         return policy + QStringLiteral(": ") + ServerText::tr("no memory limit is set, so nothing is evicted");
-    return policy + QStringLiteral(": ") + ServerText::tr("locks can be evicted when memory is full");
+    return policy + QStringLiteral(": ") + ServerText::tr("locks may be evicted when memory is full");
 }
 
 QString memoryText(const ServerFacts& report)
@@ -103,7 +103,7 @@ QString listeningText(const WatchStatus& status)
     case ListenMode::Tracking:
         return ServerText::tr("client tracking") + flags;
     case ListenMode::Polling:
-        return ServerText::tr("polling only: holds shorter than %1 can be missed")
+        return ServerText::tr("polling only: locks held for less than %1 may be missed")
                    .arg(durationText(status.pollInterval))
             + flags;
     case ListenMode::None:
@@ -116,7 +116,7 @@ QString clientEvidenceText(ClientEvidence evidence)
 {
     switch (evidence) {
     case ClientEvidence::Available:
-        return ServerText::tr("listed every few seconds to identify holders");
+        return ServerText::tr("clients are listed every few seconds to identify holders");
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
@@ -174,7 +174,7 @@ QString budgetText(const WatchStatus& status)
 {
     if (status.budgetKeysPerSecond <= 0)
         return ServerText::tr("currently unlimited");
-    return ServerText::tr("%1 keys/s and %2/s for verification")
+    return ServerText::tr("verification: %1 keys/s and %2/s")
         .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
 }
 

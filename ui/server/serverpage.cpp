@@ -103,7 +103,7 @@ QWidget* ServerPage::buildHeader()
     m_pause->setIcon(themedIcon(QStringLiteral("pause")));
     m_pause->setCheckable(true);
     m_pause->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_pause->setToolTip(tr("Pause the plots while data collection continues (Space)"));
+    m_pause->setToolTip(tr("Pause the plots without stopping data collection (Space)"));
     auto* layout = new QHBoxLayout(header);
     layout->setContentsMargins(12, 10, 12, 2);
     layout->addWidget(m_title, 1);
@@ -170,8 +170,8 @@ QWidget* ServerPage::buildPlots()
 {
     const std::array<QString, rateCount> titles { tr("Lock events"), tr("Commands sent"), tr("Bytes sent and received"),
         tr("Round trip") };
-    const std::array<QString, rateCount> tips { tr("Notifications for watched keys, per second"),
-        tr("Commands that Lockscope sends, per second"), tr("Bytes that Lockscope sends and receives, per second"),
+    const std::array<QString, rateCount> tips { tr("Notifications per second for watched keys"),
+        tr("Commands sent by Lockscope per second"), tr("Bytes sent and received by Lockscope per second"),
         tr("Time from sending a command to receiving its reply") };
     auto* grid = new QWidget;
     auto* layout = new QGridLayout(grid);

@@ -56,7 +56,7 @@ void addTableKeys(QTreeWidget* tree)
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Show details of the selected lock"), QStringLiteral("Enter") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Open the lock's menu"), QStringLiteral("Shift+F10") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Clear the filter"), QStringLiteral("Esc") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "The first nine saved views"),
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Switch to saved views 1 to 9"),
             QStringLiteral("Ctrl+1 … Ctrl+9") },
     };
     for (const auto& [text, key] : keys)

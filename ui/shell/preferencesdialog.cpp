@@ -69,7 +69,7 @@ PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
     , m_language(new QComboBox)
     , m_theme(new QComboBox)
     , m_reduceMotion(new QCheckBox(tr("Reduce &motion")))
-    , m_records(new QCheckBox(tr("&Record the history of open deployments")))
+    , m_records(new QCheckBox(tr("&Record history for open deployments")))
     , m_days(new QSpinBox)
     , m_megabytes(new QSpinBox)
     , m_tokenPrefixes(new QCheckBox(tr("Record the first %1 characters of to&kens").arg(usualTokenPrefix)))
@@ -114,7 +114,7 @@ QGroupBox* PreferencesDialog::buildAppearance()
     QFormLayout* form = preferenceForm(group);
     addPreferenceRow(form, tr("&Language:"), m_language, "language");
     form->addRow(preferenceNote(qEnvironmentVariableIsEmpty("LOCKSCOPE_LANGUAGE")
-            ? tr("A new language takes effect when you restart Lockscope.")
+            ? tr("Language changes take effect after you restart Lockscope.")
             : tr("LOCKSCOPE_LANGUAGE is set and overrides this setting.")));
     addPreferenceRow(form, tr("&Theme:"), m_theme, "theme");
     form->addRow(m_reduceMotion);
@@ -162,8 +162,8 @@ QGroupBox* PreferencesDialog::buildServers()
     form->addRow(
         preferenceNote(tr("The maximum rate at which keys are read for scans and verification, per deployment.")));
     addPreferenceRow(form, tr("&Safety limit:"), m_safetyLimit, "safetyLimit");
-    form->addRow(preferenceNote(
-        tr("The maximum number of locks in one force-release. This limit also applies to lockscope-cli.")));
+    form->addRow(preferenceNote(tr(
+        "The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.")));
     return group;
 }
 

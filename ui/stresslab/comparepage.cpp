@@ -82,7 +82,7 @@ QWidget* ComparePage::buildChoice()
     }
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(8);
-    m_progress->setAccessibleName(tr("Progress of the comparison"));
+    m_progress->setAccessibleName(tr("Comparison progress"));
     auto* box = new QWidget(this);
     box->setFixedWidth(choiceWidth);
     auto* layout = labparts::section(box, tr("Strategies"));
@@ -91,8 +91,8 @@ QWidget* ComparePage::buildChoice()
     labparts::addRow(form, tr("Runs per strategy:"), { m_repeats });
     layout->addLayout(form);
     QLabel* note = labparts::note();
-    note->setText(tr("All strategies use the same load and fault settings. Runs are interleaved so that changes "
-                     "in machine load affect all strategies equally. Single-server strategies use one master."));
+    note->setText(tr("All strategies use the same load and fault settings. Runs are interleaved so that changes in "
+                     "machine load affect all strategies equally. Single-server strategies use only one master."));
     layout->addWidget(note);
     layout->addWidget(m_progress);
     for (QPushButton* button : { m_start, m_stop, m_export }) {
@@ -130,11 +130,11 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr(
-        "Mean values with 95% confidence intervals (Student's t-distribution). Select rows to plot only those rows."));
+    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
+                     "chart to them."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
-    auto* layout = labparts::section(box, tr("Comparison and runs in this session"));
+    auto* layout = labparts::section(box, tr("Comparison results and this session's runs"));
     layout->addWidget(m_table, 2);
     layout->addSpacing(6);
     layout->addLayout(top);

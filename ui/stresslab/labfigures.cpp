@@ -29,11 +29,12 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Shows values for the last second during a run, and for the whole run afterward"),
+        tr("Shows the latest one-second values while a run is in progress, and overall values after it ends"),
         tr("Median and p99 latency of successful acquisition attempts"), tr("Total time spent waiting for a lock"),
         tr("Acquisition attempts per critical section; the minimum is 1"),
         tr("Locks that were lost before their holder released them"),
-        tr("Jain's fairness index for critical sections per client; 1 means that all clients had an equal share"),
+        tr("Jain's fairness index, based on the number of critical sections per client; 1 means that all clients had "
+           "an equal share"),
         tr("Locks left behind by clients that crashed or never received a reply"),
         tr("Failed commands / writes with an unknown outcome (reply lost)") };
     auto* layout = new WrapLayout(this, { 18, 6 });

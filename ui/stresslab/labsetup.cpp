@@ -120,8 +120,9 @@ QWidget* LabSetup::buildStrategy()
     m_adapter->setObjectName(QStringLiteral("adapterCommand"));
     m_adapter->setAccessibleName(tr("Adapter command"));
     m_adapter->setPlaceholderText(QStringLiteral("python3 /path/to/adapter.py"));
-    m_adapter->setToolTip(tr("The command that starts your adapter. It runs without a shell, so enclose arguments that "
-                             "contain spaces in double quotes. For examples, see /usr/share/lockscope/adapters."));
+    m_adapter->setToolTip(
+        tr("The command that starts your adapter. The command is not run through a shell. Use double quotes around "
+           "arguments that contain spaces. For examples, see /usr/share/lockscope/adapters."));
     m_demonstration->setAutoDefault(false);
     m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
     auto* row = new QHBoxLayout;
@@ -211,8 +212,8 @@ QWidget* LabSetup::buildDetails()
     m_rate->setSingleStep(100);
     m_rate->setSuffix(tr(" sections/s"));
     m_rate->setSpecialValueText(tr("closed loop"));
-    m_rate->setToolTip(tr("The number of critical sections scheduled to start per second, regardless of latency. In a "
-                          "closed loop, each client starts a new section when its previous section ends."));
+    m_rate->setToolTip(tr("The number of critical sections scheduled to start per second, regardless of latency. In "
+                          "closed-loop mode, each client starts a new section as soon as its previous section ends."));
     m_connections->setSpecialValueText(tr("automatic"));
     m_readers->setSuffix(QStringLiteral(" %"));
     m_seed->setAccessibleName(tr("Seed"));
@@ -220,7 +221,7 @@ QWidget* LabSetup::buildDetails()
     m_seed->setToolTip(tr("The same seed produces the same schedule"));
     m_proxied->setToolTip(
         tr("Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the "
-           "run. In a sandbox, this option also adds a replica. The run is slower as a result."));
+           "run. In a sandbox, this option also adds a replica. Enabling this option slows the run."));
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Leases and rate"));
     QFormLayout* form = makeForm();
@@ -372,8 +373,8 @@ Status LabSetup::check() const
     bool isNumber = true;
     const QString seed = m_seed->text().trimmed();
     if (!seed.isEmpty() && (seed.toULongLong(&isNumber) == 0 || !isNumber))
-        return fail(ErrorKind::Usage,
-            tr("enter a whole number of at least 1 as the seed, or leave the field empty for a random seed"));
+        return fail(
+            ErrorKind::Usage, tr("enter a positive integer as the seed, or leave the field empty for a random seed"));
     const bool isCurrent = m_server->currentData().toInt() == currentConnection;
     if (isCurrent && m_connection.servers.isEmpty())
         return fail(

@@ -49,15 +49,15 @@ constexpr std::array causeTitles {
 
 constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The cause could not be determined."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The server refused the lock, but the client continued."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client proceeded even though the server refused the lock."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The work took longer than the lease."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client resumed from a pause after its lease had expired."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Another client had deleted the lock without checking the token."),
     QT_TRANSLATE_NOOP(
         "lockscope::StressLab", "A client renewed another client's lock because it did not check the token."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab",
-        "The server restarted without its data, or a replica that did not have the lock was promoted."),
+    QT_TRANSLATE_NOOP(
+        "lockscope::StressLab", "The server restarted and lost its data, or a replica without the lock was promoted."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock was acquired without a TTL, so it never expires."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock service granted the lock to both clients."),
 };

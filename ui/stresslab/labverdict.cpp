@@ -55,21 +55,20 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
     case ViolationCause::LeaseTooShort:
         return LabVerdict::tr("A client kept working after its lease expired. Raise the TTL, or renew the lock.");
     case ViolationCause::RefusalIgnored:
-        return LabVerdict::tr(
-            "A client continued although the server refused the lock. Check the reply to the acquire command.");
+        return LabVerdict::tr("A client proceeded even though the server refused the lock request. Check the reply to "
+                              "the acquire command.");
     case ViolationCause::ClockJumped:
         return LabVerdict::tr("A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock "
                               "and fencing tokens.");
     case ViolationCause::DeletedByAnother:
         return LabVerdict::tr(
-            "A client deleted another client's lock. Use one script to check the token and delete the key.");
+            "A client deleted another client's lock. Check the token and delete the key in a single script.");
     case ViolationCause::RenewedForAnother:
         return LabVerdict::tr(
-            "A client renewed a lock that it no longer held. Use one script to check the token and renew the lock.");
+            "A client renewed a lock that it no longer held. Check the token and renew the lock in a single script.");
     case ViolationCause::ServerLostData:
-        return LabVerdict::tr(
-            "The server lost a held lock in a restart or failover. Use Redlock with persistence, or a "
-            "consensus store.");
+        return LabVerdict::tr("The server lost an active lock during a restart or failover. Use Redlock with "
+                              "persistence, or a consensus store.");
     case ViolationCause::NoLease:
         return LabVerdict::tr(
             "A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.");
@@ -77,12 +76,12 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
         if (report.config.usesAdapter())
             return LabVerdict::tr("Two clients were granted the same lock. Make sure that your code checks the reply "
                                   "to the acquire command, and that only the holder can release the lock.");
-        return LabVerdict::tr(
-            "Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.");
+        return LabVerdict::tr("Two clients were granted the same lock. Acquire the lock atomically, and check whether "
+                              "the server is evicting keys.");
     case ViolationCause::Unknown:
         break;
     }
-    return LabVerdict::tr("%1 Select the violation below to look for the cause.")
+    return LabVerdict::tr("%1 Select the violation below to investigate the cause.")
         .arg(violationSentence(violation.kind));
 }
 
@@ -97,7 +96,7 @@ QString verdictSentence(const StressReport& report)
         return report.stallText();
     case StressVerdict::Held:
         if (!report.faultsNotInjected.isEmpty())
-            return LabVerdict::tr("No violations occurred, but not every requested fault was injected.");
+            return LabVerdict::tr("No violations occurred, but some of the requested faults were not injected.");
         return LabVerdict::tr(
             "%1 passed: no violations in %2 sections.", nullptr, pluralCount(report.counters.sections))
             .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,

@@ -66,7 +66,8 @@ RunView::RunView(QWidget* parent)
     , m_latency(new LabPlot(tr("Acquire, ms"), tr("Median and p99 latency of successful acquisition attempts"),
           LabPlot::Scale::Logarithmic, { tr("p50"), tr("p99") }, this))
     , m_contention(new LabPlot(tr("Contention"),
-          tr("The number of waiting clients, and the number of attempts refused per second because the lock was held"),
+          tr("The number of waiting clients, and the number of attempts per second that failed because the lock was "
+             "already held"),
           LabPlot::Scale::TwoLinear, { tr("waiting"), tr("refused/s") }, this))
     , m_lanes(new LanesView(this))
     , m_model(new ViolationModel(this))
@@ -95,8 +96,8 @@ RunView::RunView(QWidget* parent)
     m_body->addWidget(buildPlots());
     m_body->addWidget(below, 1);
     auto* empty = new QLabel(
-        tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients against the lock, injects "
-           "the faults that you select, and checks the safety and performance of every critical section."));
+        tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients that compete for the lock, "
+           "injects the selected faults, and checks the safety and performance of every critical section."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);
@@ -335,7 +336,7 @@ void RunView::showVerdict(const StressProgress& progress)
                                  .arg(countText(double(progress.counters.sections)));
     const QString stage = progress.stage == StressProgress::Stage::Checking
         ? tr("Checking linearizability…")
-        : tr("Waiting: %1 of %2. Holding a lock: %3.")
+        : tr("Clients waiting: %1 of %2. Holding a lock: %3.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
     if (progress.oracle.violations() == 0)
         m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);

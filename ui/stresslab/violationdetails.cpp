@@ -98,7 +98,7 @@ void ViolationDetails::show(const Violation* violation)
     title.setBold(violation != nullptr);
     m_title->setFont(title);
     if (!violation)
-        return m_title->setText(tr("Select a violation to show it on the lanes."));
+        return m_title->setText(tr("Select a violation to show it in the lanes."));
     m_title->setText(violationTitle(violation->kind) + QStringLiteral(": ") + violationSentence(violation->kind));
     QString cause = tr("Cause: %1").arg(causeSentence(violation->cause));
     if (violation->culprit >= 0)

@@ -28,7 +28,7 @@ EmptyText withoutConnection(const WatchStatus& status)
         break;
     }
     return { QCoreApplication::translate("lockscope::EmptyText", "Not connected"),
-        QCoreApplication::translate("lockscope::EmptyText", "Choose a server with Connect (Ctrl+O).") };
+        QCoreApplication::translate("lockscope::EmptyText", "Use Connect (Ctrl+O) to choose a server.") };
 }
 
 } // namespace
@@ -57,7 +57,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
         return { QCoreApplication::translate("lockscope::EmptyText", "Scanning the keyspace…"),
             QCoreApplication::translate("lockscope::EmptyText", "No locks found so far.") };
     if (status.unreadable > 0)
-        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the readable keys"),
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks found in the readable keys"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
     if (health != Health::Live)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
@@ -75,14 +75,14 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.possible > 0)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
-                "lockscope::EmptyText", "Some keys may be locks. Use the button next to the filter to show them.");
+                "lockscope::EmptyText", "Some keys may be locks. To show them, click the button next to the filter.");
     if (const QString elsewhere = elsewhereText(status); !elsewhere.isEmpty())
         detail += QLatin1Char('\n')
             + QCoreApplication::translate("lockscope::EmptyText", "This database has no locks, but %1.").arg(elsewhere);
     if (status.listening == ListenMode::Polling)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate("lockscope::EmptyText",
-                "Lockscope is polling, so it can miss locks that are held briefly between scans.");
+                "Lockscope is polling, so it may miss locks that are held briefly between scans.");
     detail += QLatin1Char('\n')
         + QCoreApplication::translate(
             "lockscope::EmptyText", "To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).");

@@ -191,7 +191,7 @@ void PastControl::takeHistory(const SharedHistory& history, HistoryFollower::Wis
     if (isFirst && m_openedFile.isEmpty())
         m_timeline->showLatest();
     // A read of only the gaps says nothing about holds.
-    const QString noHolds = m_isWhole ? tr("This recording contains no holds.") : QString();
+    const QString noHolds = m_isWhole ? tr("This recording contains no held locks.") : QString();
     m_timeline->setEmptyText(history->firstMs == 0 ? tr("Nothing has been recorded yet.") : noHolds);
     m_nextOverlap->setHidden(history->overlaps.empty());
     m_previousOverlap->setHidden(history->overlaps.size() < 2);
@@ -215,7 +215,8 @@ void PastControl::tellNothingRead(const Error& error)
     const bool isWanted = m_keeper->isWantedHere() && m_keeper->isWantedAtAll();
     m_timeline->setEmptyText(isWanted || !m_openedFile.isEmpty()
             ? tr("Nothing has been recorded yet.")
-            : tr("This connection is not being recorded. Click the recording indicator in the status bar to start."));
+            : tr("This connection is not being recorded. To start recording, click the recording indicator in the "
+                 "status bar."));
     if (!m_openedFile.isEmpty())
         Q_EMIT failed(error);
     else

@@ -178,7 +178,7 @@ void TableControl::wireLooks()
     bind(ActionId::ReduceMotion, Setting::ReducedMotion, true, setMotionReduced);
     connect(m_view, &LockTableView::selectionRefused, this, [this](int limit) {
         m_context.notice.showMessage(Tone::Info, tr("At most %Ln locks can be selected at a time.", nullptr, limit),
-            tr("Narrow the list with the filter first."));
+            tr("Use the filter to narrow the list first."));
     });
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
         // Who holds what may stand in the filter as well.

@@ -58,8 +58,8 @@ Status checkScripts(Session& session, const QByteArray& key)
     refused.kind = ErrorKind::Permission;
     const QString words = refused.detail.section(QStringLiteral(", with args"), 0, 0); // without the script's text
     refused.detail = words.isEmpty() ? QString() : QString(words + QStringLiteral("; "));
-    refused.detail += Cli::tr("the lock was not acquired, because renewing and releasing it would require Lua scripts, "
-                              "which are not allowed");
+    refused.detail += Cli::tr(
+        "the lock was not acquired: Lua scripts are not allowed, and they are needed to renew and release the lock");
     return fail(refused);
 }
 
@@ -72,17 +72,17 @@ public:
         : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
             Cli::tr("acquire a lock, or hold one while a command runs"),
             { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
-                  Cli::tr("run one backup at a time; the lock is renewed while the command runs and released when it "
-                          "exits") },
+                  Cli::tr(
+                      "run one backup at a time; the lock is renewed until the command exits, and is then released") },
                 { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
                     Cli::tr("keep the lock after lockscope-cli exits, and save the token to a file for the extend and "
                             "release commands") } } })
     {
         invocation().isForOwnLock = true;
         add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
-        add({ "wait", "TIME", Cli::tr("how long to wait if the lock is held (default: 0)"), duration(m_wait) });
+        add({ "wait", "TIME", Cli::tr("how long to wait if the lock is already held (default: 0)"), duration(m_wait) });
         add(tokenOptions(invocation(), m_token));
-        add({ "conflict-exit", "N", Cli::tr("exit code if the lock is held (default: 1)"),
+        add({ "conflict-exit", "N", Cli::tr("exit code if the lock is already held (default: 1)"),
             number(m_conflictStatus, 0, 255) });
         add({ "fence", "", Cli::tr("also issue a fencing token from a counter stored alongside the lock"),
             flag(m_fence) });

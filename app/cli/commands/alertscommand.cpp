@@ -84,7 +84,8 @@ AlertsCommand::AlertsCommand()
                 Cli::tr("silence alerts for these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
-    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, followed by a resolved notification"),
+    add({ "test-hook", "NAME",
+        Cli::tr("send a test alert through this hook, then send a notification that the alert is resolved"),
         text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
@@ -93,7 +94,7 @@ AlertsCommand::AlertsCommand()
     add({ "until", "WHEN", Cli::tr("with --rehearse: end time"), moment(m_until) });
     add({ "for", "TIME", Cli::tr("duration of the silence (in seconds if no unit is given); 0 removes the silence"),
         duration(m_for, { Milliseconds(1000) }) });
-    add({ "dry-run", "", Cli::tr("with silence: show the matching locks without saving the silence"),
+    add({ "dry-run", "", Cli::tr("with silence: show the matching locks, but do not create the silence"),
         flag(invocation().dryRun) });
     add(reasonOption(invocation()));
 }
@@ -171,8 +172,8 @@ Result<int> AlertsCommand::show(Session& session) const
         if (const Result<AlertState> window = readAlertState(alertFiles(invocation()).ofWindow());
             window && window->isWatched) {
             state = window;
-            session.note(Cli::tr(
-                "no recorder is running. An open Lockscope window is evaluating the rules, but it does not run hooks"));
+            session.note(Cli::tr("no recorder is running. An open Lockscope window is evaluating the alert rules, but "
+                                 "the window does not run hooks"));
         }
     }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
@@ -197,8 +198,8 @@ Result<int> AlertsCommand::show(Session& session) const
             session.complain(hookText(run));
     }
     if (notices.isEmpty() && !coverage.isComplete())
-        session.note(
-            Cli::tr("No alerts are firing, but only some of the locks on %1 could be evaluated.").arg(state->server));
+        session.note(Cli::tr("No alerts are firing, but the rules could be evaluated for only some of the locks on %1.")
+                         .arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
     return 0;

@@ -152,11 +152,11 @@ AuditCommand::AuditCommand()
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_query.untilMs) });
     add({ "key", "GLOB", Cli::tr("only keys that match this pattern"), bytes(m_key) });
     add({ "user", "NAME", Cli::tr("only actions by this account or Redis user"), text(m_query.user) });
-    add({ "action", "NAME", Cli::tr("only these actions, such as force_release, restore or write_armed"),
+    add({ "action", "NAME", Cli::tr("list only these actions, such as force_release, restore or write_armed"),
         loggedWord(actionWords(), m_query.action) });
     add({ "outcome", "NAME",
-        Cli::tr("only these outcomes, such as released or outcome_unknown; use unfinished for entries with no recorded "
-                "outcome"),
+        Cli::tr("list only these outcomes, such as released or outcome_unknown; use unfinished for entries with no "
+                "recorded outcome"),
         loggedWord(outcomeWords(), m_query.outcome) });
     add({ "limit", "N", Cli::tr("only the newest N entries"), number(m_query.limit, 1) });
     add({ "verify", "", Cli::tr("verify the hash chain; exit with code 1 if the chain is broken"), flag(m_verify) });

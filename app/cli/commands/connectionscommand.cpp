@@ -167,11 +167,11 @@ Result<int> addConnection(Session& session, const QString& path)
         return usage(Cli::tr("a connection with this name already exists. Remove it first, or choose another name"));
     if (connection->passwordSource == PasswordSource::Ask && connection->specs.constFirst().kubeSecret.isEmpty()
         && !session.invocation().deployment.specs.constFirst().password.isEmpty())
-        session.note(Cli::tr("the password was not saved, so you will be prompted for it. To avoid the prompt, add the "
-                             "connection with --password-command"));
+        session.note(Cli::tr("the password was not saved, so you will be prompted for it. To avoid the prompt, use "
+                             "--password-command when you add the connection"));
     if (connection->readOnly && !session.invocation().deployment.readOnly)
-        session.note(Cli::tr("a production connection is saved as read-only. To allow releases, clear Read-only in the "
-                             "window, or set read_only to false in connections.json"));
+        session.note(Cli::tr("production connections are saved as read-only. To allow releases, clear the Read-only "
+                             "checkbox in the Lockscope window, or set read_only to false in connections.json"));
     return reportChange(session, *connection, Cli::tr("added connection %1"));
 }
 
@@ -202,8 +202,8 @@ public:
                     Cli::tr("export the connections without passwords, to share them with a colleague") } } })
     {
         add({ "import", "FILE",
-            Cli::tr("import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another "
-                    "Redis Desktop Manager, Tiny RDM or connections --json"),
+            Cli::tr("import connections (without passwords) from an export file; supports RedisInsight, RESP.app, "
+                    "Another Redis Desktop Manager, Tiny RDM and the output of connections --json"),
             text(m_importFile) });
     }
     [[nodiscard]] Status check() override;

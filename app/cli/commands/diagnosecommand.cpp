@@ -76,7 +76,7 @@ DiagnoseCommand::DiagnoseCommand()
     add({ "out", "FILE",
         Cli::tr("also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
+    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if any finding has warning or critical severity"),
         flag(m_failsOnFindings) });
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
@@ -122,8 +122,8 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisRun& run)
     if (m_isPassive || session.interrupted())
         return false;
     if (!invocation().yes && !TerminalPrompt::isPossible()) {
-        session.note(Cli::tr("no terminal is available to confirm MONITOR, so the diagnosis continues without it (add "
-                             "--yes to allow it)"));
+        session.note(Cli::tr("the diagnosis continues without MONITOR, because no terminal is available for "
+                             "confirmation (add --yes to allow MONITOR)"));
         return false;
     }
     m_request.duration = std::max<Milliseconds>(run.remaining(), 1s);

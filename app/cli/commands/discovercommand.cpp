@@ -95,7 +95,7 @@ QString nothingText(const DiscoveryReport& report, const CommandTarget& target)
         return Cli::tr("No lock patterns were found in the keys that were read.");
     if (report.server.completeness.keysScanned == 0)
         return Cli::tr("This database has no keys. Try another database: redis://HOST/1");
-    return Cli::tr("No lock patterns were found. Try again while locks are held, try another database "
+    return Cli::tr("No lock patterns were found. Try again while your application holds locks, try another database "
                    "(redis://HOST/1), or specify the keys: %1")
         .arg(SuggestedCommand("list").match("GLOB").text(target));
 }

@@ -79,7 +79,7 @@ QString previewText(const FamilyOverview& overview)
             verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
             sighting.ttlMs < 0 ? QStringLiteral("-") : durationText(Milliseconds(sighting.ttlMs)) });
     if (rows.size() == 1)
-        return Cli::tr("No key matches a declared family.") + QLatin1Char('\n');
+        return Cli::tr("No keys match any declared family.") + QLatin1Char('\n');
     return familyTable(rows);
 }
 
@@ -155,7 +155,7 @@ private:
 
 FamiliesCommand::FamiliesCommand()
     : Command({ "families", CommandGroup::Deployment, Argument::None, "",
-        Cli::tr("list lock libraries and check your family declarations"),
+        Cli::tr("list lock libraries and validate your custom lock families"),
         { { QStringLiteral("lockscope-cli families --check families.conf"),
               Cli::tr("check your families file for errors") },
             { QStringLiteral("lockscope-cli families --mark lock:orders:42 lock"),
@@ -165,7 +165,7 @@ FamiliesCommand::FamiliesCommand()
     add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
     add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
     add({ "mark", "KEY",
-        Cli::tr("mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the "
+        Cli::tr("mark a key: lock (is a lock), none (is not a lock) or forget (removes the mark); --db selects the "
                 "database"),
         bytes(m_markedKey) });
     add(databasesOption(invocation()));

@@ -109,11 +109,10 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
         session.note(Cli::tr(
             "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
     if (selection.usesIdleTime() && session.invocation().dryRun)
-        session.note(
-            Cli::tr("this dry run determined the age of locks from their idle time. Reading a key resets its idle time "
-                    "if the server is older than Redis 7.2 (in a cluster, Redis 8.4 or Valkey 9) or the user lacks the "
-                    "+client|no-touch permission, so the real run may skip these locks. If that happens, pass each KEY "
-                    "and --expect-token TOKEN."));
+        session.note(Cli::tr("the real run may skip locks whose age this dry run determined from their idle time. If "
+                             "that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time "
+                             "on servers older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9). It also does so "
+                             "if the user lacks the +client|no-touch permission."));
 }
 
 /// Replaces each typed key with the key that it shows.
@@ -216,14 +215,15 @@ ForceReleaseCommand::ForceReleaseCommand()
     : Command({ "force-release", CommandGroup::OthersLocks, Argument::Words, "KEY... | --match GLOB | --filter TEXT",
         Cli::tr("force-release another client's locks"),
         { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
-              Cli::tr("preview the holder, its recent activity, and the effect of a release") },
+              Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks held by a failed host") } } })
 {
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
-    add({ "unproven-age", "", Cli::tr("evaluate age conditions against the listed age, even if that age is unproven"),
+    add({ "unproven-age", "",
+        Cli::tr("apply the filter's age conditions to the displayed lock age, even if that age is unverified"),
         flag(m_unprovenAge) });
     add(deepOption(invocation()));
     add({ "expect-token", "TOKEN",
@@ -233,11 +233,11 @@ ForceReleaseCommand::ForceReleaseCommand()
     add(reasonOption(invocation()));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
     add(confirmationOptions(invocation()));
-    add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; Ctrl+C stops after the current lock"),
+    add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; press Ctrl+C to stop after the current lock"),
         rate(m_rate) });
     add({ "report", "FILE", Cli::tr("write the result for each lock as CSV, or as JSON if the file name ends in .json"),
         text(m_reportFile) });
-    add({ "watch-after", "TIME", Cli::tr("how long to watch for the next holder (default: 500ms)"),
+    add({ "watch-after", "TIME", Cli::tr("how long to wait for the next holder to appear (default: 500ms)"),
         duration(m_watchAfter) });
     addActs();
     add(oneDatabaseOption(invocation()));
@@ -288,13 +288,13 @@ Status ForceReleaseCommand::checkSelection() const
 {
     const bool selects = !invocation().deployment.watch.matches.isEmpty() || m_filter;
     if (takesMany() != selects)
-        return usage(Cli::tr("force-release requires either a KEY, --match GLOB or --filter TEXT"));
+        return usage(Cli::tr("force-release requires one of KEY, --match GLOB or --filter TEXT"));
     const qsizetype tokens = m_expectTokens.size();
     if (tokens > 0 && m_anyToken)
         return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
     if (takesMany() && tokens > 0)
-        return usage(Cli::tr("--expect-token requires a KEY; with --match, each lock is checked against the "
-                             "token that the scan found"));
+        return usage(Cli::tr("--expect-token requires a KEY; with --match, each lock's token is compared with the one "
+                             "found during the scan"));
     if (!takesMany() && tokens == 0 && !m_anyToken)
         return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
     // With a single key, the last --expect-token counts, as for any other option.
@@ -526,7 +526,7 @@ Result<int> ForceReleaseCommand::run(Session& session)
     for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
         session.complain(line);
     if (isAsked && !isConfirmed(session, release)) {
-        session.note(Cli::tr("nothing was done, because the answer was not the requested text"));
+        session.note(Cli::tr("nothing was done, because your input did not match the confirmation text"));
         return session.exitStatus(1);
     }
     // --yes covers all that would have been asked; it is said all the same, also with --quiet.

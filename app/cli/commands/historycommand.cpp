@@ -139,10 +139,10 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
     }
     if (history.intervals.empty() && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
         return session.note(
-            Cli::tr("no holds were recorded from %1 to %2")
+            Cli::tr("no locks were recorded as held from %1 to %2")
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
     if (history.intervals.empty())
-        session.note(Cli::tr("no matching holds in the recorded period"));
+        session.note(Cli::tr("no matching locks were held in the recorded period"));
     if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
         session.note(Cli::tr(
             "--holder can match part of a token only if the recording was made with the --token-prefix option"));
@@ -182,13 +182,14 @@ HistoryCommand::HistoryCommand()
                 Cli::tr("export the last hour of history to attach to a ticket") } } })
 {
     add({ "holder", "TEXT",
-        Cli::tr("show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host"),
+        Cli::tr("show only this holder (specify a token, a recorded token prefix, a #fingerprint or a host)"),
         text(m_holder) });
     add({ "since", "WHEN", Cli::tr("start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_until) });
     add(recordingOption(m_file));
-    add({ "stats", "", Cli::tr("show totals (longest first) instead of individual holds"), flag(m_statistics) });
-    add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups the holds (default: lock)"),
+    add({ "stats", "", Cli::tr("show total hold times (longest first) instead of individual records"),
+        flag(m_statistics) });
+    add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups its results (default: lock)"),
         oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
     add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
     add({ "hide-names", "", Cli::tr("with --out: anonymize keys, holders and servers"), flag(m_hidesNames) });

@@ -42,13 +42,12 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
         texts += Cli::tr("a pattern must match the whole key. To match part of a key, use '*%1*'")
                      .arg(displayText(pattern));
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
-        texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
+        texts += Cli::tr("use --possible to show possible locks and why each one is uncertain");
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
     if (snapshot.status.completeness.keysScanned > 0)
-        texts += Cli::tr(
-            "short-lived locks are easier to see with the watch command. If you know a lock's name, inspect the "
-            "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'");
+        texts += Cli::tr("to catch short-lived locks, use the watch command. If you know a lock's name, inspect the "
+                         "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'");
     else if (texts.isEmpty())
         texts += Cli::tr("there were no keys to scan");
     return texts;
@@ -91,10 +90,12 @@ ListCommand::ListCommand()
         flag(m_stuck) });
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(invocation().deployment.watch.possible) });
-    add({ "duration", "TIME", Cli::tr("how long to watch before listing (in seconds if no unit is given)"),
+    add({ "duration", "TIME",
+        Cli::tr("how long to watch the locks before listing them (in seconds if no unit is given)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "at", "WHEN",
-        Cli::tr("list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
+        Cli::tr("list the locks that were held at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z (read from "
+                "the recording)"),
         moment(m_at) });
     add(recordingOption(m_recording));
     add(databasesOption(invocation()));
@@ -107,8 +108,8 @@ QString ListCommand::moreHelp() const
     return u'\n'
         + hangingLines({},
             Cli::tr("PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is "
-                    "fitted to the width unless you add -o wide. Other commands accept a key or token that is "
-                    "truncated with …; show KEY and --json print the full values."),
+                    "fitted to the terminal width unless you add -o wide. Truncated keys and tokens (marked with …) "
+                    "can be passed to other commands. To see the full values, use show KEY or --json."),
             0, 80);
 }
 
@@ -267,7 +268,7 @@ Result<int> ListCommand::run(Session& session)
     };
     if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
-            Cli::tr("keys that contain … are truncated. To see a full key, pass the truncated key to show KEY"));
+            Cli::tr("keys shown with … are truncated. To see a full key, run show KEY with the truncated key"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -57,11 +57,11 @@ RecordCommand::RecordCommand()
             { QStringLiteral("lockscope-cli record --metrics 9717"),
                 Cli::tr("also serve Prometheus metrics at http://127.0.0.1:9717/metrics") },
             { QStringLiteral("lockscope-cli record --deployment orders --deployment billing"),
-                Cli::tr("record two saved connections in one process") } } })
+                Cli::tr("record events from two saved connections in one process") } } })
 {
     add({ "deployment", "NAME",
-        Cli::tr(
-            "record this saved connection, and keep retrying if it is unreachable; can be specified more than once"),
+        Cli::tr("record events from this saved connection, and keep retrying if the server is unreachable; can be "
+                "specified more than once"),
         texts(invocation().typed.deployments), true });
     add({ "out", "FILE", Cli::tr("file to write (default: the connection's recording)"), text(m_options.file) });
     add({ "max-size", "MIB",

@@ -119,7 +119,8 @@ void RecordJob::followLinks(const WatchStatus& status)
             complain(Cli::tr("connected to %1; recording continues").arg(node.name));
         } else if (node.link == LinkState::Lost && cause && !m_failure && !m_lostNodes.contains(i)) {
             m_lostNodes.insert(i);
-            complain(Cli::tr("%1. Its locks are not being recorded. Reconnecting…").arg(errorMessage(*cause)));
+            complain(
+                Cli::tr("%1. Locks on that server are not being recorded. Reconnecting…").arg(errorMessage(*cause)));
         }
     }
     // Without a reachable Sentinel or seed node, there is no node to blame.
@@ -184,7 +185,7 @@ void RecordJob::conclude() const
         return complain(Cli::tr("nothing was recorded"));
     const auto length = Milliseconds(SystemClock::instance().wallNow().toMSecsSinceEpoch() - m_totals.sinceMs);
     if (!m_invocation.json)
-        return note(Cli::tr("%1 events in %2, saved in %3", nullptr, pluralCount(m_totals.events))
+        return note(Cli::tr("%1 events recorded in %2 and saved to %3", nullptr, pluralCount(m_totals.events))
                         .arg(m_totals.events)
                         .arg(durationText(length), m_totals.file));
     JsonWriter json;

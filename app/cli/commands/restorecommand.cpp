@@ -28,7 +28,8 @@ bool isRestoreConfirmed(Session& session)
 {
     TerminalPrompt prompt;
     const QString question = session.environmentPrefix()
-        + Cli::tr("Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: ");
+        + Cli::tr("Restore the lock? Its holder may no longer be running, and restoring the lock will keep waiters "
+                  "blocked. Type yes: ");
     return prompt.ask(session, question, TerminalPrompt::Echo::On) == QByteArray("yes");
 }
 
@@ -36,7 +37,7 @@ class RestoreCommand final : public Command {
 public:
     RestoreCommand()
         : Command({ "restore", CommandGroup::OthersLocks, Argument::Own, "AUDIT_ID",
-            Cli::tr("restore a force-released lock from the audit log"),
+            Cli::tr("restore a force-released lock using its audit log entry"),
             { { QStringLiteral("lockscope-cli restore 1 --dry-run"), Cli::tr("preview the restore") },
                 { QStringLiteral("lockscope-cli restore 1 --yes --reason 'wrong lock'"),
                     Cli::tr("restore the previous value and remaining TTL") } } })

@@ -261,7 +261,7 @@ StressCommand::StressCommand()
     : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--adapter -- COMMAND...]",
         Cli::tr("test a locking strategy under load and faults"),
         { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
-              Cli::tr("run on a temporary private server") },
+              Cli::tr("run the test on a temporary, isolated server") },
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
@@ -317,7 +317,7 @@ void StressCommand::addLoad()
     add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
-    add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
+    add({ "rate", "N", Cli::tr("number of critical sections to start per second, regardless of latency"),
         rate(m_config.rate) });
     add({ "connections", "N",
         Cli::tr("number of connections; use the same value as --clients to give each client a dedicated connection"),
@@ -361,7 +361,8 @@ void StressCommand::addLocks()
     add({ "renew", "", Cli::tr("renew the lock each time one third of its TTL has elapsed"), flag(m_config.renew) });
     add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
-    add({ "readers", "PERCENT", Cli::tr("with the read-write strategy: percentage of read-only sections (default: 80)"),
+    add({ "readers", "PERCENT",
+        Cli::tr("with the read-write strategy: percentage of critical sections that are read-only (default: 80)"),
         number(m_config.readers) });
     add({ "permits", "N", Cli::tr("with the semaphore strategy: number of concurrent holders (default: 3)"),
         number(m_config.permits) });
@@ -376,13 +377,14 @@ void StressCommand::addReports()
              return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
          } });
     add({ "history", "FILE",
-        Cli::tr("write every operation to a file, one JSON object per line; a file named FILE.edn is written in "
-                "Jepsen's format"),
+        Cli::tr(
+            "write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)"),
         text(m_config.historyFile) });
     add({ "expect", "VERDICT",
-        Cli::tr("expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code"),
+        Cli::tr("expected verdict: held (no violations) or violated (default: held); exit with a nonzero code if the "
+                "actual verdict differs"),
         oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
-    add({ "record", "FILE", Cli::tr("save the critical sections as a recording that you can open with lockscope FILE"),
+    add({ "record", "FILE", Cli::tr("save the run's critical sections as a recording; to open it, run lockscope FILE"),
         text(m_config.recordingFile) });
 }
 

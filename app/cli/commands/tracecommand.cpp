@@ -130,7 +130,7 @@ TraceCommand::TraceCommand()
         text(m_names) });
     add({ "out", "FILE", Cli::tr("also save the report to this file (HTML if the name ends in .html, otherwise JSON)"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
+    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if any finding has warning or critical severity"),
         flag(m_failsOnFindings) });
     add(databasesOption(invocation()));
     add(reasonOption(invocation()));
@@ -185,8 +185,8 @@ Status TraceCommand::connectAndScan(Session& session)
 Result<int> TraceCommand::traceServer(Session& session)
 {
     if (!invocation().yes && !TerminalPrompt::isPossible())
-        return usage(
-            Cli::tr("MONITOR slows the server down, and no terminal is available for confirmation; add --yes"));
+        return usage(Cli::tr(
+            "MONITOR requires confirmation because it slows the server down, but no terminal is available; add --yes"));
     if (const Status connected = connectAndScan(session); !connected)
         return fail(connected.error());
     const Result<bool> hasConsent = askForTrace(session, m_request);

@@ -41,7 +41,7 @@ Coverage coverageOfWait(Session& session, const LockInspection& seen)
     const Result<ServerFacts> facts = session.await(session.deployment().inspectServer());
     if (facts && facts->role == "slave")
         coverage.add({ BlindSpot::Kind::Replica,
-            Cli::tr("%1 is a replica, and its master may still have the lock").arg(seen.node) });
+            Cli::tr("%1 is a replica; the lock may still exist on its master").arg(seen.node) });
     return coverage;
 }
 

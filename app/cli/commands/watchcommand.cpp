@@ -35,9 +35,9 @@ constexpr size_t mostEvents = 100'000;
 QString consequence(const WatchStatus& status)
 {
     if (status.listening == ListenMode::Tracking)
-        return Cli::tr("using client tracking: Lockscope infers from each lock's expiry time whether the lock was "
-                       "released, expired or was evicted");
-    return Cli::tr("polling; short holds can be missed");
+        return Cli::tr("using client tracking: Lockscope uses each lock's expiry time to infer why the lock "
+                       "disappeared (release, expiration or eviction)");
+    return Cli::tr("polling; briefly held locks may be missed");
 }
 
 /// Why changes are not heard by notifications, and what that means; the way out, if there is one.
@@ -59,14 +59,15 @@ QString listenNote(const WatchStatus& status)
     if (status.notifications == NotificationSetting::Forbidden && status.missingNotifyFlags.isEmpty())
         return status.notificationsRefusal
             ? Cli::tr("this user is not permitted to subscribe to keyspace events: %1").arg(result)
-            : Cli::tr("cannot check whether keyspace events are enabled, because CONFIG GET is not available. "
-                      "Lockscope will switch to events if it receives any. Until then: %1")
+            : Cli::tr("cannot check whether keyspace events are enabled, because CONFIG GET is not available. If any "
+                      "events arrive, Lockscope will start using them. For now: %1")
                   .arg(result);
     if (status.notifications == NotificationSetting::Forbidden)
         return Cli::tr("the server sends no keyspace events, and this user is not permitted to enable them: %1")
             .arg(result);
     if (status.readOnly)
-        return Cli::tr("the server sends no keyspace events, and --read-only prevents enabling them: %1").arg(result);
+        return Cli::tr("the server sends no keyspace events, and they cannot be enabled with --read-only set: %1")
+            .arg(result);
     return Cli::tr("the server sends no keyspace events: %1 (use --enable-notifications to enable them)").arg(result);
 }
 
@@ -202,10 +203,10 @@ void Watch::followFamilies()
         for (const QString& fault : file.faultTexts())
             m_session.complain(fault);
         m_session.note(file.isGood()
-                ? Cli::tr("%1 was reloaded: %2 families declared", nullptr, pluralCount(file.families()))
+                ? Cli::tr("%1 was reloaded: %2 lock families declared", nullptr, pluralCount(file.families()))
                       .arg(file.path())
                       .arg(file.families())
-                : Cli::tr("%1 has errors: the previously loaded families remain in use").arg(file.path()));
+                : Cli::tr("%1 has errors: the previously loaded lock families remain in use").arg(file.path()));
     });
     file.follow();
 }

@@ -20,7 +20,8 @@ Command::Command(Facts facts)
         m_invocation.isKeyExact = true;
         return {};
     };
-    add({ "key", "KEY", Cli::tr("the exact key, with \\xHH escapes; use this option for keys that begin with a dash"),
+    add({ "key", "KEY",
+        Cli::tr("the exact key name (\\xHH escapes are supported); use this option for keys that begin with a dash"),
         readKey });
 }
 

@@ -59,7 +59,7 @@ Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
         return {};
     };
     Option option { "filter", "TEXT",
-        Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m' (see help filter)"), read };
+        Cli::tr("include only locks that match a filter, such as 'holder:web-3 held>10m' (see help filter)"), read };
     option.needsTargets = true;
     return option;
 }

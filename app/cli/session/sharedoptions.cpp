@@ -47,11 +47,12 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
     for (const QString& name : names) {
         if (name == QLatin1StringView("plain") && masters > 1)
             return usage(
-                Cli::tr("multiple masters are treated as a Redlock, so --family plain requires a single --uri"));
+                Cli::tr("--family plain requires a single --uri, because multiple masters are treated as a Redlock"));
         if (name == QLatin1StringView("redlock") && masters == 1)
-            return usage(Cli::tr("--family redlock requires several independent masters: repeat --uri"));
+            return usage(
+                Cli::tr("--family redlock requires several independent masters: specify --uri once per master"));
         if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
-            return usage(Cli::tr("to acquire a lock yourself, set --family to plain or redlock, not '%1'").arg(name));
+            return usage(Cli::tr("to acquire a lock, set --family to plain or redlock, not '%1'").arg(name));
     }
     return {};
 }
@@ -324,7 +325,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
         { "password-file", "FILE", Cli::tr("read the password from the first line of a file"),
             texts(typed.credentials.passwordFiles), true },
         { "password-command", "COMMAND",
-            Cli::tr("run this command to get the password, and run it again if the password is rejected"),
+            Cli::tr("command that prints the password; it is rerun if the password is rejected"),
             text(typed.credentials.passwordCommand) },
         { "password-refresh", "TIME",
             Cli::tr("how often to rerun the password command; use off to disable (default: 4m)"), readRefresh },
@@ -335,7 +336,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
         { "family", "NAME", Cli::tr("include only locks from this library; can be specified more than once"),
             texts(typed.families), true },
         { "families-file", "FILE",
-            Cli::tr("file that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
+            Cli::tr("file that defines custom lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
             text(typed.familiesFile) },
         { "timeout", "TIME", Cli::tr("how long to wait for the server (default: 5s)"),
             duration(typed.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
@@ -344,7 +345,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
         { "pace", "auto|gentle|full", Cli::tr("how much load a scan may put on the server (default: auto)"),
             oneOf({ QStringLiteral("auto"), QStringLiteral("gentle"), QStringLiteral("full") }, deployment.watch.pace,
                 &paceByName) },
-        { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed for watching"),
+        { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed to watch locks"),
             flag(deployment.watch.enableNotifications) },
         { "read-only", "", Cli::tr("block all write commands before they are sent to the server"),
             flag(typed.readOnly) },
@@ -387,7 +388,8 @@ Option deepOption(Invocation& invocation)
 Option armOption(Invocation& invocation)
 {
     invocation.mayWrite = true;
-    return { "arm", "", Cli::tr("allow this command to write to production; recorded in the audit log"),
+    return { "arm", "",
+        Cli::tr("allow this command to write to production; use of this option is recorded in the audit log"),
         flag(invocation.arm) };
 }
 

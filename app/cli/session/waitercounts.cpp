@@ -62,7 +62,7 @@ Status countWaitersIfUsed(Session& session, const TableChoice& choice, LockSnaps
     const auto unknown
         = std::ranges::count_if(snapshot.locks, [](const SharedLock& lock) { return lock->extras->waiters < 0; });
     if (unknown > 0)
-        session.note(Cli::tr("Waiters are unknown for %1 of %2 locks because most libraries do not record them in "
+        session.note(Cli::tr("Waiters are unknown for %1 of %2 locks because most libraries do not record waiters in "
                              "Redis. Use the trace command to find them.",
             nullptr, pluralCount(snapshot.locks.size()))
                          .arg(unknown)

@@ -38,7 +38,7 @@ QString hearingText(const WatchStatus& status)
     return status.listening == ListenMode::Notifications ? Cli::tr("live")
         : status.listening == ListenMode::Tracking
         ? Cli::tr("live (client tracking): releases and expirations are inferred")
-        : Cli::tr("polling every %1: short holds can be missed").arg(durationText(status.pollInterval));
+        : Cli::tr("polling every %1: briefly held locks may be missed").arg(durationText(status.pollInterval));
 }
 
 /// What the server refuses, or is not, although the link is up.
@@ -73,8 +73,7 @@ constexpr std::array keyHelps {
         KeyHelp::Where::Present },
     KeyHelp { "u", QT_TRANSLATE_NOOP("lockscope::Cli", "undo the last force-release by restoring its locks"),
         KeyHelp::Where::Present },
-    KeyHelp { "d p",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "diagnose all locks (d), or list the problems and open one (p)"),
+    KeyHelp { "d p", QT_TRANSLATE_NOOP("lockscope::Cli", "diagnose all locks (d), or browse the list of problems (p)"),
         KeyHelp::Where::Present },
     KeyHelp { "t T",
         QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock (t) or all locks (T) to find holders and waiters"),

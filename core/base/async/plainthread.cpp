@@ -29,7 +29,7 @@ Error threadStartError()
 {
     return makeError(ErrorKind::NotSupported,
         QCoreApplication::translate("lockscope::PlainThread",
-            "cannot start a thread. Raise the limit on processes (ulimit -u, TasksMax) or on memory (ulimit -v)"));
+            "cannot start a thread. Raise the process limit (ulimit -u, TasksMax) or the memory limit (ulimit -v)"));
 }
 
 } // namespace lockscope

@@ -251,8 +251,8 @@ QString typedDoubt(QByteArrayView text)
     for (const char* sign : { "\"", "'", "`", ",", ";" }) {
         const bool isEscaped = text.size() > 1 && text[text.size() - 2] == '\\';
         if ((text.endsWith(sign) && !isEscaped) || (text.startsWith(sign) && *sign != ',' && *sign != ';'))
-            return ReadingText::tr("the trailing %1 is treated as part of the name. Remove it, or write \\%1 if the "
-                                   "name really ends with it")
+            return ReadingText::tr("the trailing %1 is treated as part of the name. Remove it, or write \\%1 if that "
+                                   "character belongs in the name")
                 .arg(QString::fromUtf8(sign));
     }
     if (isAtAnEnd(" ") || isAtAnEnd("\t"))

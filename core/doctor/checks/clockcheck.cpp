@@ -36,7 +36,7 @@ public:
             return;
         finding.why
             = DoctorText::tr("TTLs depend on the server's clock, so adjusting that clock makes locks expire early or "
-                             "late. Clock differences also affect libraries that store timestamps in their locks.");
+                             "late. Clock skew also affects libraries that store timestamps in their locks.");
         finding.mend = DoctorText::tr("Synchronize both clocks with NTP, and configure NTP to adjust them gradually "
                                       "(slew) rather than in steps.");
     }
@@ -76,9 +76,9 @@ private:
             return;
         finding.why = isReplicated
             ? DoctorText::tr("Replicas store expiry times as absolute timestamps. If a promoted replica's clock "
-                             "differs from the master's, locks expire early or late by that amount.")
+                             "differs from the old master's, locks expire early or late by the difference.")
             : DoctorText::tr("Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry "
-                             "times, and clock differences affect libraries that store timestamps in their locks.");
+                             "times, and clock skew affects libraries that store timestamps in their locks.");
         finding.mend = DoctorText::tr("Synchronize all servers with NTP, and configure NTP to adjust the clocks "
                                       "gradually (slew) rather than in steps.");
     }

@@ -71,11 +71,11 @@ private:
                       : DoctorText::tr("Locks could be evicted if a memory limit is set"),
             evidenceOf(memory));
         finding.why = memory.policy.startsWith("volatile-")
-            ? DoctorText::tr("When memory is full, this policy evicts keys that have a TTL, which includes locks. The "
+            ? DoctorText::tr("When memory is full, this policy evicts keys that have a TTL, including locks. The "
                              "holder is not notified, and another client can acquire the lock.")
             : DoctorText::tr("When memory is full, this policy can evict any key, including locks. The holder is not "
                              "notified, and another client can acquire the lock.");
-        finding.mend = DoctorText::tr("Keep locks on a separate server from caches, and configure that server to "
+        finding.mend = DoctorText::tr("Keep locks and caches on separate servers, and configure the lock server to "
                                       "reject writes when its memory is full.");
         finding.commands
             = { QStringLiteral("CONFIG SET maxmemory-policy noeviction"), QStringLiteral("CONFIG REWRITE") };

@@ -90,7 +90,7 @@ private:
     static Words defaultUser() { return { "ACL", "GETUSER", "default" }; }
     static QString evidenceOf(const NodeAnswers& node, bool cameWithout)
     {
-        QStringList parts { cameWithout ? DoctorText::tr("this connection required no password")
+        QStringList parts { cameWithout ? DoctorText::tr("no password was required for this connection")
                                         : DoctorText::tr("ACL GETUSER default shows the nopass flag") };
         for (const char* parameter : { "protected-mode", "bind" }) {
             const ServerSetting setting = node.setting(parameter);
@@ -105,7 +105,7 @@ private:
             DoctorText::tr("This connection does not verify the server's certificate"),
             QStringLiteral("insecure=true"));
         finding.why = DoctorText::tr(
-            "An attacker on the network can read the password and all tokens, and impersonate the server.");
+            "An attacker on the network could read the password and all tokens, and impersonate the server.");
         finding.mend = DoctorText::tr("Specify the CA certificate (cacert=FILE) instead of insecure=true.");
     }
     static void judgeOpenDoor(const NodeAnswers& node, const QString& evidence, FindingList& findings)

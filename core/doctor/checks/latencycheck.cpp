@@ -134,8 +134,8 @@ private:
                 .arg(millisecondsText(sorted.front()), millisecondsText(median), millisecondsText(sorted.back())));
         if (!isSlow)
             return;
-        finding.why = DoctorText::tr("High latency reduces the usable time of each lock. A lock with a short TTL can "
-                                     "expire before the client learns that it was acquired.");
+        finding.why = DoctorText::tr("High latency reduces the time for which each lock is usable. A lock with a short "
+                                     "TTL may expire before the client receives the reply that grants it.");
         finding.mend = DoctorText::tr("Check server and network load, and keep TTLs well above the latency.");
     }
     static void judgeScripts(const NodeAnswers& node, const SlowScripts& slow, FindingList& findings)
@@ -202,7 +202,7 @@ private:
         finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, and "
                                      "locks expire while still in use.");
         finding.mend
-            = DoctorText::tr("Investigate the cause of the stalls, and keep TTLs longer than the longest stall.");
+            = DoctorText::tr("Investigate the cause of the stalls, and use TTLs that exceed the longest stall.");
         finding.commands = { QStringLiteral("LATENCY DOCTOR") };
     }
 };

@@ -31,12 +31,12 @@ constexpr std::array defects {
             "or extend the next holder's lock") },
     LibraryDefect { "redis-objects",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "uses its local clock to decide whether it still holds the lock, then deletes the key without checking the "
-            "token") },
+            "relies on its local clock to decide whether it still holds the lock, and then deletes the key without "
+            "checking the token") },
     LibraryDefect { "npm-redis-lock",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "uses its local clock to decide whether it still holds the lock, then deletes the key without checking the "
-            "token") },
+            "relies on its local clock to decide whether it still holds the lock, and then deletes the key without "
+            "checking the token") },
     LibraryDefect { "huey",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "uses neither a TTL nor a token, so any client can release the lock, and the lock is never released if its "
@@ -47,24 +47,24 @@ constexpr std::array defects {
             "the next client acquires the lock") },
     LibraryDefect { "quartz-redis-jobstore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "checks the token and deletes the key in separate commands, so it can delete a lock that another client "
-            "acquired in between") },
+            "checks the token and deletes the key in separate commands, so it may delete a lock that another client "
+            "acquired between the two commands") },
     LibraryDefect { "aioredlock", comesBack },
     LibraryDefect { "redlock.net", comesBack, true },
     LibraryDefect { "redlock-rb", comesBack, true },
     LibraryDefect { "go-zero",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "recreates a missing lock when the holder acquires it again, so a force-released lock can reappear"),
+            "recreates a missing lock when the holder reacquires it, so a force-released lock can reappear"),
         true },
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "recreates a Redlock on masters that have lost it, so a force-released lock can reappear if it still "
-            "exists on a majority of the masters") },
+            "recreates a Redlock lock on any master that has lost it. A force-released lock can therefore reappear if "
+            "it still exists on a majority of the masters") },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
-    "has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with "
-    "a plain DEL, so a holder whose lock has expired can delete the next holder's lock");
+    "has locks on this server, but none of its safeUpdate scripts are in the script cache. The library probably "
+    "releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder's lock");
 
 /// Libraries that are seen by their scripts or their locks, and are known to release what is not their own.
 class LibrariesCheck final : public Check {

@@ -39,7 +39,7 @@ public:
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not report lock changes"),
             DoctorText::tr("%1, missing %2").arg(evidence, QString::fromLatin1(missing)));
         finding.why = DoctorText::tr("Your locks work without notifications, but Lockscope must infer whether a lock "
-                                     "expired or was released, and polling can miss short-lived locks.");
+                                     "expired or was released, and polling may miss short-lived locks.");
         finding.mend
             = DoctorText::tr("Enable the event classes needed for locks. This adds a small cost to each write. The "
                              "setting is lost on restart unless it is saved in the configuration file.");

@@ -64,16 +64,16 @@ private:
             return;
         if (!node.scope().isQuorumGroup) {
             finding.why = DoctorText::tr(
-                "The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, "
-                "another client can acquire it while the original holder is still running.");
+                "The operating system decides when to flush data to disk, usually within 30 seconds. If a lock is "
+                "lost, another client can acquire it while the original holder is still running.");
             finding.mend = DoctorText::tr("Sync to disk every second.");
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
         }
-        finding.why = DoctorText::tr("If a master loses a lock when it restarts, a second client can reach a quorum "
-                                     "while the first client still holds the lock.");
-        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or wait longer than the longest TTL "
-                                      "before restarting a crashed master.");
+        finding.why = DoctorText::tr("If a master loses a lock on restart, a second client can acquire that lock on a "
+                                     "majority of the masters while the first client still holds it.");
+        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay the restart of a crashed "
+                                      "master until the longest TTL has elapsed.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
         finding.source = QStringLiteral("https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/");
     }
@@ -85,15 +85,15 @@ private:
             DoctorText::tr("Locks are lost on restart"),
             hasSnapshots ? DoctorText::tr("appendonly no, save %1: only the last snapshot is restored")
                                .arg(serverText(*save.value))
-                : save.value ? DoctorText::tr("appendonly no, no snapshots: the server restarts empty")
+                : save.value ? DoctorText::tr("appendonly no, no snapshots: all data is lost on restart")
                              : DoctorText::tr("appendonly no, snapshot setting not reported"));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("If a master loses a lock when it restarts, a second client can reach a quorum while the "
-                             "first client still holds the lock.")
-            : DoctorText::tr("After a server crash, the lock becomes available immediately while its holder is still "
-                             "running, so two clients can hold it at once.");
+            ? DoctorText::tr("If a master loses a lock on restart, a second client can acquire that lock on a majority "
+                             "of the masters while the first client still holds it.")
+            : DoctorText::tr("After a server crash, a lock becomes available immediately even though its holder is "
+                             "still running, so two clients can hold it at once.");
         finding.mend = DoctorText::tr(
-            "Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.");
+            "Enable the append-only file, or delay the restart of a crashed server until the longest TTL has elapsed.");
         finding.commands = { QStringLiteral("CONFIG SET appendonly yes"),
             node.scope().isQuorumGroup ? QStringLiteral("CONFIG SET appendfsync always")
                                        : QStringLiteral("CONFIG SET appendfsync everysec"),

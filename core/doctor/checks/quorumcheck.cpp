@@ -41,10 +41,11 @@ private:
         if (names.isEmpty())
             return false;
         Finding& finding = findings.add(Severity::Serious,
-            DoctorText::tr("The masters of a cluster do not form a Redlock"), names.join(QStringLiteral(", ")));
-        finding.why = DoctorText::tr("A cluster stores each lock on one master, so no lock can reach a quorum.");
+            DoctorText::tr("Cluster masters do not form a Redlock deployment"), names.join(QStringLiteral(", ")));
+        finding.why = DoctorText::tr(
+            "A cluster stores each lock on only one master, so no lock can be acquired on a majority of the masters.");
         finding.mend = DoctorText::tr(
-            "Connect with one redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.");
+            "Connect with a single redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.");
         return true;
     }
     static void judgeSize(const DeploymentAnswers& all, FindingList& findings)
@@ -58,13 +59,13 @@ private:
             = DoctorText::tr("%1 of %2 masters are reachable; the quorum is %3").arg(reached).arg(masters).arg(quorum);
         if (reached < quorum) {
             Finding& finding = findings.add(Severity::Serious, DoctorText::tr("There is no quorum"), evidence);
-            finding.why = DoctorText::tr("No lock can be acquired, and existing locks cannot be confirmed.");
+            finding.why = DoctorText::tr("No lock can be acquired, and existing locks cannot be verified.");
             finding.mend = DoctorText::tr("Bring masters back online until a majority is reachable.");
         } else if (masters % 2 == 0) {
-            Finding& finding
-                = findings.add(Severity::Warning, DoctorText::tr("The quorum has an even number of masters"), evidence);
+            Finding& finding = findings.add(
+                Severity::Warning, DoctorText::tr("The Redlock deployment has an even number of masters"), evidence);
             finding.why = DoctorText::tr(
-                "%1 masters provide no more fault tolerance than %2, and an even number allows tied votes.")
+                "%1 masters provide no more fault tolerance than %2, and an even number can result in a tie.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -84,10 +85,10 @@ private:
                 continue;
             Finding& finding = findings.add(Severity::Serious,
                 DoctorText::tr("Two of the master addresses point to the same server"),
-                DoctorText::tr("same run_id at %1").arg(names.join(QStringLiteral(", "))));
+                DoctorText::tr("same run_id on %1").arg(names.join(QStringLiteral(", "))));
             finding.why
                 = DoctorText::tr("One server is counted twice, so a lock can be acquired without a true majority.");
-            finding.mend = DoctorText::tr("Specify each independent server once.");
+            finding.mend = DoctorText::tr("List each independent server only once.");
         }
     }
     /// Behind ssh 127.0.0.1 is another machine for each destination.
@@ -108,10 +109,10 @@ private:
                 continue;
             Finding& finding
                 = findings.add(Severity::Warning, DoctorText::tr("A majority of the masters run on one machine"),
-                    DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
-            finding.why = DoctorText::tr("These masters share a single point of failure. If that machine restarts, a "
-                                         "majority of the masters lose their locks at once.");
-            finding.mend = DoctorText::tr("Run the masters on machines that fail independently.");
+                    DoctorText::tr("%1 of %2 on %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
+            finding.why = DoctorText::tr("These masters run on one machine, which is a single point of failure. If it "
+                                         "restarts, a majority of the masters lose their locks at once.");
+            finding.mend = DoctorText::tr("Run the masters on machines in separate failure domains.");
         }
     }
 };

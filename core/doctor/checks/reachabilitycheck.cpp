@@ -41,7 +41,7 @@ public:
                 DoctorText::tr("%1: %2").arg(node.name(), refusalText(*node.failure)));
             finding.nodes = QStringList { node.name() };
             finding.why = all.scope.isQuorumGroup
-                ? DoctorText::tr("The quorum requires a majority of the masters. Each unreachable master increases the "
+                ? DoctorText::tr("A quorum requires a majority of the masters. Each unreachable master increases the "
                                  "risk that no lock can be acquired.")
                 : DoctorText::tr("Locks on this server cannot be acquired or released.");
             finding.mend = isLoading
@@ -56,7 +56,7 @@ private:
         const Result<KeptReply>& info = node.answer(infoCommand());
         for (const Error& trouble : serverTroubles(info ? info->bytes : QByteArray(), node.spec()))
             findings.addTrouble(Severity::Serious, trouble, QStringLiteral("redis_mode:sentinel"),
-                DoctorText::tr("A Sentinel stores no keys, so no locks are found here."));
+                DoctorText::tr("A Sentinel stores no keys, so it has no locks to show."));
     }
     /// The probe of scripts hangs while all that only reads is answered.
     static void judgePause(const NodeAnswers& node, FindingList& findings)

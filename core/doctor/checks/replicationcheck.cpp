@@ -99,13 +99,13 @@ private:
         Finding& finding = findings.add(Severity::Warning,
             node.scope().isQuorumGroup ? DoctorText::tr("A master in the quorum has replicas")
                                        : DoctorText::tr("Recently acquired locks may be lost in a failover"),
-            DoctorText::tr("%1 replicas, replication is asynchronous", nullptr, pluralCount(replicas.size()))
+            DoctorText::tr("%1 replicas, asynchronous replication", nullptr, pluralCount(replicas.size()))
                 .arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
                              "acquire the same lock on that node. Redlock assumes that masters fail independently.")
-            : DoctorText::tr("The master grants a lock before replicating it. If the master fails in between, the "
-                             "promoted replica can grant the same lock to a second client.");
+            : DoctorText::tr("The master grants a lock before replicating it. If the master fails before the lock is "
+                             "replicated, the promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
             ? DoctorText::tr("Disable automatic failover for Redlock masters.")
             : DoctorText::tr(
@@ -128,7 +128,7 @@ private:
         } else if (replicas.isEmpty()) {
             return;
         } else if (minimum.error) {
-            findings.addUnreadable(DoctorText::tr("Writes on an isolated master"),
+            findings.addUnreadable(DoctorText::tr("Write behavior of an isolated master"),
                 settingCommand("min-replicas-to-write"), *minimum.error);
         } else if (wanted == 0) {
             isolated(QStringLiteral("min-replicas-to-write 0"), findings);
@@ -143,10 +143,10 @@ private:
     {
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
-        finding.why = DoctorText::tr("An isolated master and its replacement can both grant the same lock until the "
-                                     "old master learns that it was replaced.");
-        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. Locks then "
-                                      "cannot be acquired or released until a replica connects.");
+        finding.why = DoctorText::tr("Until an isolated master learns that it has been replaced, both it and the new "
+                                     "master can grant the same lock.");
+        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. With this "
+                                      "setting, locks can be acquired or released only while a replica is connected.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),
             QStringLiteral("CONFIG SET min-replicas-max-lag 10"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -155,7 +155,7 @@ private:
         QStringList late;
         for (const Replica& replica : replicas) {
             if (replica.isLate())
-                late.append(DoctorText::tr("%1: %2, behind by %3 s and %4")
+                late.append(DoctorText::tr("%1: %2, lagging by %3 s and %4")
                                 .arg(replica.address,
                                     replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"))
                                 .arg(replica.lagSeconds)
@@ -165,8 +165,8 @@ private:
             return;
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("Replicas are lagging"), late.join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr(
-            "If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.");
+        finding.why = DoctorText::tr("If a lagging replica is promoted, any lock acquisitions and releases that have "
+                                     "not yet been replicated are lost.");
         finding.mend = DoctorText::tr("Check the network and the load on the replicas.");
     }
 };

@@ -87,7 +87,7 @@ private:
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("This user lacks the permissions needed to watch locks"),
                 DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
-        finding.why = DoctorText::tr("Without these permissions, Lockscope may miss locks, holders or releases.");
+        finding.why = DoctorText::tr("Without these permissions, Lockscope may miss locks, holders or release events.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }
@@ -132,7 +132,7 @@ private:
         Finding& finding = findings.add(Severity::Info,
             DoctorText::tr("This user has more permissions than lock operations require"),
             DoctorText::tr("user %1 can run FLUSHALL").arg(who));
-        finding.why = DoctorText::tr("A mistake or a stolen password can delete every lock.");
+        finding.why = DoctorText::tr("Anyone who makes a mistake or steals the password could delete every lock.");
         finding.mend
             = DoctorText::tr("Use a dedicated user with observer or operator permissions. See docs/access-rights.md.");
     }

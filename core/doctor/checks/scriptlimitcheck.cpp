@@ -34,11 +34,11 @@ public:
         }
         Finding& finding = findings.add(limit <= 0 ? Severity::Warning : Severity::Info,
             limit <= 0 ? DoctorText::tr("A hung script cannot be killed")
-                       : DoctorText::tr("A script can hang for a long time before it can be killed"),
+                       : DoctorText::tr("A hung script cannot be killed until a long timeout elapses"),
             evidence);
-        finding.why = DoctorText::tr("Until the time limit is reached, the server does not respond to any command, not "
-                                     "even SCRIPT KILL. Locks can expire in the meantime.");
-        finding.mend = DoctorText::tr("Set the limit to five seconds (the default) or less.");
+        finding.why = DoctorText::tr("The server does not respond to any command, including SCRIPT KILL, until the "
+                                     "script reaches the time limit. Locks may expire in the meantime.");
+        finding.mend = DoctorText::tr("Set the time limit to five seconds (the default) or less.");
         finding.commands = { QStringLiteral("CONFIG SET %1 5000").arg(parameter) };
     }
 

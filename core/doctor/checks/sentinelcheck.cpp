@@ -46,11 +46,11 @@ private:
             good.isEmpty() ? DoctorText::tr("The Sentinels cannot agree on a failover")
                            : DoctorText::tr("Some Sentinels cannot reach the others"),
             (bad + good).join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr("If the master fails now, no replica is promoted. No lock can be acquired or "
-                                     "released until an operator intervenes.");
+        finding.why = DoctorText::tr("If the master fails now, no replica will be promoted. No lock can then be "
+                                     "acquired or released until an operator intervenes.");
         finding.mend = DoctorText::tr("Bring the missing Sentinels back online. The reachable Sentinels must form a "
                                       "majority of all known Sentinels and meet the configured quorum. To remove "
-                                      "decommissioned Sentinels, reset the remaining ones one at a time.");
+                                      "decommissioned Sentinels, reset each remaining Sentinel in turn.");
         finding.commands = { QStringLiteral("SENTINEL SENTINELS NAME"), QStringLiteral("SENTINEL RESET NAME") };
     }
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode

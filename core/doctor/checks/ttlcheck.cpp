@@ -81,9 +81,9 @@ private:
             return;
         }
         Finding& finding = findings.add(coverage.isComplete() ? Severity::Info : Severity::Unknown,
-            DoctorText::tr("Some keys were not checked for a missing TTL"), evidence);
+            DoctorText::tr("Some keys were not checked for a TTL"), evidence);
         finding.why = DoctorText::tr(
-            "No locks without a TTL were found in the keys that were read, but the remaining keys may include some.");
+            "All locks found so far have a TTL, but the keys that were not read may include locks without one.");
         if (coverage.isComplete() || sample.isCutShort)
             finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
     }
@@ -95,8 +95,8 @@ private:
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));
-        finding.why
-            = DoctorText::tr("If its holder crashes, a lock without a TTL is never released and blocks all waiters.");
+        finding.why = DoctorText::tr(
+            "A lock without a TTL is never released if its holder crashes, and all waiters stay blocked.");
         finding.mend = DoctorText::tr("Configure the library to set a TTL when it acquires the lock. To add a TTL to a "
                                       "stuck lock, use force-release with the add-ttl action.");
         finding.commands = { QStringLiteral("SET KEY TOKEN NX PX 30000") };

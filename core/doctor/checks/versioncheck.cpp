@@ -67,7 +67,7 @@ private:
         }
         const QString left = open.isEmpty()
             ? QString()
-            : DoctorText::tr("it is not known whether this release branch includes fixes for %1")
+            : DoctorText::tr("it is unknown whether this release branch includes fixes for %1")
                   .arg(open.join(QStringLiteral(", ")));
         if (!known.isEmpty())
             tell(shown, known, left, findings);
@@ -109,7 +109,7 @@ private:
         finding.mend = isHelpless
             ? DoctorText::tr("No version in this release branch includes the fixes. Upgrade to a newer branch. Your "
                              "distribution or provider may have backported the fixes, so check the package changelog.")
-            : DoctorText::tr("Upgrade to %1 or a later release of this branch. Your distribution or provider may have "
+            : DoctorText::tr("Upgrade to %1 or a later release in this branch. Your distribution or provider may have "
                              "backported the fixes, so check the package changelog.")
                   .arg(QString::fromLatin1(versionText(*target)));
         const int count = int(matches.size());

@@ -21,13 +21,13 @@ constexpr const char* otherType = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "th
 constexpr const char* otherToken
     = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not match the declared format");
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "In a declared family, only locks that store their token in a string key can be modified. Other locks can only be "
-    "released.");
+    "In a declared family, a lock can be modified only if it stores its token in a string key. Other locks can be "
+    "released but not modified.");
 constexpr const char* declaredNoHolder
-    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no holder in the declared location");
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder was found at the declared location in the key");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
-constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long for a token");
+constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long to be a token");
 
 constexpr const char* auxiliaryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "auxiliary key, deleted with the lock");
 constexpr const char* keptRole = QT_TRANSLATE_NOOP("lockscope::Roles", "auxiliary key, kept");

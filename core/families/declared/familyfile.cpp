@@ -103,7 +103,7 @@ void Parser::beginSection(QByteArrayView line)
     const QByteArray name = inside.sliced(blank + 1).trimmed().toByteArray();
     if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner")) || !isSectionName(name))
         return addFault(m_line,
-            FamilyFileText::tr("a section header must be [family NAME] or [owner NAME], where NAME has up to 40 "
+            FamilyFileText::tr("a section header must be [family NAME] or [owner NAME]. NAME can contain up to 40 "
                                "letters, digits, hyphens, underscores or periods"));
     const bool isFamily = kind == QByteArrayView("family");
     const auto same = std::find_if(m_contents.families.begin(), m_contents.families.end(),

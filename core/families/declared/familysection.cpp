@@ -252,7 +252,7 @@ QByteArray FamilySection::proseOf(QByteArrayView value)
 {
     if (isUtf8(value) && value.size() <= 500)
         return QString::fromUtf8(value).trimmed().toUtf8(); // other blanks than ASCII has, too
-    addFault(FamilyFileText::tr("the value must be valid UTF-8 of at most 500 bytes"));
+    addFault(FamilyFileText::tr("the value must be valid UTF-8 and no longer than 500 bytes"));
     return {};
 }
 
@@ -516,7 +516,7 @@ std::optional<NameTemplate> FamilySection::templateOf(int line, QByteArrayView v
     std::optional<NameTemplate> result = NameTemplate::parse(value, commonPlaceholders(), fault);
     if (result && result->isKeyItself()) {
         result.reset();
-        fault = FamilyFileText::tr("this name must refer to a key other than the lock's own key");
+        fault = FamilyFileText::tr("this name must not refer to the lock's own key");
     }
     if (!result)
         addFault(line, fault);

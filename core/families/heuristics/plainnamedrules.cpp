@@ -23,12 +23,12 @@ constexpr const char* valueIsState
 constexpr const char* saysNobody
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value indicates that the lock is not held");
 constexpr const char* nameIsOfMeasure
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name suggests a setting or statistic about locks");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name suggests a lock-related setting or statistic");
 constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP("lockscope::Doubts",
     "'lock' is only part of a longer word in the key name, and the value does not identify a holder");
 
 constexpr const char* mayBeLockout = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "the key name and the TTL suggest a lockout after failed sign-in attempts");
+    "lockscope::Doubts", "the key name and the TTL suggest an account lockout after failed sign-in attempts");
 
 /// Records with more fields are documents.
 constexpr int mostLockFields = 24;

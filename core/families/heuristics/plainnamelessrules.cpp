@@ -27,11 +27,11 @@ constexpr const char* operationAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates an operation, and the key has a TTL");
 
 constexpr const char* recordOfLock
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value records who acquired a lock, or when");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value records who acquired a lock or when it was acquired");
 constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
 constexpr const char* storesDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires");
-constexpr const char* flagAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a flag and a short TTL");
+constexpr const char* flagAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a flag value with a short TTL");
 
 constexpr const char* mayBeStatus
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value may be a status rather than a lock");

@@ -12,7 +12,7 @@ namespace {
 
 constexpr const char* bullNameAndToken = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a Bull job key");
 constexpr const char* otherPrefix
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key whose name ends like that of a Bull job lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key with the suffix of a Bull job lock");
 constexpr const char* bullMqNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a job key that contains a worker ID and counter in BullMQ's format");
 constexpr const char* workerRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the worker ID in the token");
@@ -22,7 +22,7 @@ constexpr const char* bullInQueue
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue, not for this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the job's lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job "
-    "within two checks. If the worker is still running, the job runs twice.");
+    "by the second check. If the worker is still running, the job runs twice.");
 
 constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP("lockscope::Afterwards",
     "the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job");

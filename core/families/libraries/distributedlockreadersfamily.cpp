@@ -10,11 +10,11 @@ namespace lockscope {
 namespace {
 
 constexpr const char* readersAndTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a set, NAME.readers, that contains MACHINE_PID_GUID members and has a TTL");
+    "lockscope::Rules", "a set named NAME.readers that contains MACHINE_PID_GUID members and has a TTL");
 constexpr const char* readersWithoutTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a set, NAME.readers, that contains MACHINE_PID_GUID members but has no TTL");
+    "lockscope::Rules", "a set named NAME.readers that contains MACHINE_PID_GUID members but has no TTL");
 constexpr const char* writerRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "the writer, or the marker of a waiting writer");
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "the writer, or a marker for a waiting writer");
 
 constexpr QByteArrayView readersSuffix = ".readers";
 

@@ -94,7 +94,7 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Removes this lock's field and keeps the task results. Tasks that could not acquire the lock have "
-                "already failed and are not woken.") };
+                "already failed and are not resumed.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

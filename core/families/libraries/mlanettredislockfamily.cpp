@@ -13,7 +13,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* mlanettRedisLockNameAndToken = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a key prefixed with 'lock:owner:' that contains a host name and process ID and has no TTL");
+    "lockscope::Rules", "a key prefixed with 'lock:owner:' that has no TTL and contains a host name and process ID");
 constexpr const char* mlanettRedisLockNameTokenTtl = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a key prefixed with 'lock:owner:' that contains a host name and process ID");
 constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "expiry time");
@@ -33,7 +33,8 @@ Recognition recogniseMlanettRedisLock(const KeySample& sample)
 }
 
 constexpr const char* endBeside = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock has no TTL by design: a second key stores its expiry time. Use the 'Shorten the TTL' action instead.");
+    "This lock has no TTL by design: its expiry time is stored in a separate key. Use the 'Shorten the TTL' action "
+    "instead.");
 
 constexpr const char* mlanettRedisLockCompare = R"(local shown = redis.call('GETRANGE', KEYS[1], 0, 1024)
 if shown ~= ARGV[1] then return {'changed', shown} end
@@ -91,7 +92,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "the lock's expiry time is in a second key, which was not saved");
+            "lockscope::Restore", "the lock's expiry time is stored in a separate key, which was not saved");
     }
 };
 

@@ -37,8 +37,8 @@ std::unique_ptr<LockFamily> makeNpmRedisLockFamily()
         .facts = { "redis-lock (Node.js)", "`lock.NAME`: string", "the expiry time in Unix milliseconds",
             "5 s by default, not renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running. When it finishes, it deletes the key even if another client holds the lock, "
-                "unless the lock has already expired according to the holder's clock") },
+                "the holder keeps running and deletes the key when it finishes, even if another client holds the lock. "
+                "It skips the deletion only if its own clock shows that the lock has expired") },
         .recognise = recogniseNpmRedisLock,
         .sizes = { 13, 13 },
         .ownerHints = noOwnerHints,

@@ -18,8 +18,8 @@ constexpr const char* signalRole = QT_TRANSLATE_NOOP("lockscope::Roles", "signal
 constexpr const char* blocked = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters block on the signal list, and Redis does not report which list a client is blocked on.");
 constexpr const char* pythonRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the "
-    "waiter is woken only if both keys are in the same slot.");
+    "Deletes the key if it still holds this token, and pushes an element to the signal list to wake a waiter. In a "
+    "cluster, the waiter is woken only if the lock and the list are in the same slot.");
 constexpr const char* asleep = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.");
 

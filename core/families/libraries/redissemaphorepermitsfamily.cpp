@@ -12,14 +12,14 @@ namespace {
 constexpr const char* prefixAndTimes = QT_TRANSLATE_NOOP("lockscope::Rules",
     "a sorted set named semaphore:NAME that has a TTL and contains UUIDs with their acquisition times");
 constexpr const char* prefixInside = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a sorted set that has a TTL and 'semaphore:' in its name, and contains UUIDs with their acquisition times");
+    "a sorted set with 'semaphore:' in its name that has a TTL and contains UUIDs with their acquisition times");
 
 constexpr qsizetype redisSemaphorePermitsUuidLength = 36;
 constexpr double clockTolerance = 60'000; // ms by which a client's clock may be ahead of the server's
 
 constexpr const char* timeOfArrival = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease "
-    "length, so an expiry time cannot be set.");
+    "An expiry time cannot be set, because only the application knows the lease length. The key stores only the time "
+    "when each holder acquired or renewed its permit.");
 
 /// `UUID`, `UUID-suffix`, `UUID_0` or `UUID-suffix_0`.
 bool isPermit(QByteArrayView member)
@@ -66,8 +66,8 @@ public:
             "`semaphore:NAME`: sorted set of holders with their last acquisition or renewal time",
             "UUID, with the application's suffix if any", "10 s, renewed every 8 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder detects the loss at its next renewal; the library's Redlock variants may reacquire the "
-                "lock on nodes that lost it") };
+                "the holder detects the lost lock at its next renewal; the library's Redlock variants may reacquire "
+                "the lock on nodes where it is missing") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

@@ -67,7 +67,7 @@ if life >= 0 and life < want then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
 return {'done', shown, left}
 )";
 constexpr const char* endOfEachValue
-    = QT_TRANSLATE_NOOP("lockscope::Recipes", "Every holder already has its own expiry time in the key.");
+    = QT_TRANSLATE_NOOP("lockscope::Recipes", "The key already stores a separate expiry time for each holder.");
 
 bool startsWithValueHash(QByteArrayView field)
 {
@@ -164,8 +164,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. "
-                "The other values in the group remain locked.") };
+                "Unlocks one value in the group if that value's holder has not changed, and wakes the waiters as "
+                "Redisson does. The other values in the group remain locked.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

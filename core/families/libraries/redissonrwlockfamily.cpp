@@ -167,9 +167,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonRwlockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this reader and all its reentrant holds, or removes the writer and any read locks held by the "
-                "same thread. If no holders remain, the lock is deleted and waiters are woken, as Redisson does. The "
-                "holder keeps running, and its unlock() will fail.") };
+                "For a reader, removes the reader regardless of its reentrancy count. For the writer, removes the "
+                "write lock and any read locks held by the same thread. If no holders remain, deletes the lock and "
+                "wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
@@ -191,7 +191,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "each reader's holds are stored in separate keys, which were not saved");
+            "lockscope::Restore", "each reader's locks are stored in separate keys, which were not saved");
     }
 
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override

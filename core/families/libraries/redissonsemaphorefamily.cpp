@@ -96,8 +96,8 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, "
-                "as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns it "
-                "later, the semaphore will have an extra permit.") };
+                "as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns the "
+                "permit later, the semaphore will have one permit too many.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

@@ -28,8 +28,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores the tokens that are in use and must not have a TTL. If the semaphore's keys expired, the semaphore "
-    "would be recreated while its tokens were still in use.");
+    "This key must not have a TTL, because it stores the tokens that are in use. If the semaphore's keys expired, the "
+    "semaphore would be recreated while clients still held its tokens.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)
@@ -52,8 +52,8 @@ public:
             "one number per permit, with its acquisition time as the value; the job ID for sidekiq-unique-jobs",
             "none: a killed client keeps its token unless `stale_client_timeout` is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running. If another client acquires the same token, the original holder's `unlock` "
-                "call still returns that token to the pool, which admits an extra holder") };
+                "the holder keeps running, and its `unlock` call returns the token to the pool even if another client "
+                "has since acquired it. The pool then admits one holder too many") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

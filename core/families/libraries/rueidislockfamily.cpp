@@ -100,8 +100,8 @@ public:
     }
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "this lock requires a majority of its keys, but only one key was saved");
+        return QT_TRANSLATE_NOOP("lockscope::Restore",
+            "this lock spans several keys and requires a majority of them, but only one key was saved");
     }
 };
 
@@ -115,7 +115,7 @@ std::unique_ptr<LockFamily> makeRueidislockFamily()
         = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
             "24 random bytes", "5 s by default, renewed every 2.5 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder's context is canceled as soon as it loses a majority of the keys") },
+                "the holder's context is canceled as soon as the holder loses a majority of its keys") },
         .recognise = recogniseRueidislock,
         .sizes = { 24, 24 },
         .fingerprints = { { "3875d208d9e377969d2022550302cc83ad17b584", "acquire (PXAT)", rueidislockVersion },

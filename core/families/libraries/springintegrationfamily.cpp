@@ -15,17 +15,17 @@ namespace lockscope {
 namespace {
 
 constexpr const char* springIntegrationNameTokenTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a key named REGISTRY:PATH that looks like a lock, contains a random UUID, and has a TTL of at most 60 s");
-constexpr const char* springIntegrationNameAndToken = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a key named REGISTRY:PATH that looks like a lock and contains a random UUID");
+    "a lock-like key named REGISTRY:PATH that contains a random UUID and has a TTL of at most 60 s");
+constexpr const char* springIntegrationNameAndToken
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like key named REGISTRY:PATH that contains a random UUID");
 constexpr const char* springIntegrationTokenOnly
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key named REGISTRY:PATH that contains a random UUID");
 constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
-    "Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.");
+    "Waiters cannot be counted per lock, because they either use polling or subscribe to the entire registry.");
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and publishes the key name on the registry's channel to wake "
-    "waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is "
-    "notified. The holder detects the loss at its next renewal.");
+    "Deletes the key if it still holds this token, and publishes the key name on the lock registry's channel to wake "
+    "waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every "
+    "possible channel. The holder detects the loss at its next renewal.");
 
 // pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
 constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2
@@ -87,7 +87,7 @@ std::unique_ptr<LockFamily> makeSpringIntegrationFamily()
             "UUID version 4, shared by all locks of one registry object",
             "60 s by default; renewed at every third of the TTL if a task scheduler is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder detects the loss at its next renewal; `unlock()` throws "
+                "the holder detects the lost lock at its next renewal; `unlock()` throws "
                 "`ConcurrentModificationException`") },
         .recognise = recogniseSpringIntegration,
         .sizes = { 36, 36 },

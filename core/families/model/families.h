@@ -53,6 +53,6 @@ namespace lockscope {
 
 /// Why these locks can only be released.
 inline constexpr const char* unknownLayout = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The library is unknown, so Lockscope can only release this lock and cannot change its TTL or holder.");
+    "The library is unknown, so Lockscope can release this lock but cannot change its TTL or holder.");
 
 } // namespace lockscope

@@ -47,12 +47,12 @@ const char* leaseActExplanation(LockAct act)
     case LockAct::TakeOver:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Replaces the holder's token with yours, so that no other client can acquire the lock while you "
-            "investigate. The lock expires after the time that you set, unless you hand it back earlier. The original "
-            "holder keeps running and detects the change only when it tries to renew or release the lock.");
+            "investigate. The lock expires after the specified time, unless you hand it back earlier. The original "
+            "holder keeps running and does not detect the change until it tries to renew or release the lock.");
     case LockAct::HandBack:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Restores the previous token and its remaining TTL if the lock still has your token. If the original "
-            "holder has already detected the loss, it will not renew the lock, and the lock will expire.");
+            "Restores the previous token and the remaining TTL if the lock still has your token. If the original "
+            "holder has already detected that it lost the lock, it will stop renewing, and the lock will expire.");
     case LockAct::KillConnection:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Closes one client connection by ID and address. The lock remains until it expires. The client may "

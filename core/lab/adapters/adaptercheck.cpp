@@ -207,9 +207,9 @@ void AdapterCheck::judgeKeys()
 {
     if (m_serversUsed == 0) {
         add(Kind::Server, Outcome::Warning,
-            StressText::tr("The adapter wrote no keys to the server and database specified in the init request, so "
-                           "network and server faults may not affect its lock. Connect to the address in \"servers\", "
-                           "and select the database given in its \"db\" field."));
+            StressText::tr("The adapter wrote no keys to the server and database specified in the init request. "
+                           "Network and server faults may therefore not affect its lock. Connect to the address in "
+                           "\"servers\", and select the database given in that entry's \"db\" field."));
         return contend();
     }
     if (m_serversUsed < m_servers.size())
@@ -233,8 +233,8 @@ void AdapterCheck::judgeTtl()
         add(Kind::Ttl, Outcome::Passed, StressText::tr("The lock has the requested TTL."));
     else
         add(Kind::Ttl, Outcome::Warning,
-            StressText::tr("The adapter was asked for a TTL of %1, but set a TTL of about %2. Use \"ttl_ms\", or set "
-                           "--ttl to the TTL that your code uses.")
+            StressText::tr("The adapter was asked for a TTL of %1, but set a TTL of about %2. Use the request's "
+                           "\"ttl_ms\" value, or set --ttl to the TTL that your code uses.")
                 .arg(durationText(adapterCheckTtl), durationText(left)));
 }
 
@@ -324,7 +324,8 @@ void AdapterCheck::acquireAgain()
     m_processes.back()->request(LockPhase::Acquire, m_key, [this](const AdapterReply& reply) {
         if (expect(Kind::Release, reply, AdapterReply::Kind::Yes,
                 StressText::tr("The lock was still unavailable after it was released.")))
-            add(Kind::Release, Outcome::Passed, StressText::tr("A released lock is available to another process."));
+            add(Kind::Release, Outcome::Passed,
+                StressText::tr("After the lock is released, another process can acquire it."));
         collectWrites();
     });
 }

@@ -111,7 +111,7 @@ void AdapterProcess::handleLine(const QByteArray& line)
         return reject(
             StressText::tr("the adapter must send exactly one reply to each request, with the same id as the request"));
     if (reply->id != m_open.front().id)
-        return reject(StressText::tr("expected a reply with id %2 to the %1 request")
+        return reject(StressText::tr("the reply to the %1 request must have id %2")
                           .arg(m_open.front().operation, QString::number(m_open.front().id)));
     for (QByteArray* text : { &reply->error, &reply->name, &reply->token })
         *text = masked(*text);
@@ -153,10 +153,11 @@ void AdapterProcess::checkSilence()
     const QString silence
         = StressText::tr("no reply to %1 within %2.").arg(m_open.front().operation, durationText(*limit));
     abort(silence + u' '
-        + (m_partialLine.isEmpty() ? StressText::tr("Flush standard output after each reply, and do not block when a "
-                                                    "lock is held. If the adapter is just slow, increase --timeout")
-                                   : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
-                                         .arg(quoted(m_partialLine))));
+        + (m_partialLine.isEmpty()
+                ? StressText::tr("Flush standard output after each reply, and do not block if a lock is already held. "
+                                 "If the adapter is just slow, increase --timeout")
+                : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
+                      .arg(quoted(m_partialLine))));
 }
 
 void AdapterProcess::onExit(int status, QProcess::ExitStatus how)

@@ -28,7 +28,7 @@ StrategyFacts adapterStrategyFacts()
 {
     StrategyFacts facts;
     facts.name = adapterStrategyName;
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "your own lock code, with one process for each client");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "your own locking code, with one process per client");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "whatever your library guarantees");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "support Cluster, TLS, SSH or the clock-jump fault");
     facts.usesQuorum = true;

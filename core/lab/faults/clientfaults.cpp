@@ -95,8 +95,8 @@ std::unique_ptr<Fault> makeCrashClientFault()
 {
     FaultFacts facts;
     facts.name = "crash-client";
-    facts.summary
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "crashes a client just as it acquires a lock (default: for=1s)");
+    facts.summary = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "crashes a client immediately after it acquires a lock (default: for=1s)");
     facts.usualLength = 1s;
     facts.parameters = { { "clients", false } };
     facts.onset = FaultFacts::Onset::ClientHit;
@@ -108,8 +108,8 @@ std::unique_ptr<Fault> makeClockJumpFault()
     FaultFacts facts;
     facts.name = "clock-jump";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override "
-        "with by= and for=)");
+        "shifts the simulated clocks of all clients (by default, sets them back by twice the TTL until the run ends; "
+        "override with by= and for=)");
     facts.parameters = { { "by", true } };
     return std::make_unique<ClockJumpFault>(std::move(facts));
 }

@@ -21,8 +21,8 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
     if (name == "at" || name == "for" || name == "every") {
         const Result<Milliseconds> time = parseDuration(value);
         if (!time || time->count() < 0)
-            return usage(
-                StressText::tr("%1: '%2' is not a duration such as 250ms, 2s or 1m").arg(text(spec.name), text(value)));
+            return usage(StressText::tr("%1: '%2' is not a valid duration (examples: 250ms, 2s, 1m)")
+                             .arg(text(spec.name), text(value)));
         if (name != "at" && time->count() == 0)
             return usage(StressText::tr("%1: '%2' must not be 0").arg(text(spec.name), text(name)));
         (name == "at" ? spec.at : name == "for" ? spec.length : spec.every) = *time;
@@ -59,9 +59,8 @@ Status checkAdapterConfig(const StressConfig& config)
     if (config.adapter.isEmpty() || config.adapter.first().isEmpty())
         return usage(StressText::tr("enter the command that starts the adapter"));
     if (config.clients > mostProcesses)
-        return usage(
-            StressText::tr("at most %1 clients can be used with an adapter, because each client is a separate process")
-                .arg(mostProcesses));
+        return usage(StressText::tr("adapters support at most %1 clients, because each client is a separate process")
+                         .arg(mostProcesses));
     if (config.connections > 0 || config.threads > 1)
         return usage(StressText::tr("the number of connections and threads cannot be set when using an adapter"));
     for (const ConnectionSpec& server : config.servers) {
@@ -101,11 +100,12 @@ Status checkNumbers(const StressConfig& config)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "the TTL must be between 1 ms and one day");
     else if (config.hold.least.count() < 0 || config.hold.most < config.hold.least
         || config.hold.most.count() > 86'400'000)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the hold time must be a range MIN..MAX between 0 and one day");
+        what = QT_TRANSLATE_NOOP(
+            "lockscope::Stress", "the hold time must be MIN..MAX, with both values between 0 and one day");
     else if (config.retry.least.count() < 1 || config.retry.most < config.retry.least
         || config.retry.most.count() > 60'000)
         what = QT_TRANSLATE_NOOP(
-            "lockscope::Stress", "the retry delay must be a range MIN..MAX between 1 ms and one minute");
+            "lockscope::Stress", "the retry delay must be MIN..MAX, with both values between 1 ms and one minute");
     else if (!between(config.duration.count(), 1, 86'400'000) || config.sections < 0)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "the duration must be between 1 ms and one day");
     else if (!(config.rate >= 0 && config.rate <= 1e6))
@@ -171,7 +171,8 @@ Result<Milliseconds> parseDuration(const QByteArray& value)
             return Milliseconds(qint64(number));
         break;
     }
-    return usage(StressText::tr("'%1' is not a duration such as 250ms, 2s or 1m").arg(QString::fromUtf8(value)));
+    return usage(
+        StressText::tr("'%1' is not a valid duration (examples: 250ms, 2s, 1m)").arg(QString::fromUtf8(value)));
 }
 
 Result<FaultSpec> parseFault(const QByteArray& written)

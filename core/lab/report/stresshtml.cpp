@@ -54,7 +54,8 @@ QString verdict(const StressReport& report)
     const quint64 count = report.violationCount();
     if (count == 0 && !report.faultsNotInjected.isEmpty())
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
-            .arg(StressText::tr("No violations occurred, but not every requested fault was injected.").toHtmlEscaped());
+            .arg(StressText::tr("No violations occurred, but some of the requested faults were not injected.")
+                     .toHtmlEscaped());
     const QString text = count == 0
         ? StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(report.counters.sections))
               .arg(report.counters.sections)
@@ -72,7 +73,7 @@ QString figures(const StressReport& report)
     html += pair(StressText::tr("Sections"),
         StressText::tr("%1, %2 per second").arg(c.sections).arg(report.sectionsPerSecond(), 0, 'f', 0));
     html += pair(StressText::tr("Attempts"),
-        StressText::tr("%1, %2 refused, %3 timed out").arg(c.attempts).arg(c.refused).arg(c.timeouts));
+        StressText::tr("%1 (%2 refused, %3 timed out)").arg(c.attempts).arg(c.refused).arg(c.timeouts));
     html += pair(StressText::tr("Leases"),
         StressText::tr("%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals", nullptr,
             pluralCount(c.renewals))
@@ -89,7 +90,7 @@ QString figures(const StressReport& report)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1, of which %2 outlived their TTL; longest time until a lock became available: %3 ms")
+        StressText::tr("%1 (%2 outlived their TTL); longest time for a lock to become available: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));

@@ -48,7 +48,7 @@ std::unique_ptr<Strategy> makeFencedStrategy()
     facts.name = "fenced";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "issues an increasing fencing token with each acquisition");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "that a holder whose lock has expired cannot write, as long as the resource rejects lower tokens");
+        "a holder cannot write after its lock has expired, as long as the resource rejects older tokens");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "prevent two clients from running at the same time, or survive the loss of the fencing counter");
     facts.isFenced = true;

@@ -101,8 +101,8 @@ std::unique_ptr<Strategy> makeReadWriteStrategy()
     facts.summary
         = QT_TRANSLATE_NOOP("lockscope::Stress", "allows many readers or one writer; each reader has its own TTL");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "that a writer never runs alongside a reader or another writer, as long as all holders finish before their "
-        "locks expire");
+        "a writer never runs alongside a reader or another writer, as long as all holders finish before their locks "
+        "expire");
     facts.doesNot = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "prevent writer starvation, because new readers can always join existing ones");
     facts.wake = WakeStyle::All;

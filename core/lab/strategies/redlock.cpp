@@ -111,8 +111,8 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
         "one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within "
         "bounds");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a client that resumes after its lock has expired (there is no fencing token), or tolerate masters "
-        "restarting without their data");
+        "stop a client from continuing after its lock has expired (there is no fencing token), or tolerate data loss "
+        "when masters restart");
     facts.usesQuorum = true;
     facts.heedsLease = true;
     facts.mayRefuseFreeLock = true;

@@ -81,9 +81,9 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
     facts.name = "semaphore";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "provides a fixed number of permits, each with its own TTL");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "that there are never more holders than permits, as long as all holders finish before their permits expire");
+        "there are never more holders than permits, as long as all holders finish before their permits expire");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "survive a jump in the server's clock, which determines when permits expire");
+        "lockscope::Stress", "tolerate a jump in the server's clock, because permit expiry depends on that clock");
     facts.wake = WakeStyle::One;
     facts.mode = SectionMode::Permit;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --permits 3";

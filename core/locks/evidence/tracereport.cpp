@@ -39,7 +39,8 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).") },
+            "Check the token and delete the key atomically: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ "
+            "(Valkey 9).") },
     { TraceFinding::Kind::NonAtomicAcquire, "non_atomic_acquire",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
         QT_TRANSLATE_NOOP("lockscope::Trace", "Acquire the lock with one command: SET key token NX PX milliseconds.") },
@@ -51,8 +52,9 @@ constexpr FindingKindRow findingKindRows[] = {
             "Check whether the holder is still running before you force-release the lock. A "
             "longer trace can detect a holder that renews the lock infrequently.") },
     { TraceFinding::Kind::Blocking, "blocking", QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::Trace", "Inspect or restart the holder's process. A release would let a second worker in.") },
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Inspect or restart the holder's process. Releasing the lock would let a second worker run "
+            "concurrently.") },
     { TraceFinding::Kind::Abandoned, "abandoned", QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
         QT_TRANSLATE_NOOP(
             "lockscope::Trace", "Confirm that the holder's work has stopped, and then release the lock.") },

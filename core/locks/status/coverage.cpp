@@ -165,8 +165,8 @@ BlindSpot sampledKeysSpot(quint64 keys)
 BlindSpot unreadableKeysSpot(quint64 keys)
 {
     return { BlindSpot::Kind::UnreadableKeys,
-        QCoreApplication::translate(
-            "lockscope::Coverage", "%n keys could not be read and may include locks", nullptr, pluralCount(keys)) };
+        QCoreApplication::translate("lockscope::Coverage", "%n keys could not be read; some of them may be locks",
+            nullptr, pluralCount(keys)) };
 }
 
 BlindSpot unreachableNodeSpot(const QString& node)

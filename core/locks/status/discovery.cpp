@@ -12,8 +12,9 @@ Coverage coverageOf(const DiscoveryReport& report)
     Coverage coverage = Coverage::complete();
     if (report.isCutShort)
         coverage.add({ BlindSpot::Kind::ScanUnfinished,
-            QCoreApplication::translate("lockscope::Coverage", "the search stopped at its limit after reading %n keys",
-                nullptr, pluralCount(report.keysRead)) });
+            QCoreApplication::translate("lockscope::Coverage",
+                "the search reached its limit and stopped after reading %n keys", nullptr,
+                pluralCount(report.keysRead)) });
     for (const BlindSpot& spot : coverageOf(report.server).blindSpots()) {
         if (spot.kind != BlindSpot::Kind::ScanUnfinished || (!report.isCutShort && report.server.unreadable == 0))
             coverage.add(spot);
@@ -27,7 +28,7 @@ Coverage coverageOf(const DiscoveryReport& report)
             QCoreApplication::translate("lockscope::Coverage", "some keys moved to another node during the scan") });
     if (report.isOneOfQuorum)
         coverage.add({ BlindSpot::Kind::PartialDeployment,
-            QCoreApplication::translate("lockscope::Coverage", "only one master of the quorum was scanned"), false });
+            QCoreApplication::translate("lockscope::Coverage", "only one master in the quorum was scanned"), false });
     return coverage;
 }
 

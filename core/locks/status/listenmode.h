@@ -13,7 +13,7 @@ enum class ListenMode : quint8 {
     None, ///< a single listing, nothing is followed
     Notifications, ///< keyspace notifications cover all that locks need
     Tracking, ///< CLIENT TRACKING names the keys that change, without a verb: each is read
-    Polling, ///< neither is to be had: passes and reads only, short holds can be missed
+    Polling, ///< neither is to be had: passes and reads only, briefly held locks may be missed
 };
 /// `none`, `notifications`, `tracking`, `polling`: as the JSON of a server says it.
 [[nodiscard]] QLatin1StringView listenModeName(ListenMode mode);

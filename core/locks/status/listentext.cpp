@@ -15,23 +15,23 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
     switch (spot) {
     case ListenLimit::Flush:
         return QCoreApplication::translate("lockscope::Listening",
-            "FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.");
+            "FLUSHDB and FLUSHALL send no notifications, so a flush is not detected until the next scan.");
     case ListenLimit::SwapDatabases:
         return QCoreApplication::translate(
-            "lockscope::Listening", "SWAPDB sends no notifications, so a swap is detected only by the next scan.");
+            "lockscope::Listening", "SWAPDB sends no notifications, so a swap is not detected until the next scan.");
     case ListenLimit::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
             "The server does not report why a lock disappeared. Lockscope uses the lock's expiry time to infer whether "
             "it expired, was released or was evicted.");
     case ListenLimit::BetweenReads:
         return QCoreApplication::translate(
-            "lockscope::Listening", "A lock that is acquired and released between two reads can be missed.");
+            "lockscope::Listening", "A lock that is acquired and released between two reads may be missed.");
     case ListenLimit::ShortHolds:
         break;
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be "
+            "Keys are changing faster than Lockscope's rate limit allows it to read them. Short-lived locks may be "
             "missed unless they have a lock-like name. Select these locks with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
@@ -46,7 +46,7 @@ QString pollingText(const WatchStatus& status)
         ? QCoreApplication::translate("lockscope::Listening", "Polling every %1").arg(durationText(status.pollInterval))
         : QCoreApplication::translate("lockscope::Listening", "Polling");
     return text + QStringLiteral(" \u2013 ")
-        + QCoreApplication::translate("lockscope::Listening", "short holds can be missed");
+        + QCoreApplication::translate("lockscope::Listening", "briefly held locks may be missed");
 }
 
 QString whyNoNotifications(const WatchStatus& status)

@@ -94,7 +94,7 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
     }
     if (!status.databasesLeftOut.isEmpty())
         texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                                  "%n databases with keys were not scanned: %1. Select them with --db"),
+                                  "%n non-empty databases were not scanned: %1. Select them with --db"),
             int(status.databasesLeftOut.size()))
                      .arg(numbers(status.databasesLeftOut));
     return texts;

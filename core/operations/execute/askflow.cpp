@@ -96,7 +96,7 @@ QString listenersText(const AskReport& report)
               .arg(channel);
     if (report.nodesCounted < report.nodes)
         text += QLatin1Char(' ')
-            + OperationText::tr("Subscribers could be counted on only %1 of %2 masters.")
+            + OperationText::tr("Lockscope could count subscribers on only %1 of %2 masters.")
                   .arg(report.nodesCounted)
                   .arg(report.nodes);
     if (report.replicas > 0)

@@ -41,7 +41,7 @@ Result<QList<qsizetype>> LockRoute::mastersIn(const TopologyMap& map) const
     if (map.kind == Topology::Cluster) {
         if (const int master = map.masterOf(key); master >= 0)
             return QList<qsizetype> { master };
-        return fail(ErrorKind::Loading, OperationText::tr("no master serves the slot of this key"));
+        return fail(ErrorKind::Loading, OperationText::tr("no master serves this key's slot"));
     }
     const auto named = std::find_if(map.masters.begin(), map.masters.end(),
         [this](const MasterNode& master) { return place.node.isEmpty() || master.name() == place.node; });

@@ -383,8 +383,7 @@ void LockTarget::forceRelease(const ForceReleaseTarget& target, UniqueFunction<v
     round->whole.target = target;
     if (target.act == LockAct::KillConnection) {
         refuseAct(round->whole, ErrorKind::NotSupported,
-            OperationText::tr(
-                "to close a client connection, connect directly to the master that the client is connected to"));
+            OperationText::tr("to close a client connection, connect directly to the master that serves the client"));
         return round->handler(std::move(round->whole));
     }
     round->whole.nodes.resize(m_masters.size());
@@ -429,8 +428,8 @@ void LockTarget::undoTakeOver(const std::shared_ptr<ActRound>& round)
                 NodeRelease& node = round->whole.nodes[i];
                 node.outcome = ReleaseOutcome::Refused;
                 node.error = makeError(ErrorKind::NoQuorum,
-                    OperationText::tr("this master accepted the new token, but the change was rolled back because too "
-                                      "few other masters accepted it"));
+                    OperationText::tr("this master accepted the new token, but the change was rolled back because the "
+                                      "quorum was not reached"));
             }
             if (--round->awaited == 0)
                 round->handler(std::move(round->whole));

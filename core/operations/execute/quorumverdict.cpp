@@ -150,7 +150,7 @@ bool mayHoldOurs(const std::vector<RoundAnswer>& answers, size_t master, bool is
 Error notHeld(NodeVote vote)
 {
     return makeError(ErrorKind::NotHeld,
-        vote == NodeVote::Taken ? OperationText::tr("the lock is held with another token")
+        vote == NodeVote::Taken ? OperationText::tr("the lock is held with a different token")
                                 : OperationText::tr("the key no longer exists"));
 }
 
@@ -185,7 +185,7 @@ Error holdRefusal(const QStringList& nodes, const std::vector<RoundAnswer>& answ
         return makeError(ErrorKind::Expired,
             OperationText::tr("the lock is missing on %1 of %2 masters").arg(missing).arg(nodes.size()));
     return makeError(ErrorKind::NotHeld,
-        OperationText::tr("the lock is held with another token on %1 of %2 masters").arg(taken).arg(nodes.size()));
+        OperationText::tr("the lock is held with a different token on %1 of %2 masters").arg(taken).arg(nodes.size()));
 }
 
 Result<LockInspection> quorumLook(const QStringList& nodes, std::vector<Result<LockInspection>> looks)

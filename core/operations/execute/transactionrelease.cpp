@@ -220,9 +220,9 @@ void TransactionQueue::wake()
     }
     if (isFull) {
         refuse(makeError(ErrorKind::NotSupported,
-            OperationText::tr("the server's memory is full, so transactions are rejected. Scripts are not allowed "
-                              "either, so the token cannot be checked atomically. Free some memory, allow EVAL, or "
-                              "release the lock without a token check (--any-token --yes)")));
+            OperationText::tr("the token cannot be checked atomically: scripts are not allowed, and the server rejects "
+                              "transactions because its memory is full. Free some memory, allow EVAL, or release the "
+                              "lock without a token check (--any-token --yes)")));
     } else if (m_lock.error) {
         const bool isUnknown = m_lock.error->kind == ErrorKind::OutcomeUnknown;
         finish(isUnknown ? ReleaseOutcome::OutcomeUnknown : ReleaseOutcome::Refused, m_lock.error);
@@ -230,8 +230,8 @@ void TransactionQueue::wake()
         watch();
     } else if (!m_lock.isDeleted) {
         refuse(makeError(ErrorKind::Taken,
-            OperationText::tr(
-                "the lock changed during every release attempt, so its holder is still running. Nothing was deleted")));
+            OperationText::tr("the lock changed during every release attempt, which means that its holder is still "
+                              "running. Nothing was deleted")));
     } else {
         if (job.transaction.isSharedForm)
             job.transaction.wakeUps += sharedFormWakeUps(job.target.key, m_lock.sample.value, m_lock.mayBeBlocked);

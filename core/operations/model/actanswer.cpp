@@ -52,7 +52,7 @@ Error scriptRequiredError()
 QString partOfLockText()
 {
     return OperationText::tr("this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope "
-                             "will update the auxiliary keys as the library does");
+                             "will update the auxiliary keys just as the library would");
 }
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)
@@ -82,8 +82,8 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
-            OperationText::tr("this key is not a lock: its name or related keys show that its value, %1, is a counter. "
-                              "Deleting or changing the key would affect the clients that depend on it")
+            OperationText::tr("this key is not a lock: its value, %1, is a counter, judging by its name or related "
+                              "keys. Deleting or changing the key would affect the clients that depend on it")
                 .arg(displayText(result.token)));
         result.token.clear();
     } else if (const QString why = declinedText(word, reply.at(1).toInteger()); !why.isEmpty()) {
@@ -132,7 +132,7 @@ Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)
     const bool swaps = target.act == LockAct::TakeOver || target.act == LockAct::HandBack;
     if (swaps && (target.newToken.isEmpty() || target.newToken == target.expectedToken))
         return wrong(QT_TRANSLATE_NOOP(
-            "lockscope::Operations", "to take over a lock, you need a token that differs from the holder's token"));
+            "lockscope::Operations", "to take over a lock, use a token that differs from the current holder's"));
     return {};
 }
 
@@ -143,8 +143,8 @@ Error splitError(const QList<QByteArray>& others)
         names.append(displayText(key, 80));
     Error error = makeError(ErrorKind::NotSupported,
         OperationText::tr("these related keys are in other cluster slots, so they cannot be updated atomically with "
-                          "the lock: %1. You can apply the action to the lock key only, but the related keys will be "
-                          "left unchanged and waiters will not be notified")
+                          "the lock: %1. You can apply the action to the lock key alone. In that case, the related "
+                          "keys will be left unchanged and waiters will not be notified")
             .arg(names.join(QStringLiteral(", "))));
     error.serverCode = "CROSSSLOT";
     return error;

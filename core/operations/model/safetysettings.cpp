@@ -56,7 +56,7 @@ SafetySettings SafetySettings::read(const QString& file)
         if (said)
             limit = std::min(limit.value_or(*said), *said);
         else if (isLimit)
-            safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number of at least 1")
+            safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number, 1 or greater")
                                  .arg(path)
                                  .arg(entry.line);
         else if (entry.name.startsWith(QLatin1StringView("safety/"), Qt::CaseInsensitive)

@@ -142,8 +142,8 @@ ImpactLine fencingLine(const LockInspection& seen)
     const QString subject = ImpactText::tr("Fencing");
     if (seen.fence)
         return { subject,
-            ImpactText::tr(
-                "The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.")
+            ImpactText::tr("The fencing counter is at %1. Resources that check fencing tokens will reject requests "
+                           "from the old holder.")
                 .arg(*seen.fence) };
     return { subject,
         ImpactText::tr("No protection: if the old holder is still running, two clients could write at once.") };
@@ -229,8 +229,8 @@ QString sharedTokenText(FamilyId family, const QByteArray& token)
 {
     if (!familyOf(family).isSharedToken(token))
         return {};
-    return ImpactText::tr("Every holder of this lock writes the same token, so the token check cannot tell a dead "
-                          "holder from a new one. Make sure that no other client has acquired the lock.");
+    return ImpactText::tr("The token check cannot tell a dead holder from a new one, because every holder of this lock "
+                          "writes the same token. Make sure that no other client has acquired the lock.");
 }
 
 ImpactLines impactLines(const ReleaseImpact& impact)
@@ -261,7 +261,7 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     if (!impact.otherSlots.isEmpty())
         lines.cluster = { ImpactText::tr("Cluster"),
             ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
-                           "lock: %1. They will be left unchanged, and their waiters will not be notified.")
+                           "lock: %1. The keys will be left unchanged, and waiters will not be notified.")
                 .arg(listed(impact.otherSlots)),
             true };
     return lines;

@@ -320,8 +320,8 @@ void ForceReleaseBatch::checkForFailover()
             result.metFailover = true;
             result.canRestore = false;
             result.error = makeError(ErrorKind::OutcomeUnknown,
-                OperationText::tr("a failover is replacing the master that confirmed this action, so the lock may be "
-                                  "unchanged on the new master"));
+                OperationText::tr("the lock may be unchanged on the new master, because the master that confirmed this "
+                                  "action is being replaced in a failover"));
         }
         complete();
     });

@@ -70,7 +70,7 @@ bool isSameHold(const HoldGuard& guard, const LockInspection& lock, const QByteA
 Error retakenError()
 {
     return makeError(ErrorKind::Taken,
-        OperationText::tr("the lock was acquired again or renewed with the same token after it was selected"));
+        OperationText::tr("since you selected the lock, it has been reacquired or renewed with the same token"));
 }
 
 struct HoldGuards::Watch {

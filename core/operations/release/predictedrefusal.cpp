@@ -33,8 +33,7 @@ std::optional<Error> predictedRefusal(
 {
     if (target.act == LockAct::KillConnection && !lock.nodes.isEmpty())
         return makeError(ErrorKind::NotSupported,
-            OperationText::tr(
-                "to close a client connection, connect directly to the master that the client is connected to"));
+            OperationText::tr("to close a client connection, connect directly to the master that serves the client"));
     if (target.act == LockAct::KillConnection)
         return std::nullopt;
     const LockFamily& family = actingFamily(FamilyRegistry::instance(), target.family);

@@ -114,7 +114,7 @@ void predictOutcome(ForceReleaseResult& result, const LockInspection& found, con
 QString doubtOf(const ReleaseCandidate& candidate)
 {
     if (candidate.mark == KeyMark::None)
-        return ReviewText::tr("the key is marked as not a lock");
+        return ReviewText::tr("the key is marked as “not a lock”");
     if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
         return {};
     if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())
@@ -200,11 +200,12 @@ std::optional<Error> ReleasePlanner::obstacleFor(const ReleaseCandidate& candida
     }
     const bool needsOneHolder = act == LockAct::TakeOver || act == LockAct::HandBack || act == LockAct::KillConnection;
     if (needsOneHolder && candidate.chosen && candidate.chosen->size() > 1)
-        return makeError(ErrorKind::Usage, ReviewText::tr("This action applies to one holder. Select only one."));
+        return makeError(
+            ErrorKind::Usage, ReviewText::tr("This action applies to a single holder. Select only one holder."));
     if (act == LockAct::HandBack && m_act.newToken.isEmpty()) {
         const auto taken = m_taken.constFind({ candidate.seen.database, candidate.seen.key });
         if (taken == m_taken.cend() || taken->operatorToken != candidate.seen.token)
-            return makeError(ErrorKind::Usage, ReviewText::tr("This lock was not taken over from this window."));
+            return makeError(ErrorKind::Usage, ReviewText::tr("This window did not take over this lock."));
     }
     if (act == LockAct::KillConnection && (!candidate.impact || candidate.impact->evidence.clients.isEmpty()))
         return makeError(ErrorKind::Usage, ReviewText::tr("The holder's connection cannot be identified."));

@@ -45,7 +45,8 @@ QString firstKeysText(const QByteArrayList& keys)
 BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
 {
     return { BlindSpot::Kind::NotChecked,
-        SelectionText::tr("these locks have too many holders to read, so the unread holders are not released: %1")
+        SelectionText::tr(
+            "these locks have too many holders to read in full; holders that were not read are not released: %1")
             .arg(firstKeysText(keys)) };
 }
 
@@ -116,7 +117,7 @@ ReleaseSelection ReleaseSelection::ofListing(
     if (!unmeasured.isEmpty()) {
         selection.m_coverage.add({ BlindSpot::Kind::NotChecked,
             SelectionText::tr(
-                "these locks were skipped because a single scan cannot count their renewals or waiters: %1")
+                "these locks were skipped because their renewals or waiters cannot be counted in a single scan: %1")
                 .arg(firstKeysText(unmeasured)) });
     }
     return selection;

@@ -80,7 +80,7 @@ Status RestoreTask::checkEntry() const
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
         why = RestoreText::tr("this action did not remove the lock, and the holder may have released the lock since "
-                              "then. A restore could leave a lock with no holder");
+                              "then. Restoring it could create a lock with no holder");
     if (!why.isEmpty())
         return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};
@@ -116,9 +116,9 @@ void RestoreTask::onCompared(bool isOurs)
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
-            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
-                            "and replication ID have changed), so the lock may never have existed there. To restore "
-                            "the lock anyway, allow restoring on another server (--on-other-server)")
+            RestoreText::tr("the lock may never have existed on the server at %1, which has been replaced or restarted "
+                            "since entry %2 was written (its run_id and replication ID have changed). To restore the "
+                            "lock anyway, allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
     const Error mismatch = makeError(ErrorKind::Usage,

@@ -124,17 +124,17 @@ std::optional<Error> errorOfKubectl(const QByteArray& words, bool carried)
         return {};
     const auto refusal = [&cause](const QString& text) { return makeError(ErrorKind::Kube, text.arg(cause)); };
     if (mentionsAny(words, { "Unauthorized", "must be logged in", "provide credentials", "getting credentials" }))
-        return refusal(RedisText::tr("the Kubernetes login is missing or has expired: %1"));
+        return refusal(RedisText::tr("you are not logged in to Kubernetes, or your login has expired: %1"));
     const bool isForbidden = mentionsAny(words, { "(Forbidden)", "is forbidden" });
     if (isForbidden && words.contains("pods/exec"))
-        return refusal(RedisText::tr("the address is not that of a pod or service in this namespace, so the pod must "
-                                     "relay the connection, but a Kubernetes permission is missing: %1"));
+        return refusal(RedisText::tr("the address does not belong to a pod or service in this namespace, so the target "
+                                     "pod must relay the connection. However, a Kubernetes permission is missing: %1"));
     if (isForbidden)
         return refusal(RedisText::tr("a Kubernetes permission is missing: %1"));
     if (mentionsAny(words, { noRelayMarker.data(), "executable file not found" }))
         return makeError(ErrorKind::Kube,
             RedisText::tr("the address does not belong to a pod or service in this namespace, and the target pod "
-                          "cannot relay the connection. Specify a pod that has sh and one of socat, bash or nc"));
+                          "cannot relay the connection. Specify a pod that has sh, plus socat, bash or nc"));
     if (mentionsAny(words,
             { "context was not found", "error: context \"", "current-context is not set", "error loading config",
                 "invalid configuration", "x509:", "secrets \"" }))

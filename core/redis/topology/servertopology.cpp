@@ -29,8 +29,8 @@ Status checkGroup(const QList<ConnectionSpec>& specs)
     for (const ConnectionSpec& spec : specs) {
         if (spec.topology != Topology::Standalone)
             return fail(ErrorKind::NotSupported,
-                RedisText::tr("multiple URIs form a Redlock quorum, so each must refer to a standalone server rather "
-                              "than Sentinel, a cluster or the sandbox"));
+                RedisText::tr("multiple URIs form a Redlock quorum, so each URI must refer to a standalone server, not "
+                              "to Sentinel, a cluster or the sandbox"));
         if (seen.contains(spec.endpoint()))
             return fail(ErrorKind::Usage,
                 RedisText::tr("%1 is specified twice; the masters in a quorum must all be different")

@@ -17,7 +17,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "similar keys live longer than typical locks, so they probably store identifiers");
+    "lockscope::Doubts", "similar keys are longer-lived than typical locks, so they probably store identifiers");
 constexpr const char* othersAreData
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too numerous or too long-lived to be locks");
 constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(

@@ -169,7 +169,7 @@ void DeploymentTabTest::asksBeforeEnablingNotifications()
     });
     QTRY_VERIFY(fixture.action(ActionId::EnableNotifications)->isEnabled());
     QVERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(
-        QStringLiteral("short holds can be missed")));
+        QStringLiteral("briefly held locks may be missed")));
     QVERIFY(question->isHidden());
     fixture.action(ActionId::EnableNotifications)->trigger();
     QVERIFY(question->isVisible());
