@@ -156,13 +156,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entries were written.</source>
-        <translation>
-            <numerusform>%Ln entry was written.</numerusform>
-            <numerusform>%Ln entries were written.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The chain is intact: %Ln entries.</source>
         <translation>
             <numerusform>The chain is intact: %Ln entry.</numerusform>
@@ -181,6 +174,13 @@
         <translation>
             <numerusform>Problem: %1. The preceding %2 row is intact. Preserve the file and find out who had access to it.</numerusform>
             <numerusform>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln entries.</source>
+        <translation>
+            <numerusform>Exported %Ln entry.</numerusform>
+            <numerusform>Exported %Ln entries.</numerusform>
         </translation>
     </message>
 </context>
@@ -379,13 +379,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 events in %2, saved in %3</source>
-        <translation>
-            <numerusform>%1 event in %2, saved in %3</numerusform>
-            <numerusform>%1 events in %2, saved in %3</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>no token (%1 bytes)</source>
         <translation>
             <numerusform>no token (%1 byte)</numerusform>
@@ -420,20 +413,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
-        <translation>
-            <numerusform>Waiters are unknown for %1 of %2 lock because most libraries do not record them in Redis. Use the trace command to find them.</numerusform>
-            <numerusform>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was reloaded: %2 families declared</source>
-        <translation>
-            <numerusform>%1 was reloaded: %2 family declared</numerusform>
-            <numerusform>%1 was reloaded: %2 families declared</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 events were dropped because the buffer was full</source>
         <translation>
             <numerusform>%1 event was dropped because the buffer was full</numerusform>
@@ -459,6 +438,27 @@
         <translation>
             <numerusform>%n more problem (press p)</numerusform>
             <numerusform>%n more problems (press p)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 events recorded in %2 and saved to %3</source>
+        <translation>
+            <numerusform>%1 event recorded in %2 and saved to %3</numerusform>
+            <numerusform>%1 events recorded in %2 and saved to %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was reloaded: %2 lock families declared</source>
+        <translation>
+            <numerusform>%1 was reloaded: %2 lock family declared</numerusform>
+            <numerusform>%1 was reloaded: %2 lock families declared</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record waiters in Redis. Use the trace command to find them.</source>
+        <translation>
+            <numerusform>Waiters are unknown for %1 of %2 lock because most libraries do not record waiters in Redis. Use the trace command to find them.</numerusform>
+            <numerusform>Waiters are unknown for %1 of %2 locks because most libraries do not record waiters in Redis. Use the trace command to find them.</numerusform>
         </translation>
     </message>
 </context>
@@ -599,24 +599,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys could not be read and may include locks</source>
-        <translation>
-            <numerusform>%n key could not be read and may be a lock</numerusform>
-            <numerusform>%n keys could not be read and may include locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>the search stopped at its limit after reading %n keys</source>
-        <translation>
-            <numerusform>the search stopped at its limit after reading %n key</numerusform>
-            <numerusform>the search stopped at its limit after reading %n keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys were not read because their names are too long</source>
         <translation>
             <numerusform>%n key was not read because its name is too long</numerusform>
             <numerusform>%n keys were not read because their names are too long</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read; some of them may be locks</source>
+        <translation>
+            <numerusform>%n key could not be read; it may be a lock</numerusform>
+            <numerusform>%n keys could not be read; some of them may be locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the search reached its limit and stopped after reading %n keys</source>
+        <translation>
+            <numerusform>the search reached its limit and stopped after reading %n key</numerusform>
+            <numerusform>the search reached its limit and stopped after reading %n keys</numerusform>
         </translation>
     </message>
 </context>
@@ -685,13 +685,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 replicas, replication is asynchronous</source>
-        <translation>
-            <numerusform>%1 replica, replication is asynchronous</numerusform>
-            <numerusform>%1 replicas, replication is asynchronous</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 keys, all scanned</source>
         <translation>
             <numerusform>%1 key, all scanned</numerusform>
@@ -717,6 +710,13 @@
         <translation>
             <numerusform>%n key; %1</numerusform>
             <numerusform>%n keys; %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replicas, asynchronous replication</source>
+        <translation>
+            <numerusform>%1 replica, asynchronous replication</numerusform>
+            <numerusform>%1 replicas, asynchronous replication</numerusform>
         </translation>
     </message>
 </context>
@@ -935,10 +935,10 @@
 <context>
     <name>lockscope::JumpDialog</name>
     <message numerus="yes">
-        <source>%Ln locks held by this holder</source>
+        <source>%Ln locks with this holder</source>
         <translation>
-            <numerusform>%Ln lock held by this holder</numerusform>
-            <numerusform>%Ln locks held by this holder</numerusform>
+            <numerusform>%Ln lock with this holder</numerusform>
+            <numerusform>%Ln locks with this holder</numerusform>
         </translation>
     </message>
 </context>
@@ -1023,13 +1023,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n databases with keys were not scanned: %1. Select them with --db</source>
-        <translation>
-            <numerusform>%n database with keys was not scanned: %1. Select it with --db</numerusform>
-            <numerusform>%n databases with keys were not scanned: %1. Select them with --db</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys were skipped because a sample of similar keys contained no locks</source>
         <translation>
             <numerusform>%n key was skipped because a sample of similar keys contained no locks</numerusform>
@@ -1041,6 +1034,13 @@
         <translation>
             <numerusform>%n key could not be read and may be a lock: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
             <numerusform>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned: %1. Select them with --db</source>
+        <translation>
+            <numerusform>%n non-empty database was not scanned: %1. Select it with --db</numerusform>
+            <numerusform>%n non-empty databases were not scanned: %1. Select them with --db</numerusform>
         </translation>
     </message>
 </context>

@@ -94,14 +94,6 @@
         <translation>无法导入 SSH 设置（%1），请手动输入。</translation>
     </message>
     <message>
-        <source>a field has unexpected content, such as a username in the host field</source>
-        <translation>某个字段包含意外内容，例如主机字段中含有用户名</translation>
-    </message>
-    <message>
-        <source>the server address is ambiguous (%1); fix it in the export</source>
-        <translation>服务器地址不明确（%1），请在导出文件中修正</translation>
-    </message>
-    <message>
         <source>The connection cannot be used: %1.</source>
         <translation>无法使用此连接：%1。</translation>
     </message>
@@ -140,10 +132,6 @@
     <message>
         <source>replied</source>
         <translation>已响应</translation>
-    </message>
-    <message>
-        <source>connected over SSH through %1</source>
-        <translation>已通过 %1 建立 SSH 连接</translation>
     </message>
     <message>
         <source>encrypted, but the server&apos;s identity is not verified</source>
@@ -186,10 +174,6 @@
         <translation>此服务器是集群节点。请将连接类型设为“集群”以查看所有锁。</translation>
     </message>
     <message>
-        <source>the server&apos;s configuration is not readable</source>
-        <translation>无法读取服务器配置</translation>
-    </message>
-    <message>
         <source>Changes are detected by client tracking or polling instead.</source>
         <translation>将改用客户端跟踪或轮询来检测变更。</translation>
     </message>
@@ -224,10 +208,6 @@
     <message>
         <source>Select Standalone as the connection type, or enter the address of a cluster node.</source>
         <translation>请将连接类型设为“单机”，或输入集群节点的地址。</translation>
-    </message>
-    <message>
-        <source>no node has any slots assigned</source>
-        <translation>所有节点均未分配槽位</translation>
     </message>
     <message numerus="yes">
         <source>%1; %2 slots are not served</source>
@@ -288,24 +268,12 @@
         <translation>用户“default”的密码错误。如果该密码属于其他用户，请同时输入用户名。</translation>
     </message>
     <message>
-        <source>The user %1 does not exist, is disabled, or has a different password. An administrator can check with ACL GETUSER %1.</source>
-        <translation>用户 %1 不存在、已被禁用或密码不符。管理员可以用 ACL GETUSER %1 检查。</translation>
-    </message>
-    <message>
-        <source>This cluster supports only database 0. Valkey 9 clusters can have more databases.</source>
-        <translation>此集群仅支持数据库 0。Valkey 9 集群可以有多个数据库。</translation>
-    </message>
-    <message>
         <source>This server is a cluster node. Select Cluster as the connection type.</source>
         <translation>此服务器是集群节点。请将连接类型设为“集群”。</translation>
     </message>
     <message>
         <source>Check that the server is running, listens on this address and port, and is not blocked by a firewall.</source>
         <translation>请检查服务器是否正在运行、是否监听此地址和端口，以及是否被防火墙拦截。</translation>
-    </message>
-    <message>
-        <source>A majority of the masters must be reachable to acquire a lock.</source>
-        <translation>必须有过半数的主节点可以访问，才能获取锁。</translation>
     </message>
     <message>
         <source>Another Sentinel can be used instead.</source>
@@ -352,10 +320,6 @@
         <translation>该文件由更高版本的 Lockscope 生成</translation>
     </message>
     <message>
-        <source>the file is not a list of connections</source>
-        <translation>该文件不是连接列表</translation>
-    </message>
-    <message>
         <source>duplicate connection ID</source>
         <translation>连接 ID 重复</translation>
     </message>
@@ -384,16 +348,8 @@
         <translation>要授予该权限，请运行 ACL SETUSER %1 +%2。观察者和操作员所需的权限见 docs/access-rights.md。</translation>
     </message>
     <message>
-        <source>Locks in this node&apos;s slots are not visible until the node is reachable.</source>
-        <translation>在此节点恢复可达之前，无法看到其槽位中的锁。</translation>
-    </message>
-    <message>
         <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
         <translation>原连接不验证证书。Lockscope 会验证证书，除非您关闭验证。</translation>
-    </message>
-    <message>
-        <source>The export contains these embedded items: %1. Save each one to a file, and select the file in the connection settings.</source>
-        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择。</translation>
     </message>
     <message>
         <source>The connection uses SSH (%1). Lockscope uses your own SSH keys and does not import keys from the export.</source>
@@ -420,24 +376,12 @@
         <translation>密码命令 %1 失败：%2</translation>
     </message>
     <message>
-        <source>no password was printed</source>
-        <translation>没有输出密码</translation>
-    </message>
-    <message>
-        <source>the password refresh interval must be between 1s and 24h, or off</source>
-        <translation>密码刷新间隔必须在 1s 到 24h 之间，或设为 off</translation>
-    </message>
-    <message>
         <source>line %1 is invalid or uses unsupported YAML syntax</source>
         <translation>第 %1 行无效，或使用了不支持的 YAML 语法</translation>
     </message>
     <message>
         <source>%1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
         <translation>%1 必须无需交互即可连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
-    </message>
-    <message>
-        <source>Run %1 in a terminal. If that works, the SSH host cannot reach the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
-        <translation>请在终端运行 %1。如果成功，说明 SSH 主机无法访问 Redis 服务器。请检查从 SSH 主机能否访问该服务器地址，以及 sshd 是否允许转发。</translation>
     </message>
     <message>
         <source>Check that this port uses TLS. The server may also require a client certificate and key, or may have rejected the certificate that you provided.</source>
@@ -450,10 +394,6 @@
     <message>
         <source>The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.</source>
         <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户名和密码。</translation>
-    </message>
-    <message>
-        <source>The servers direct clients to this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
-        <translation>服务器会将客户端引导到此地址，因此本机必须能访问它。如果是内网地址，请通过 SSH 连接，或将服务器配置为通告其他地址。</translation>
     </message>
     <message>
         <source>Lockscope can get the cluster layout from other nodes. If this node was removed permanently, delete its address from the list.</source>
@@ -504,16 +444,8 @@
         <translation>未导入 Kubernetes Secret：%1</translation>
     </message>
     <message>
-        <source>connected with kubectl through %1</source>
-        <translation>已使用 kubectl 通过 %1 连接</translation>
-    </message>
-    <message>
         <source>the context name &apos;%1&apos; is not supported. Rename the context so that it has no spaces or commas and does not begin with a hyphen</source>
         <translation>不支持上下文名称“%1”。请重命名该上下文，使其不含空格或逗号，且不以连字符开头</translation>
-    </message>
-    <message>
-        <source>no password was found in the Secret %1. Use NAME:KEY with one of these keys: %2</source>
-        <translation>在 Secret %1 中未找到密码。请使用 NAME:KEY 并指定以下键之一：%2</translation>
     </message>
     <message>
         <source>a Kubernetes target cannot be combined with a Unix socket, the sandbox, SSH or another target</source>
@@ -538,6 +470,74 @@
     <message>
         <source>The server did not reply. Check that the address is correct and that no firewall is dropping the connection.</source>
         <translation>服务器没有响应。请检查地址是否正确，以及防火墙是否丢弃了数据包。</translation>
+    </message>
+    <message>
+        <source>the server&apos;s configuration cannot be read</source>
+        <translation>无法读取服务器配置</translation>
+    </message>
+    <message>
+        <source>The exported file has these items embedded in it: %1. Save each item to its own file, and select that file in the connection settings.</source>
+        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择这些文件。</translation>
+    </message>
+    <message>
+        <source>a field contains an unexpected value, such as a username in the host field</source>
+        <translation>某个字段的值不符合预期，例如主机字段中含有用户名</translation>
+    </message>
+    <message>
+        <source>the server address is ambiguous (%1); fix it in the exported file</source>
+        <translation>服务器地址不明确（%1），请在导出文件中修正</translation>
+    </message>
+    <message>
+        <source>connected to %1 using kubectl</source>
+        <translation>已通过 kubectl 连接到 %1</translation>
+    </message>
+    <message>
+        <source>connected over SSH via %1</source>
+        <translation>已通过 SSH（%1）连接</translation>
+    </message>
+    <message>
+        <source>no password was found in Secret %1. Use NAME:KEY with one of these keys: %2</source>
+        <translation>在 Secret %1 中未找到密码。请使用 NAME:KEY 并指定以下键之一：%2</translation>
+    </message>
+    <message>
+        <source>no slots are assigned to any node</source>
+        <translation>所有节点均未分配槽位</translation>
+    </message>
+    <message>
+        <source>the output contained no password</source>
+        <translation>输出中没有密码</translation>
+    </message>
+    <message>
+        <source>the password refresh interval must be off or between 1s and 24h</source>
+        <translation>密码刷新间隔必须在 1s 到 24h 之间，或设为 off</translation>
+    </message>
+    <message>
+        <source>Run %1 in a terminal. If it succeeds, the problem is between the SSH host and the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
+        <translation>请在终端运行 %1。如果成功，说明问题出在 SSH 主机与 Redis 服务器之间。请检查从 SSH 主机能否访问该服务器地址，以及 sshd 是否允许转发。</translation>
+    </message>
+    <message>
+        <source>The user %1 does not exist or is disabled, or the password is wrong. An administrator can check with ACL GETUSER %1.</source>
+        <translation>用户 %1 不存在或已被禁用，也可能是密码错误。管理员可以用 ACL GETUSER %1 检查。</translation>
+    </message>
+    <message>
+        <source>This cluster supports only database 0. Valkey 9 clusters can have multiple databases.</source>
+        <translation>此集群仅支持数据库 0。Valkey 9 集群可以有多个数据库。</translation>
+    </message>
+    <message>
+        <source>The servers redirect clients to this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
+        <translation>服务器会将客户端重定向到此地址，因此本机必须能访问它。如果是内网地址，请通过 SSH 连接，或将服务器配置为通告其他地址。</translation>
+    </message>
+    <message>
+        <source>A majority of the masters must be reachable before a lock can be acquired.</source>
+        <translation>只有过半数的主节点可访问时，才能获取锁。</translation>
+    </message>
+    <message>
+        <source>Locks in this node&apos;s slots are not visible while the node is unreachable.</source>
+        <translation>此节点不可达期间，无法看到其槽位中的锁。</translation>
+    </message>
+    <message>
+        <source>the file does not contain a list of connections</source>
+        <translation>该文件的内容不是连接列表</translation>
     </message>
 </context>
 <context>
@@ -575,10 +575,6 @@
         <translation>TTL(&amp;T)：</translation>
     </message>
     <message>
-        <source>With a &amp;fencing token</source>
-        <translation>附带防护令牌(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;Stop waiting</source>
         <translation>停止等待(&amp;S)</translation>
     </message>
@@ -603,16 +599,8 @@
         <translation>使用新的随机令牌运行 SET key token NX PX ttl。只有锁空闲时才能获取，锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
-        <source>A fencing token is a number that increases with every holder. The protected resource can use it to reject writes from an earlier holder.</source>
-        <translation>防护令牌是一个随每任持有者递增的数字。受保护的资源可以据此拒绝先前持有者的写入。</translation>
-    </message>
-    <message>
         <source>&amp;Maximum wait:</source>
         <translation>最长等待时间(&amp;M)：</translation>
-    </message>
-    <message>
-        <source>Waiting was canceled. The lock was not acquired.</source>
-        <translation>已取消等待，未获取锁。</translation>
     </message>
     <message>
         <source>Set a wait time, or contact the holder.</source>
@@ -627,8 +615,20 @@
         <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
     </message>
     <message>
-        <source>Renews the lock each time one third of the TTL elapses, as long as this window is open. Without renewal, the lock expires after its TTL.</source>
-        <translation>只要此窗口保持打开，每经过 TTL 的三分之一就续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
+        <source>Issue a &amp;fencing token</source>
+        <translation>发放防护令牌(&amp;F)</translation>
+    </message>
+    <message>
+        <source>A fencing token is a number that increases each time the lock is acquired. The protected resource can use it to reject writes from a previous holder.</source>
+        <translation>防护令牌是一个数字，每次获取锁时递增。受保护的资源可以据此拒绝先前持有者的写入。</translation>
+    </message>
+    <message>
+        <source>Renews the lock at intervals of one third of its TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
+        <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>The wait was canceled. The lock was not acquired.</source>
+        <translation>已取消等待，未获取锁。</translation>
     </message>
 </context>
 <context>
@@ -678,7 +678,7 @@
         <translation>操作(&amp;H)：</translation>
     </message>
     <message>
-        <source>Releases the lock in the same way as its library, regardless of the current token.</source>
+        <source>Releases the lock the same way its library would, regardless of the current token.</source>
         <translation>按锁库自身的方式释放锁，不检查当前令牌。</translation>
     </message>
 </context>
@@ -893,16 +893,8 @@
         <translation>添加、编辑、测试和打开已保存的连接</translation>
     </message>
     <message>
-        <source>Sample the keyspace to find lock patterns</source>
-        <translation>对键空间抽样以查找锁的键模式</translation>
-    </message>
-    <message>
         <source>&amp;Lock libraries…</source>
         <translation>锁库(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>Show supported lock libraries and your own declarations</source>
-        <translation>显示支持的锁库和您自己的声明</translation>
     </message>
     <message>
         <source>Rescan the keyspace now</source>
@@ -917,10 +909,6 @@
         <translation>读取所有候选键，不再对大型分组抽样</translation>
     </message>
     <message>
-        <source>Enable keyspace notifications on the server, after confirmation</source>
-        <translation>确认后在服务器上启用键空间通知</translation>
-    </message>
-    <message>
         <source>Show operator actions with their reasons and outcomes</source>
         <translation>显示运维操作及其原因和结果</translation>
     </message>
@@ -933,24 +921,12 @@
         <translation>检查并强制释放所选的锁</translation>
     </message>
     <message>
-        <source>Read the selected lock from the server again</source>
-        <translation>从服务器重新读取所选的锁</translation>
-    </message>
-    <message>
         <source>Explain the lock&apos;s state and show the evidence</source>
         <translation>解释锁的状态并显示依据</translation>
     </message>
     <message>
         <source>Show the key&apos;s value as text, bytes or elements</source>
         <translation>以文本、字节或元素形式显示键的值</translation>
-    </message>
-    <message>
-        <source>Filter the table to this holder&apos;s locks</source>
-        <translation>在表格中筛选此持有者的锁</translation>
-    </message>
-    <message>
-        <source>Copy the lock in the JSON format of lockscope-cli</source>
-        <translation>以 lockscope-cli 的 JSON 格式复制此锁</translation>
     </message>
     <message>
         <source>Copy l&amp;ink</source>
@@ -989,10 +965,6 @@
         <translation>检查此部署用作锁服务是否安全，并查看权限</translation>
     </message>
     <message>
-        <source>Test the safety and speed of a locking strategy</source>
-        <translation>测试加锁策略的安全性和速度</translation>
-    </message>
-    <message>
         <source>Show or hide the locks that you hold</source>
         <translation>显示或隐藏您持有的锁</translation>
     </message>
@@ -1001,16 +973,8 @@
         <translation>暂停事件流；新事件会被缓存</translation>
     </message>
     <message>
-        <source>Keep a released or expired lock visible for one second</source>
-        <translation>已释放或已过期的锁继续显示一秒</translation>
-    </message>
-    <message>
         <source>Highlight changes without animation</source>
         <translation>高亮显示变更，但不使用动画</translation>
-    </message>
-    <message>
-        <source>Follow the desktop&apos;s light or dark setting</source>
-        <translation>跟随桌面的浅色或深色设置</translation>
     </message>
     <message>
         <source>Show a full-screen dashboard; Esc closes it</source>
@@ -1045,10 +1009,6 @@
         <translation>返回实时视图</translation>
     </message>
     <message>
-        <source>Show who held each lock, for how long, and how each hold ended</source>
-        <translation>显示每个锁的持有者、持有时长以及每次持有的结束方式</translation>
-    </message>
-    <message>
         <source>List all actions and their shortcuts</source>
         <translation>列出所有操作及其快捷键</translation>
     </message>
@@ -1081,10 +1041,6 @@
         <translation>帮助</translation>
     </message>
     <message>
-        <source>Find holders, waiters and locking bugs for the selected lock or for all locks</source>
-        <translation>查找所选锁或所有锁的持有者、等待者和加锁缺陷</translation>
-    </message>
-    <message>
         <source>Show or hide the panel that groups locks by holder or key prefix</source>
         <translation>显示或隐藏分组面板（按持有者或键前缀分组）</translation>
     </message>
@@ -1095,10 +1051,6 @@
     <message>
         <source>Change the server or the connection options of this tab</source>
         <translation>更改此标签页的服务器或连接选项</translation>
-    </message>
-    <message>
-        <source>Save this tab&apos;s connection under a name</source>
-        <translation>命名并保存此标签页的连接</translation>
     </message>
     <message>
         <source>&amp;New tab</source>
@@ -1119,10 +1071,6 @@
     <message>
         <source>Try the &amp;demo</source>
         <translation>试用演示(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Start a temporary local server with demo locks to try features safely</source>
-        <translation>启动带演示锁的临时本地服务器，安全地试用各项功能</translation>
     </message>
     <message>
         <source>Enable &amp;writes…</source>
@@ -1147,10 +1095,6 @@
     <message>
         <source>Histor&amp;y of this lock</source>
         <translation>此锁的历史(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>List who held the selected lock</source>
-        <translation>列出所选锁的历次持有者</translation>
     </message>
     <message>
         <source>Copy commands that inspect the lock and release it if the token still matches</source>
@@ -1197,10 +1141,6 @@
         <translation>跳转到时间(&amp;G)…</translation>
     </message>
     <message>
-        <source>Show the locks as they were at a past time</source>
-        <translation>查看过去某一时刻的锁</translation>
-    </message>
-    <message>
         <source>Next tab</source>
         <translation>下一个标签页</translation>
     </message>
@@ -1233,24 +1173,12 @@
         <translation>显示此持有者的锁(&amp;H)</translation>
     </message>
     <message>
-        <source>Freeze the table while Lockscope keeps watching (or press Space in the table)</source>
-        <translation>冻结表格，Lockscope 仍继续监视（也可在表格中按空格键）</translation>
-    </message>
-    <message>
         <source>Show only events for the selected lock</source>
         <translation>只显示所选锁的事件</translation>
     </message>
     <message>
-        <source>Show the holders of each lock over time; drag the timeline to view an earlier time</source>
-        <translation>显示每个锁在不同时间的持有者；拖动时间线可回看过去</translation>
-    </message>
-    <message>
         <source>&amp;Diagnose…</source>
         <translation>诊断(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Trace all locks for up to 45 seconds, and list the problems</source>
-        <translation>追踪所有锁（最长 45 秒）并列出问题</translation>
     </message>
     <message>
         <source>Go to the &amp;problems</source>
@@ -1271,6 +1199,78 @@
     <message>
         <source>Move the focus to the most severe problem</source>
         <translation>将焦点移到最严重的问题</translation>
+    </message>
+    <message>
+        <source>Name and save this tab&apos;s connection</source>
+        <translation>命名并保存此标签页的连接</translation>
+    </message>
+    <message>
+        <source>Start a temporary local server with demo locks, where you can safely try out features</source>
+        <translation>启动临时本地服务器（含演示锁），以便安全地试用各项功能</translation>
+    </message>
+    <message>
+        <source>Sample the keyspace to discover lock key patterns</source>
+        <translation>对键空间抽样以查找锁的键模式</translation>
+    </message>
+    <message>
+        <source>Show the supported lock libraries and your custom library definitions</source>
+        <translation>显示支持的锁库和您自定义的锁库</translation>
+    </message>
+    <message>
+        <source>Enable keyspace notifications on the server (asks for confirmation)</source>
+        <translation>在服务器上启用键空间通知（需确认）</translation>
+    </message>
+    <message>
+        <source>Find holders, waiters and locking bugs, for either the selected lock or all locks</source>
+        <translation>针对选中的锁或所有锁，查找持有者、等待者和加锁缺陷</translation>
+    </message>
+    <message>
+        <source>Trace all locks for up to 45 seconds and list any problems found</source>
+        <translation>追踪所有锁（最长 45 秒）并列出发现的问题</translation>
+    </message>
+    <message>
+        <source>Reload the selected lock from the server</source>
+        <translation>从服务器重新读取所选的锁</translation>
+    </message>
+    <message>
+        <source>Show only this holder&apos;s locks in the table</source>
+        <translation>表格中仅显示此持有者的锁</translation>
+    </message>
+    <message>
+        <source>List the holders of the selected lock over time</source>
+        <translation>列出所选锁的历次持有者</translation>
+    </message>
+    <message>
+        <source>Copy the lock as JSON, in lockscope-cli format</source>
+        <translation>以 lockscope-cli 的 JSON 格式复制此锁</translation>
+    </message>
+    <message>
+        <source>Freeze the table while monitoring continues (you can also press Space in the table)</source>
+        <translation>冻结表格，监视仍会继续（也可在表格中按空格键）</translation>
+    </message>
+    <message>
+        <source>Test the safety and performance of a locking strategy</source>
+        <translation>测试加锁策略的安全性和性能</translation>
+    </message>
+    <message>
+        <source>Keep locks visible for one second after they are released or expire</source>
+        <translation>锁释放或过期后继续显示一秒</translation>
+    </message>
+    <message>
+        <source>Use the system&apos;s light or dark theme</source>
+        <translation>跟随系统的浅色或深色主题</translation>
+    </message>
+    <message>
+        <source>Show the holders of each lock over time; drag the timeline to go back in time</source>
+        <translation>显示每个锁的历次持有者；拖动时间线可查看历史状态</translation>
+    </message>
+    <message>
+        <source>Show the locks as they were at an earlier time</source>
+        <translation>查看过去某一时刻的锁</translation>
+    </message>
+    <message>
+        <source>Show who held each lock, for how long, and how the lock was released or lost</source>
+        <translation>显示每个锁的历次持有者、持有时长，以及锁是如何释放或丢失的</translation>
     </message>
 </context>
 <context>
@@ -1308,10 +1308,6 @@
         <translation>根据服务器状态推断：锁在 TTL 到期前消失</translation>
     </message>
     <message>
-        <source>Inferred: the lock disappeared before its expiry time, so it was released or evicted</source>
-        <translation>推断：锁在过期时间之前消失，因此是被释放或被淘汰</translation>
-    </message>
-    <message>
         <source>events since %1 may be missing; all locks were rescanned</source>
         <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
     </message>
@@ -1344,8 +1340,12 @@
         <translation>服务器未报告上一个持有者是释放了锁还是任其过期</translation>
     </message>
     <message>
-        <source>Inferred: the lock no longer existed after its expiry time</source>
-        <translation>推断：过期时间之后锁已不存在</translation>
+        <source>Inferred: the lock was gone when checked after its expiry time</source>
+        <translation>推断：到期后检查时，锁已不存在</translation>
+    </message>
+    <message>
+        <source>Inferred: the lock disappeared before it was due to expire, so it was released or evicted</source>
+        <translation>推断：锁在到期前消失，说明已被释放或淘汰</translation>
     </message>
 </context>
 <context>
@@ -1482,14 +1482,6 @@
         <translation>作业继续运行，同一查询可以再次入队</translation>
     </message>
     <message>
-        <source>another pull request can plan and apply the project</source>
-        <translation>另一个拉取请求可以对该项目执行 plan 和 apply</translation>
-    </message>
-    <message>
-        <source>the transaction stays open; if another transaction then changes the row, Seata cannot roll it back automatically</source>
-        <translation>事务保持打开；若另一事务随后修改该行，Seata 将无法自动回滚</translation>
-    </message>
-    <message>
         <source>the task keeps running, and another server can run it at the same time</source>
         <translation>任务继续运行，另一台服务器可以同时运行它</translation>
     </message>
@@ -1500,10 +1492,6 @@
     <message>
         <source>the refresh continues, and another process can refresh the same entry</source>
         <translation>刷新继续进行，另一个进程可以刷新同一条目</translation>
-    </message>
-    <message>
-        <source>the task keeps running, and the same task can start again</source>
-        <translation>任务继续运行，同一任务可以再次启动</translation>
     </message>
     <message>
         <source>the fetch continues, but its result is not stored</source>
@@ -1542,20 +1530,12 @@
         <translation>持有者继续使用该文件。之后解锁文件时，可能移除其他持有者的锁</translation>
     </message>
     <message>
-        <source>the holder keeps running. When it finishes, it deletes the key even if another client holds the lock, unless the lock has already expired according to the holder&apos;s clock</source>
-        <translation>持有者继续运行。结束时，即使锁已由其他客户端持有，它也会删除该键，除非按它的时钟锁已过期</translation>
-    </message>
-    <message>
         <source>the holder keeps running and does not detect the release</source>
         <translation>持有者继续运行，不会发现锁已被释放</translation>
     </message>
     <message>
         <source>the holder does not detect the release; waiters rejoin the queue automatically</source>
         <translation>持有者不会发现锁已释放；等待者会自动重新排队</translation>
-    </message>
-    <message>
-        <source>the holder detects the loss at its next renewal; the library&apos;s Redlock variants may reacquire the lock on nodes that lost it</source>
-        <translation>持有者会在下次续期时发现锁已丢失；该库的 Redlock 变体可能在丢失锁的节点上重新获取</translation>
     </message>
     <message>
         <source>the holder keeps running, but its watchdog stops within 10 s and `unlock()` throws an exception. The lock is not recreated</source>
@@ -1582,24 +1562,8 @@
         <translation>持有者继续运行；之后续期或释放锁时，会因达不到法定多数而失败</translation>
     </message>
     <message>
-        <source>the holder keeps running. If another client acquires the same token, the original holder&apos;s `unlock` call still returns that token to the pool, which admits an extra holder</source>
-        <translation>持有者继续运行。如果其他客户端获取了同一令牌，原持有者的 `unlock` 调用仍会归还该令牌，导致多出一个持有者</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s context is canceled as soon as it loses a majority of the keys</source>
-        <translation>持有者一旦失去过半数的键，其 context 会立即被取消</translation>
-    </message>
-    <message>
         <source>the job keeps running. Every 600 s, the gem removes locks that have no matching job</source>
         <translation>作业继续运行。该 gem 每 600 秒清除一次没有对应作业的锁</translation>
-    </message>
-    <message>
-        <source>the holder detects the loss at its next renewal; `unlock()` throws `ConcurrentModificationException`</source>
-        <translation>持有者会在下次续期时发现锁已丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
-    </message>
-    <message>
-        <source>the holder keeps restoring unacknowledged messages, and another worker may start restoring them too</source>
-        <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
     </message>
     <message>
         <source>the scheduler fails on its next tick, and another scheduler takes over within `max_interval`</source>
@@ -1610,14 +1574,6 @@
         <translation>任务继续运行，并可能启动第二个实例。即使锁已由其他客户端持有，第一个实例结束时仍会删除该键</translation>
     </message>
     <message>
-        <source>the holder keeps scheduling jobs, and its heartbeat extends the next holder&apos;s lock. When it exits, it deletes the key even if another client holds the lock</source>
-        <translation>持有者继续调度作业，其心跳会延长下一个持有者的锁。它退出时会删除该键，即使锁已由其他客户端持有</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; when it tries to release the lock, it reports that the lock has a different holder</source>
-        <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its next renewal fails</source>
         <translation>持有者继续运行；其下次续期会失败</translation>
     </message>
@@ -1626,40 +1582,16 @@
         <translation>持有者继续运行；之后释放锁时会抛出 `LockReleaseException`</translation>
     </message>
     <message>
-        <source>the holder detects the loss at its next renewal and, by default, throws an exception</source>
-        <translation>持有者会在下次续期时发现锁已丢失，默认会抛出异常</translation>
-    </message>
-    <message>
         <source>the holder keeps running until `Unlock` or `Extend` fails. If `WithSetNXOnExtend` is set, `Extend` recreates the key</source>
         <translation>持有者继续运行，直到 `Unlock` 或 `Extend` 失败。如果设置了 `WithSetNXOnExtend`，`Extend` 会重建该键</translation>
-    </message>
-    <message>
-        <source>the job keeps running. Unless `safeUpdate` is enabled, the job deletes the key or shortens its TTL when it finishes, even if another client holds the lock</source>
-        <translation>作业继续运行。除非启用了 `safeUpdate`，否则作业结束时会删除该键或缩短其 TTL，即使锁已由其他客户端持有</translation>
     </message>
     <message>
         <source>the holder keeps running; releasing the lock then throws `LostLockException`</source>
         <translation>持有者继续运行；之后释放锁时会抛出 `LostLockException`</translation>
     </message>
     <message>
-        <source>the lock may reappear: unless another client has acquired it, the holder recreates the key at its next renewal, after half of the TTL</source>
-        <translation>锁可能重新出现：除非已被其他客户端获取，否则持有者会在下次续期（TTL 过半）时重建该键</translation>
-    </message>
-    <message>
-        <source>the lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s</source>
-        <translation>锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键</translation>
-    </message>
-    <message>
-        <source>the library notifies the application of the loss at the next renewal</source>
-        <translation>锁库会在下次续期时通知应用锁已丢失</translation>
-    </message>
-    <message>
         <source>the job keeps running, and another job may start at the same time</source>
         <translation>作业继续运行，并可能同时启动另一个作业</translation>
-    </message>
-    <message>
-        <source>the request keeps running, but cannot save the session after another request has locked it</source>
-        <translation>请求继续运行，但在另一个请求锁定会话后将无法保存会话</translation>
     </message>
     <message>
         <source>the task keeps running; once no holders remain, a task that needs exclusive access can start</source>
@@ -1686,10 +1618,6 @@
         <translation>持有者会继续运行，其他节点可能投递同一封邮件或运行同一个任务</translation>
     </message>
     <message>
-        <source>In versions 1.9.4 to 1.12, a worker that loses its lock retries the renewal tens of thousands of times per second until the worker exits. Close the worker&apos;s connection, or let the lock expire</source>
-        <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
-    </message>
-    <message>
         <source>the task keeps running, and the same email can be sent twice</source>
         <translation>任务继续运行，同一封邮件可能被发送两次</translation>
     </message>
@@ -1702,14 +1630,6 @@
         <translation>任务继续运行。任务结束时会删除该键，即使锁已由其他客户端持有</translation>
     </message>
     <message>
-        <source>the server keeps processing the run, and another server can process it at the same time</source>
-        <translation>服务器继续处理该次运行，其他服务器可能同时处理它</translation>
-    </message>
-    <message>
-        <source>the training continues, and another host can train the same network</source>
-        <translation>训练继续进行，另一台主机可以训练同一个神经网络</translation>
-    </message>
-    <message>
         <source>the fetch continues, and another request can fetch the same route</source>
         <translation>抓取继续进行，另一个请求可以抓取同一个路由</translation>
     </message>
@@ -1718,8 +1638,88 @@
         <translation>该用户不再持有此任务，调度器可以将其分配给其他用户</translation>
     </message>
     <message>
-        <source>the request keeps running and fails when it releases the lock</source>
-        <translation>请求继续运行，并在释放锁时失败</translation>
+        <source>the holder keeps running and deletes the key when it finishes, even if another client holds the lock. It skips the deletion only if its own clock shows that the lock has expired</source>
+        <translation>持有者继续运行，并在结束时删除该键，即使锁已由其他客户端持有。只有其本地时钟显示锁已过期时才不会删除</translation>
+    </message>
+    <message>
+        <source>the holder detects the lost lock at its next renewal; the library&apos;s Redlock variants may reacquire the lock on nodes where it is missing</source>
+        <translation>持有者会在下次续期时发现锁已丢失；该库的 Redlock 实现可能在缺少该锁的节点上重新加锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and its `unlock` call returns the token to the pool even if another client has since acquired it. The pool then admits one holder too many</source>
+        <translation>持有者继续运行。即使令牌已被其他客户端获取，其 `unlock` 调用仍会将令牌归还到池中，导致多出一个持有者</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s context is canceled as soon as the holder loses a majority of its keys</source>
+        <translation>持有者一旦失去过半数的键，其 context 会立即被取消</translation>
+    </message>
+    <message>
+        <source>the holder detects the lost lock at its next renewal; `unlock()` throws `ConcurrentModificationException`</source>
+        <translation>持有者会在下次续期时发现锁已丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
+    </message>
+    <message>
+        <source>the holder continues to restore unacknowledged messages, and another worker may start restoring them too</source>
+        <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
+    </message>
+    <message>
+        <source>the holder keeps scheduling jobs, and its heartbeat extends the next holder&apos;s lock. On exit, the original holder deletes the key even if another client holds the lock</source>
+        <translation>持有者继续调度作业，其心跳会为下一个持有者的锁续期。即使锁已由其他客户端持有，原持有者退出时仍会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its release attempt then reports that another client holds the lock</source>
+        <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
+    </message>
+    <message>
+        <source>the holder detects the lost lock at its next renewal and, by default, throws an exception</source>
+        <translation>持有者会在下次续期时发现锁已丢失，默认会抛出异常</translation>
+    </message>
+    <message>
+        <source>the job keeps running. When it finishes, it deletes the key or shortens the TTL, even if another client holds the lock. Enabling `safeUpdate` prevents this</source>
+        <translation>作业继续运行。即使锁已由其他客户端持有，作业结束时仍会删除该键或缩短其 TTL。启用 `safeUpdate` 可避免此问题</translation>
+    </message>
+    <message>
+        <source>the lock may reappear: the holder recreates the key at its next renewal (halfway through the TTL) unless another client has acquired the lock</source>
+        <translation>锁可能重新出现：只要未被其他客户端获取，持有者就会在下次续期（TTL 过半）时重建该键</translation>
+    </message>
+    <message>
+        <source>the lock may reappear within 6 s, because the holder recreates the key at its next renewal</source>
+        <translation>锁可能在 6 秒内重新出现，因为持有者会在下次续期时重建该键</translation>
+    </message>
+    <message>
+        <source>at the next renewal, the library notifies the application that the lock was lost</source>
+        <translation>锁库会在下次续期时通知应用锁已丢失</translation>
+    </message>
+    <message>
+        <source>the request keeps running, but cannot save the session once another request has locked the session</source>
+        <translation>请求继续运行，但在另一个请求锁定会话后将无法保存会话</translation>
+    </message>
+    <message>
+        <source>another pull request can run plan and apply on the project</source>
+        <translation>另一个拉取请求可以对该项目执行 plan 和 apply</translation>
+    </message>
+    <message>
+        <source>the transaction stays open; if another transaction then changes the row, Seata cannot automatically roll back the first one</source>
+        <translation>事务仍未结束；若另一事务随后修改该行，Seata 将无法自动回滚原事务</translation>
+    </message>
+    <message>
+        <source>the task keeps running, and a second instance of it can start</source>
+        <translation>任务继续运行，并可能启动第二个实例</translation>
+    </message>
+    <message>
+        <source>the server keeps processing the run, and another server can process the same run concurrently</source>
+        <translation>服务器继续处理该运行任务，其他服务器可能同时处理同一任务</translation>
+    </message>
+    <message>
+        <source>training continues, and another host can train the same neural network</source>
+        <translation>训练继续进行，另一台主机可以训练同一个神经网络</translation>
+    </message>
+    <message>
+        <source>the request keeps running, then fails when it tries to release the lock</source>
+        <translation>请求继续运行，之后会在释放锁时失败</translation>
+    </message>
+    <message>
+        <source>In versions 1.9.4 to 1.12, a worker that loses its lock retries the renewal tens of thousands of times per second until it exits. Close the worker&apos;s connection, or let the lock expire</source>
+        <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
     </message>
 </context>
 <context>
@@ -1780,10 +1780,6 @@
         <source>The preview is unavailable because the locks cannot be read.</source>
         <translation>无法读取锁，因此预览不可用。</translation>
     </message>
-    <message>
-        <source>No alerts would fire now.</source>
-        <translation>现在不会触发任何告警。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln alerts would fire if these conditions persist:</source>
         <translation>
@@ -1827,12 +1823,16 @@
         <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
     </message>
     <message>
-        <source>Click Revert to load that version, or click Save again to overwrite it.</source>
-        <translation>点击“还原”加载该版本，或再次点击“保存”将其覆盖。</translation>
-    </message>
-    <message>
         <source>These rules apply to all deployments.</source>
         <translation>这些规则适用于所有部署。</translation>
+    </message>
+    <message>
+        <source>No alerts would fire right now.</source>
+        <translation>当前不会触发任何告警。</translation>
+    </message>
+    <message>
+        <source>Click Revert to load the version on disk, or click Save again to overwrite it.</source>
+        <translation>点击“还原”加载磁盘上的版本，或再次点击“保存”将其覆盖。</translation>
     </message>
 </context>
 <context>
@@ -1941,20 +1941,12 @@
         <translation>锁状态未知：%1</translation>
     </message>
     <message>
-        <source>Alerting is paused for unreachable locks.</source>
-        <translation>无法访问的锁已暂停告警。</translation>
-    </message>
-    <message>
         <source>another program is already evaluating alerts for %1</source>
         <translation>另一个进程已在评估 %1 的告警</translation>
     </message>
     <message>
         <source>the scan is not complete yet</source>
         <translation>扫描尚未完成</translation>
-    </message>
-    <message>
-        <source>has no TTL, and its holder&apos;s connection is gone</source>
-        <translation>没有 TTL，且持有者的连接已断开</translation>
     </message>
     <message>
         <source>was lost in a restart, failover, flush or eviction</source>
@@ -1967,10 +1959,6 @@
     <message>
         <source>has no TTL and has been held for five minutes</source>
         <translation>没有 TTL，且已持有五分钟</translation>
-    </message>
-    <message>
-        <source>The lock was %1. Its holder may still be working while another client acquires the lock.</source>
-        <translation>此锁%1。其他客户端获取该锁时，原持有者可能仍在工作。</translation>
     </message>
     <message>
         <source>%1 is evicting keys</source>
@@ -2145,10 +2133,6 @@
         <translation>%1 个锁多次未经释放即过期</translation>
     </message>
     <message>
-        <source>a section header must be [rule NAME] or [hook NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
-        <translation>节标题必须为 [rule NAME] 或 [hook NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
-    </message>
-    <message>
         <source>this line is outside any section; add a header such as [rule NAME] above it</source>
         <translation>此行不属于任何节；请在其上方添加 [rule NAME] 之类的节标题</translation>
     </message>
@@ -2169,20 +2153,8 @@
         <translation>持有超过一分钟的锁：%1。未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。要追踪持有最久的锁，请运行：%2</translation>
     </message>
     <message>
-        <source>has a fencing token that is lower than an earlier one</source>
-        <translation>的防护令牌小于先前的令牌</translation>
-    </message>
-    <message>
-        <source>has been held much longer than similar locks, or much longer than its TTL</source>
-        <translation>的持有时间远超同类锁或其 TTL</translation>
-    </message>
-    <message>
         <source>%1 became the master after a failover</source>
         <translation>%1 在故障转移后成为主节点</translation>
-    </message>
-    <message>
-        <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, add a filter to this rule to exclude the key.</source>
-        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本就应当过期的限流键，请为此规则添加筛选条件将其排除。</translation>
     </message>
     <message>
         <source>some changes were missed; rescanning all locks</source>
@@ -2209,24 +2181,8 @@
         <translation>此静默规则适用于告警规则 %1 的所有告警。</translation>
     </message>
     <message>
-        <source>the Redis user is not allowed to read keys that may be locks</source>
-        <translation>当前 Redis 用户无权读取某些可能是锁的键</translation>
-    </message>
-    <message>
-        <source>No alert can fire for a lock that Lockscope cannot read.</source>
-        <translation>Lockscope 无法读取的锁不会触发告警。</translation>
-    </message>
-    <message>
         <source>Similar locks were released before they expired.</source>
         <translation>同类的锁曾在过期前被释放。</translation>
-    </message>
-    <message>
-        <source>The key looks like a %1 lock, which its holder is expected to release.</source>
-        <translation>该键看起来是 %1 的锁，应由持有者主动释放。</translation>
-    </message>
-    <message>
-        <source>The hold has ended.</source>
-        <translation>本次持有已结束。</translation>
     </message>
     <message numerus="yes">
         <source>%1, and %n more locks are affected</source>
@@ -2237,14 +2193,6 @@
     <message>
         <source>&apos;%1&apos; must be yes or no</source>
         <translation>“%1”必须为 yes 或 no</translation>
-    </message>
-    <message>
-        <source>some lock events were not evaluated, because too many arrived at once</source>
-        <translation>同时到达的锁事件过多，部分事件未被评估</translation>
-    </message>
-    <message>
-        <source>is part of a deadlock that a trace has found</source>
-        <translation>属于追踪发现的死锁</translation>
     </message>
     <message>
         <source>%1 is part of a deadlock</source>
@@ -2283,16 +2231,68 @@
         <translation>很可能有客户端在等待 %1 个锁，且这些锁的持有者一直未变</translation>
     </message>
     <message>
-        <source>clients are waiting for %1, and its holder does not change</source>
+        <source>multiple holders affected</source>
+        <translation>多个持有者受到影响</translation>
+    </message>
+    <message>
+        <source>a section header must be [rule NAME] or [hook NAME], where NAME consists of up to 40 letters, digits, hyphens, underscores or periods</source>
+        <translation>节标题必须为 [rule NAME] 或 [hook NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
+    </message>
+    <message>
+        <source>some lock events were not evaluated because too many arrived at once</source>
+        <translation>同时到达的锁事件过多，部分事件未被评估</translation>
+    </message>
+    <message>
+        <source>has no TTL, and its holder has disconnected</source>
+        <translation>没有 TTL，且持有者的连接已断开</translation>
+    </message>
+    <message>
+        <source>has a lower fencing token than one issued earlier</source>
+        <translation>的防护令牌小于此前发放的令牌</translation>
+    </message>
+    <message>
+        <source>has been held much longer than its TTL or than similar locks</source>
+        <translation>的持有时间远超同类锁或其 TTL</translation>
+    </message>
+    <message>
+        <source>is part of a deadlock detected by a trace</source>
+        <translation>处于死锁中（由追踪发现）</translation>
+    </message>
+    <message>
+        <source>The lock was %1. Another client may acquire it while the original holder is still working.</source>
+        <translation>此锁%1。其他客户端可能在原持有者仍在工作时获取该锁。</translation>
+    </message>
+    <message>
+        <source>The key looks like a %1 lock, so its holder is expected to release it explicitly.</source>
+        <translation>该键疑似 %1 锁，应由持有者主动释放。</translation>
+    </message>
+    <message>
+        <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, exclude it with a filter in this rule.</source>
+        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键用于限流、过期属正常现象，请在此规则中添加筛选条件将其排除。</translation>
+    </message>
+    <message>
+        <source>clients are waiting for %1, and its holder has not changed</source>
         <translation>有客户端在等待 %1，而其持有者一直未变</translation>
     </message>
     <message>
-        <source>clients are waiting for %1 locks whose holders do not change</source>
+        <source>clients are waiting for %1 locks whose holders have not changed</source>
         <translation>有客户端在等待 %1 个锁，而这些锁的持有者一直未变</translation>
     </message>
     <message>
-        <source>multiple holders affected</source>
-        <translation>多个持有者受到影响</translation>
+        <source>The holder no longer has the lock.</source>
+        <translation>该持有者已不再持有此锁。</translation>
+    </message>
+    <message>
+        <source>the Redis user lacks permission to read some keys that may be locks</source>
+        <translation>当前 Redis 用户无权读取某些可能是锁的键</translation>
+    </message>
+    <message>
+        <source>Alerting is paused for locks that cannot be read.</source>
+        <translation>对于无法读取的锁，告警已暂停。</translation>
+    </message>
+    <message>
+        <source>Alerts cannot fire for locks that Lockscope cannot read.</source>
+        <translation>Lockscope 无法读取的锁不会触发告警。</translation>
     </message>
 </context>
 <context>
@@ -2455,16 +2455,16 @@
         <translation>启用写入</translation>
     </message>
     <message>
-        <source>for example INC-118, stuck deploy lock</source>
-        <translation>例如 INC-118，部署锁卡住</translation>
-    </message>
-    <message>
         <source>Duration</source>
         <translation>时长</translation>
     </message>
     <message>
-        <source>Allows this tab to change locks on this server for the selected duration. Each action still requires confirmation. The reason is recorded in the audit log.</source>
+        <source>Allows this tab to modify locks on this server for the selected duration. Each action still requires confirmation. The reason is recorded in the audit log.</source>
         <translation>允许此标签页在所选时长内更改此服务器上的锁。每个操作仍需确认。原因会记录到审计日志中。</translation>
+    </message>
+    <message>
+        <source>for example: INC-118, stuck deploy lock</source>
+        <translation>例如：INC-118，部署锁卡住</translation>
     </message>
 </context>
 <context>
@@ -2538,10 +2538,6 @@
     <message>
         <source>The holder is gone: its connection closed, and the lock has not been renewed for %1.</source>
         <translation>持有者已不存在：其连接已关闭，且锁已有 %1 未续期。</translation>
-    </message>
-    <message>
-        <source>Unknown: the server has not confirmed this lock.</source>
-        <translation>未知：服务器尚未确认此锁。</translation>
     </message>
     <message>
         <source>Unknown: the holder was last active %1 ago.</source>
@@ -2662,20 +2658,8 @@
         <translation>持有者仍在工作时锁就已过期</translation>
     </message>
     <message>
-        <source>The waiters only check the key. None of them tried to acquire the lock.</source>
-        <translation>等待者只是检查该键，均未尝试获取锁。</translation>
-    </message>
-    <message>
-        <source>The holder&apos;s connection has closed, but the holder may be using another one.</source>
-        <translation>持有者的连接已关闭，但持有者可能在使用其他连接。</translation>
-    </message>
-    <message>
         <source>The last trace of this lock ended %1 ago.</source>
         <translation>该锁的上一次追踪在 %1 前结束。</translation>
-    </message>
-    <message>
-        <source>MONITOR did not run, so deadlocks and some waiters and holders are not visible</source>
-        <translation>未运行 MONITOR，因此无法看到死锁以及部分等待者和持有者</translation>
     </message>
     <message>
         <source>Only the first %1 possibly stuck locks were assessed</source>
@@ -2696,10 +2680,6 @@
     <message>
         <source>Trace the lock to identify its holder and waiters.</source>
         <translation>追踪该锁以确定其持有者和等待者。</translation>
-    </message>
-    <message>
-        <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
         <source>Check whether the holder is still running. If it is not, release the lock.</source>
@@ -2742,10 +2722,6 @@
     <message>
         <source>No problems found so far, but the result is incomplete.</source>
         <translation>目前未发现问题，但结果不完整。</translation>
-    </message>
-    <message>
-        <source>Restart one of these clients, or release one of the locks to break the cycle.</source>
-        <translation>请重启其中一个客户端，或释放其中一个锁以打破循环。</translation>
     </message>
     <message>
         <source>To prevent deadlocks, always acquire locks in the same order.</source>
@@ -2842,22 +2818,6 @@
         </translation>
     </message>
     <message>
-        <source>Probably: other clients keep accessing the key, but the lock has not changed.</source>
-        <translation>很可能有：锁没有变化，但其他客户端在持续访问该键。</translation>
-    </message>
-    <message>
-        <source>The lock&apos;s age is estimated by assuming that the holder requested the same TTL as the other clients (%1).</source>
-        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
-    </message>
-    <message>
-        <source>Clients that fail to acquire the lock appear to be extending its TTL, so the lock will not expire.</source>
-        <translation>获取锁失败的客户端似乎在延长其 TTL，因此该锁不会过期。</translation>
-    </message>
-    <message>
-        <source>One process, known only by its tokens. %1</source>
-        <translation>同一个进程，仅能通过令牌识别。%1</translation>
-    </message>
-    <message>
         <source>A single process: %1. %2</source>
         <translation>同一个进程：%1。%2</translation>
     </message>
@@ -2896,16 +2856,56 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>The lock expired several times in a row without being released. A rate-limit key that is meant to expire behaves the same way.</source>
-        <translation>该锁连续多次未经释放即过期。本就应当过期的限流键也会有同样的表现。</translation>
-    </message>
-    <message>
-        <source>Clients waited for a lock that was never released, but the observation was too short to judge it</source>
-        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法作出判断</translation>
-    </message>
-    <message>
         <source>Locks held: %1. Observed for %2, including a MONITOR trace.</source>
         <translation>被持有的锁：%1 个。观察时长：%2（含 MONITOR 追踪）。</translation>
+    </message>
+    <message>
+        <source>Unknown: this lock&apos;s state could not be confirmed with the server.</source>
+        <translation>未知：无法向服务器确认此锁的状态。</translation>
+    </message>
+    <message>
+        <source>Clients are probably waiting: they keep accessing the key, but the lock has not changed.</source>
+        <translation>很可能有客户端在等待：它们持续访问该键，但锁没有变化。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s age is an estimate that assumes the holder requested the same TTL as the other clients (%1).</source>
+        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>Failed attempts to acquire the lock appear to extend its TTL, so the lock will not expire.</source>
+        <translation>获取锁失败的尝试似乎也会延长其 TTL，因此该锁不会过期。</translation>
+    </message>
+    <message>
+        <source>The waiters only read the key. None of them tried to acquire the lock.</source>
+        <translation>等待者只是读取该键，均未尝试获取锁。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s connection has closed, but the holder may be using a different connection.</source>
+        <translation>持有者的连接已关闭，但持有者可能在使用其他连接。</translation>
+    </message>
+    <message>
+        <source>MONITOR was not used, so deadlocks cannot be detected and some waiters and holders may be missed</source>
+        <translation>未使用 MONITOR，因此无法检测死锁，且可能遗漏部分等待者和持有者</translation>
+    </message>
+    <message>
+        <source>Inspect or restart the holder&apos;s process. Releasing the lock would let a second worker run concurrently.</source>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
+    </message>
+    <message>
+        <source>A single process, identified only by its tokens. %1</source>
+        <translation>同一个进程，仅能通过令牌识别。%1</translation>
+    </message>
+    <message>
+        <source>To break the cycle, restart one of these clients or release one of the locks.</source>
+        <translation>请重启其中一个客户端或释放其中一个锁，以解除循环等待。</translation>
+    </message>
+    <message>
+        <source>The lock expired several times in a row without being released. This is normal if the key is a rate limiter.</source>
+        <translation>该锁连续多次未经释放即过期。如果该键用于限流，这属于正常现象。</translation>
+    </message>
+    <message>
+        <source>Clients waited for a lock that was never released, but the observation was too short to tell whether the lock is stuck</source>
+        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
     </message>
 </context>
 <context>
@@ -3031,10 +3031,6 @@
         <translation>未记录结果</translation>
     </message>
     <message>
-        <source>Restored without a TTL, as before.</source>
-        <translation>已恢复，与原来一样没有 TTL。</translation>
-    </message>
-    <message>
         <source>Restored. The lock expires in %1.</source>
         <translation>已恢复。锁将在 %1 后过期。</translation>
     </message>
@@ -3049,10 +3045,6 @@
     <message>
         <source>Outcome unknown: the reply was lost, and the command is not retried. Check the lock.</source>
         <translation>结果未知：响应已丢失，命令不会重试。请检查该锁。</translation>
-    </message>
-    <message>
-        <source>Already restored by entry %1</source>
-        <translation>已由条目 %1 恢复</translation>
     </message>
     <message>
         <source>The entry has no saved value</source>
@@ -3073,10 +3065,6 @@
     <message>
         <source>The lock has a new holder, so it will not be changed.</source>
         <translation>该锁已有新的持有者，因此不会做任何更改。</translation>
-    </message>
-    <message>
-        <source>This holder&apos;s lock cannot be restored, because it has been acquired again since it was released.</source>
-        <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
     <message>
         <source>The lock is unchanged, so its previous TTL can be restored.</source>
@@ -3101,6 +3089,18 @@
     <message>
         <source>The action did not change anything</source>
         <translation>该操作没有更改任何内容</translation>
+    </message>
+    <message>
+        <source>Restored without a TTL, like the original lock.</source>
+        <translation>已恢复。与原锁一样，没有 TTL。</translation>
+    </message>
+    <message>
+        <source>This holder&apos;s lock cannot be restored: it was acquired again after the release.</source>
+        <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
+    </message>
+    <message>
+        <source>Already restored (see entry %1)</source>
+        <translation>已恢复（见条目 %1）</translation>
     </message>
 </context>
 <context>
@@ -3349,12 +3349,6 @@
         <source>CSV (*.csv);;JSON (*.json)</source>
         <translation>CSV (*.csv);;JSON (*.json)</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entries were written.</source>
-        <translation>
-            <numerusform>已写入 %Ln 个条目。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>All actions</source>
         <translation>所有操作</translation>
@@ -3366,16 +3360,6 @@
     <message>
         <source>No entries match the filters.</source>
         <translation>没有符合筛选条件的条目。</translation>
-    </message>
-    <message>
-        <source>The audit log is empty. Force-releases, restores and requests to enable writes
-are recorded here before anything is sent to a server.</source>
-        <translation>审计日志为空。强制释放、恢复和启用写入的请求
-都会在向服务器发送任何命令之前记录在这里。</translation>
-    </message>
-    <message>
-        <source>Restore the lock if its key is free</source>
-        <translation>如果键空闲，则恢复该锁</translation>
     </message>
     <message numerus="yes">
         <source>The chain is intact: %Ln entries.</source>
@@ -3400,10 +3384,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Rel&amp;oad</source>
         <translation>重新加载(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Check that no entry was changed, removed, reordered or inserted</source>
-        <translation>检查是否有条目被修改、删除、重排或插入</translation>
     </message>
     <message numerus="yes">
         <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
@@ -3432,8 +3412,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>当前部署没有记录。选择“所有服务器”可查看完整日志。</translation>
     </message>
     <message>
-        <source>Entries may refer to a former master, so all servers in this environment are included.</source>
-        <translation>条目中记录的可能是以前的主节点，因此包含此环境的所有服务器。</translation>
+        <source>Check whether any entries were changed, removed, reordered or inserted</source>
+        <translation>检查是否有条目被修改、删除、重排或插入</translation>
+    </message>
+    <message>
+        <source>All servers in this environment are included, because entries may refer to a former master.</source>
+        <translation>包含此环境的所有服务器，因为条目中记录的可能是以前的主节点。</translation>
+    </message>
+    <message>
+        <source>The audit log is empty. Force-releases, restores and requests to enable writes
+are recorded here before any command is sent to the server.</source>
+        <translation>审计日志为空。向服务器发送任何命令之前，
+强制释放、恢复和启用写入的请求都会先记录在这里。</translation>
+    </message>
+    <message>
+        <source>Restore the lock if no other client holds it</source>
+        <translation>如果该锁未被其他客户端持有，则将其恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln entries.</source>
+        <translation>
+            <numerusform>已导出 %Ln 个条目。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3672,8 +3672,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>此键是锁：仍然释放(&amp;D)</translation>
     </message>
     <message>
-        <source>Release even thou&amp;gh it cannot be restored</source>
-        <translation>即使无法恢复也释放(&amp;G)</translation>
+        <source>Release even thou&amp;gh this cannot be undone</source>
+        <translation>即使无法撤销也要释放(&amp;G)</translation>
     </message>
 </context>
 <context>
@@ -3811,10 +3811,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>live</source>
         <translation>实时</translation>
-    </message>
-    <message>
-        <source>polling every %1: short holds can be missed</source>
-        <translation>每 %1 轮询一次：可能错过短暂的持有</translation>
     </message>
     <message>
         <source>connecting</source>
@@ -4450,14 +4446,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁的 TTL（默认：30s；Redlock：8s）</translation>
     </message>
     <message>
-        <source>how long to wait if the lock is held (default: 0)</source>
-        <translation>锁被持有时的等待时长（默认：0）</translation>
-    </message>
-    <message>
-        <source>exit code if the lock is held (default: 1)</source>
-        <translation>锁被持有时的退出码（默认：1）</translation>
-    </message>
-    <message>
         <source>the command after -- is not valid UTF-8</source>
         <translation>-- 之后的命令不是有效的 UTF-8</translation>
     </message>
@@ -4552,10 +4540,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The holder has released the lock.</source>
         <translation>持有者已释放锁。</translation>
-    </message>
-    <message>
-        <source>The same holder still has the lock after %1.</source>
-        <translation>%1 后该锁仍由同一持有者持有。</translation>
     </message>
     <message>
         <source>(for entry %1)</source>
@@ -4668,10 +4652,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁当前未被持有</translation>
     </message>
     <message>
-        <source>only %1 of %2 masters agree: there is no quorum, so the lock is not held</source>
-        <translation>%2 个主节点中只有 %1 个一致：未达到法定多数，因此该锁未被持有</translation>
-    </message>
-    <message>
         <source>at most %1, based on the timestamp in the token</source>
         <translation>最多 %1（根据令牌中的时间戳推算）</translation>
     </message>
@@ -4744,10 +4724,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>否：%1 匹配度更高</translation>
     </message>
     <message>
-        <source>No key matches a declared family.</source>
-        <translation>没有键匹配已声明的锁库。</translation>
-    </message>
-    <message>
         <source>no key on this server matches %1</source>
         <translation>此服务器上没有匹配 %1 的键</translation>
     </message>
@@ -4794,14 +4770,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>故障工单，将记入审计日志</translation>
     </message>
     <message>
-        <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
-        <translation>速率限制：每秒最多 N 个锁；Ctrl+C 会在处理完当前锁后停止</translation>
-    </message>
-    <message>
-        <source>how long to watch for the next holder (default: 500ms)</source>
-        <translation>观察下一个持有者的时长（默认：500ms）</translation>
-    </message>
-    <message>
         <source>with hand-back: the token to restore</source>
         <translation>与 hand-back 配合使用：要恢复的令牌</translation>
     </message>
@@ -4836,10 +4804,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--act %1 requires a single KEY</source>
         <translation>--act %1 需要指定单个 KEY</translation>
-    </message>
-    <message>
-        <source>force-release requires either a KEY, --match GLOB or --filter TEXT</source>
-        <translation>force-release 需要 KEY、--match GLOB 或 --filter TEXT 之一</translation>
     </message>
     <message>
         <source>--expect-token and --any-token cannot be used together</source>
@@ -4932,20 +4896,8 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>no holds were recorded from %1 to %2</source>
-        <translation>从 %1 到 %2 没有持有记录</translation>
-    </message>
-    <message>
-        <source>no matching holds in the recorded period</source>
-        <translation>记录的时间段内没有匹配的持有</translation>
-    </message>
-    <message>
         <source>start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z</source>
         <translation>开始时间，例如 03:12、2h、7d 或 2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>how --stats groups the holds (default: lock)</source>
-        <translation>--stats 对持有分组的方式（默认：lock）</translation>
     </message>
     <message>
         <source>export the selected part of the recording to a file</source>
@@ -4982,10 +4934,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Possible locks:</source>
         <translation>疑似锁：</translation>
-    </message>
-    <message>
-        <source>use --possible to show possible locks and why they may not be locks</source>
-        <translation>使用 --possible 可显示疑似锁及其可能不是锁的原因</translation>
     </message>
     <message>
         <source>there were no keys to scan</source>
@@ -5095,12 +5043,6 @@ are recorded here before anything is sent to a server.</source>
         <source>recording resumed</source>
         <translation>录制已恢复</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 events in %2, saved in %3</source>
-        <translation>
-            <numerusform>%2 内共 %1 个事件，已保存到 %3</numerusform>
-        </translation>
-    </message>
     <message>
         <source>release a lock using its token</source>
         <translation>使用令牌释放锁</translation>
@@ -5172,10 +5114,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>restore a force-released lock from the audit log</source>
-        <translation>根据审计日志恢复被强制释放的锁</translation>
-    </message>
-    <message>
         <source>preview the restore</source>
         <translation>预览恢复操作</translation>
     </message>
@@ -5198,10 +5136,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>insecure=true: the server&apos;s certificate is not verified, so traffic can be intercepted and modified</source>
         <translation>insecure=true：未验证服务器证书，流量可能被截获和篡改</translation>
-    </message>
-    <message>
-        <source>--family redlock requires several independent masters: repeat --uri</source>
-        <translation>--family redlock 需要多个独立的主节点：请多次指定 --uri</translation>
     </message>
     <message>
         <source>--connection and --uri cannot be used together</source>
@@ -5236,10 +5170,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
     </message>
     <message>
-        <source>enable the keyspace notifications needed for watching</source>
-        <translation>启用监视所需的键空间通知</translation>
-    </message>
-    <message>
         <source>print only results and errors</source>
         <translation>仅输出结果和错误</translation>
     </message>
@@ -5266,10 +5196,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>read every candidate key instead of sampling large groups of similar keys</source>
         <translation>读取每个候选键，而不是对大量相似的键抽样</translation>
-    </message>
-    <message>
-        <source>allow this command to write to production; recorded in the audit log</source>
-        <translation>允许此命令写入生产环境；将记入审计日志</translation>
     </message>
     <message>
         <source>reason, recorded in the audit log</source>
@@ -5363,10 +5289,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>test a locking strategy under load and faults</source>
         <translation>在负载和故障下测试加锁策略</translation>
-    </message>
-    <message>
-        <source>run on a temporary private server</source>
-        <translation>在临时的私有服务器上运行</translation>
     </message>
     <message>
         <source>compare two strategies under the same load</source>
@@ -5473,10 +5395,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>跳过确认，直接开始</translation>
     </message>
     <message>
-        <source>exit with code 5 if there is a warning or a critical finding</source>
-        <translation>发现警告或严重问题时，退出码为 5</translation>
-    </message>
-    <message>
         <source>--duration and --max-size apply to a live trace, not to --in</source>
         <translation>--duration 和 --max-size 适用于实时追踪，不适用于 --in</translation>
     </message>
@@ -5501,10 +5419,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1：等待 %2 后锁已空闲</translation>
     </message>
     <message>
-        <source>polling; short holds can be missed</source>
-        <translation>轮询，可能错过短暂的持有</translation>
-    </message>
-    <message>
         <source>client tracking was refused: %1</source>
         <translation>客户端跟踪被拒绝：%1</translation>
     </message>
@@ -5521,22 +5435,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器未发送键空间事件，且此用户无权启用这些事件：%1</translation>
     </message>
     <message>
-        <source>the server sends no keyspace events, and --read-only prevents enabling them: %1</source>
-        <translation>服务器不发送键空间事件，且 --read-only 不允许启用：%1</translation>
-    </message>
-    <message>
         <source>the server sends no keyspace events: %1 (use --enable-notifications to enable them)</source>
         <translation>服务器不发送键空间事件：%1（使用 --enable-notifications 可启用）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was reloaded: %2 families declared</source>
-        <translation>
-            <numerusform>已重新加载 %1：声明了 %2 个锁库</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has errors: the previously loaded families remain in use</source>
-        <translation>%1 有错误：将继续使用之前加载的锁库</translation>
     </message>
     <message>
         <source>the server is responding again</source>
@@ -5737,10 +5637,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>u 恢复</translation>
     </message>
     <message>
-        <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: %1</source>
-        <translation>未找到锁模式。请在有锁被持有时重试、尝试其他数据库（redis://HOST/1），或指定键：%1</translation>
-    </message>
-    <message>
         <source>find the key patterns used for locks</source>
         <translation>查找锁使用的键模式</translation>
     </message>
@@ -5783,10 +5679,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如需撤销：%1</translation>
     </message>
     <message>
-        <source>multiple masters are treated as a Redlock, so --family plain requires a single --uri</source>
-        <translation>多个主节点会被视为 Redlock，因此 --family plain 只能指定一个 --uri</translation>
-    </message>
-    <message>
         <source>read the token from a file (use - for standard input)</source>
         <translation>从文件读取令牌（- 表示标准输入）</translation>
     </message>
@@ -5815,14 +5707,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>持续输出事件一分钟，然后保存仍被持有的锁</translation>
     </message>
     <message>
-        <source>the lock was not acquired, because renewing and releasing it would require Lua scripts, which are not allowed</source>
-        <translation>未获取该锁：续期和释放都需要 Lua 脚本，但不允许执行脚本</translation>
-    </message>
-    <message>
-        <source>run one backup at a time; the lock is renewed while the command runs and released when it exits</source>
-        <translation>同一时间只运行一个备份；命令运行期间自动续期，命令退出后释放锁</translation>
-    </message>
-    <message>
         <source>keep the lock after lockscope-cli exits, and save the token to a file for the extend and release commands</source>
         <translation>lockscope-cli 退出后继续持有锁，并将令牌保存到文件，供 extend 和 release 命令使用</translation>
     </message>
@@ -5843,20 +5727,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>静默时长（不带单位时以秒计）；0 表示取消静默</translation>
     </message>
     <message>
-        <source>with silence: show the matching locks without saving the silence</source>
-        <translation>与 silence 一起使用：显示匹配的锁，但不保存静默</translation>
-    </message>
-    <message>
         <source>%1 has no errors (enabled rules: %2, hooks: %3)</source>
         <translation>%1 没有错误（启用的规则：%2，钩子：%3）</translation>
-    </message>
-    <message>
-        <source>no recorder is running. An open Lockscope window is evaluating the rules, but it does not run hooks</source>
-        <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
-    </message>
-    <message>
-        <source>No alerts are firing, but only some of the locks on %1 could be evaluated.</source>
-        <translation>没有正在触发的告警，但只评估了 %1 上的部分锁。</translation>
     </message>
     <message>
         <source>exit with code 1 if the same holder still has the lock</source>
@@ -5869,14 +5741,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>(no client acquired the lock within %1)</source>
         <translation>（%1 内没有客户端获取该锁）</translation>
-    </message>
-    <message>
-        <source>only these actions, such as force_release, restore or write_armed</source>
-        <translation>仅列出这些操作，例如 force_release、restore 或 write_armed</translation>
-    </message>
-    <message>
-        <source>only these outcomes, such as released or outcome_unknown; use unfinished for entries with no recorded outcome</source>
-        <translation>仅列出这些结果，例如 released 或 outcome_unknown；unfinished 表示未记录结果的条目</translation>
     </message>
     <message>
         <source>verify the hash chain; exit with code 1 if the chain is broken</source>
@@ -6071,10 +5935,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器当前负载较高，追踪有风险。如仍要追踪，请按 F。</translation>
     </message>
     <message>
-        <source>the exact key, with \xHH escapes; use this option for keys that begin with a dash</source>
-        <translation>精确的键名，可使用 \xHH 转义；以短横线开头的键请用此选项</translation>
-    </message>
-    <message>
         <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure a password command (such as secret-tool or pass) instead. Password commands work in both the CLI and the Lockscope window</source>
         <translation>%1 的密码保存在桌面密钥环中，lockscope-cli 不读取密钥环。请改为配置密码命令（如 secret-tool 或 pass）。命令行和 Lockscope 窗口都支持密码命令</translation>
     </message>
@@ -6117,24 +5977,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>使用 acquire 命令保存的令牌，将锁设为五分钟后过期</translation>
     </message>
     <message>
-        <source>list lock libraries and check your family declarations</source>
-        <translation>列出支持的锁库，并检查自定义的锁库声明</translation>
-    </message>
-    <message>
         <source>check your families file for errors</source>
         <translation>检查锁库定义文件是否有错误</translation>
     </message>
     <message>
-        <source>mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the database</source>
-        <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
-    </message>
-    <message>
         <source>%1 in db %2 of %3 is no longer marked and will be classified automatically</source>
         <translation>已清除 %1 的标记（位于 %3 的数据库 %2），此后将自动识别该键</translation>
-    </message>
-    <message>
-        <source>preview the holder, its recent activity, and the effect of a release</source>
-        <translation>预览持有者、其近期活动以及释放的影响</translation>
     </message>
     <message>
         <source>release all locks held by a failed host</source>
@@ -6169,24 +6017,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>导出最近一小时的历史，以便附到工单中</translation>
     </message>
     <message>
-        <source>show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host</source>
-        <translation>仅显示此持有者，可用令牌、已记录的令牌前缀、#指纹或主机指定</translation>
-    </message>
-    <message>
         <source>cannot determine who force-released the locks: %1</source>
         <translation>无法确定是谁强制释放了锁：%1</translation>
     </message>
     <message>
-        <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
-        <translation>用 watch 命令更容易看到短时锁。如果知道锁的名称，可用“show NAME”查看该键。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
-    </message>
-    <message>
         <source>list only possibly stuck locks and the evidence for each, starting with the most suspicious</source>
         <translation>仅列出可能卡住的锁及判断依据，最可疑的排在最前</translation>
-    </message>
-    <message>
-        <source>how long to watch before listing (in seconds if no unit is given)</source>
-        <translation>列出前监视的时长（不带单位时以秒计）</translation>
     </message>
     <message>
         <source>--in requires --at to select a time within the recording</source>
@@ -6207,14 +6043,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>record until stopped; the history command and the Lockscope window can read the file while recording continues</source>
         <translation>持续录制，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
-    </message>
-    <message>
-        <source>record two saved connections in one process</source>
-        <translation>在一个进程中录制两个已保存的连接</translation>
-    </message>
-    <message>
-        <source>record this saved connection, and keep retrying if it is unreachable; can be specified more than once</source>
-        <translation>录制此已保存的连接，无法访问时持续重试；可多次指定</translation>
     </message>
     <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
@@ -6257,10 +6085,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已连接到 %1；继续录制</translation>
     </message>
     <message>
-        <source>%1. Its locks are not being recorded. Reconnecting…</source>
-        <translation>%1。该服务器上的锁当前未被录制。正在重连…</translation>
-    </message>
-    <message>
         <source>%1. Recording is paused. Retrying…</source>
         <translation>%1。录制已暂停。正在重试…</translation>
     </message>
@@ -6285,10 +6109,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未恢复：锁在释放后已被再次获取</translation>
     </message>
     <message>
-        <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: </source>
-        <translation>要恢复该锁吗？其持有者可能已不在运行，等待者将继续被阻塞。请输入 yes：</translation>
-    </message>
-    <message>
         <source>%1 uses a single database, so --db must be a single number</source>
         <translation>%1 只使用一个数据库，因此 --db 必须是单个数字</translation>
     </message>
@@ -6305,10 +6125,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器 URI（默认：$LOCKSCOPE_URI）；使用 Redlock 时，每个主节点指定一次</translation>
     </message>
     <message>
-        <source>run this command to get the password, and run it again if the password is rejected</source>
-        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
-    </message>
-    <message>
         <source>how often to rerun the password command; use off to disable (default: 4m)</source>
         <translation>重新运行密码命令的间隔；off 表示禁用（默认：4m）</translation>
     </message>
@@ -6319,10 +6135,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>include only locks from this library; can be specified more than once</source>
         <translation>仅包含此锁库的锁；可多次指定</translation>
-    </message>
-    <message>
-        <source>file that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)</source>
-        <translation>声明自定义锁库的文件（默认：$LOCKSCOPE_FAMILIES_FILE）</translation>
     </message>
     <message>
         <source>print JSON: a single document, or one object per line for streaming output</source>
@@ -6397,10 +6209,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>经过此时长后停止（不带单位时以秒计；默认：10s）</translation>
     </message>
     <message>
-        <source>start this many critical sections per second, regardless of latency</source>
-        <translation>每秒启动的临界区数，不受延迟影响</translation>
-    </message>
-    <message>
         <source>inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more than once</source>
         <translation>注入故障，可带 at=5s、for=2s 或 every=10s 等参数；可多次指定</translation>
     </message>
@@ -6413,20 +6221,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>轮询客户端的重试间隔（默认：50ms..250ms）</translation>
     </message>
     <message>
-        <source>with the read-write strategy: percentage of read-only sections (default: 80)</source>
-        <translation>用于 read-write 策略：只读临界区的百分比（默认：80）</translation>
-    </message>
-    <message>
         <source>with the semaphore strategy: number of concurrent holders (default: 3)</source>
         <translation>用于 semaphore 策略：并发持有者数（默认：3）</translation>
-    </message>
-    <message>
-        <source>expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code</source>
-        <translation>预期的结论：held 或 violated（默认：held）；结论不符时退出码非零</translation>
-    </message>
-    <message>
-        <source>save the critical sections as a recording that you can open with lockscope FILE</source>
-        <translation>将临界区保存为录制文件，可用 lockscope FILE 打开</translation>
     </message>
     <message>
         <source>run the trace when the load is lower, or use --force to accept the risk</source>
@@ -6465,10 +6261,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>最长等待时间（不带单位时以秒计）</translation>
     </message>
     <message>
-        <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. Lockscope will switch to events if it receives any. Until then: %1</source>
-        <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。Lockscope 收到事件后会改用事件。在此之前：%1</translation>
-    </message>
-    <message>
         <source>--sort and --columns apply only to the table in the terminal UI; events are always printed in the order in which they occur</source>
         <translation>--sort 和 --columns 仅适用于终端界面中的表格；事件始终按发生顺序输出</translation>
     </message>
@@ -6501,20 +6293,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>按当前规则，显示昨晚本会触发哪些告警</translation>
     </message>
     <message>
-        <source>send a test alert through this hook, followed by a resolved notification</source>
-        <translation>通过此钩子发送一条测试告警及其恢复通知</translation>
-    </message>
-    <message>
         <source>the holder information could not be read</source>
         <translation>无法读取持有者信息</translation>
     </message>
     <message>
         <source>Enter open   Tab group by holder or name   Esc back</source>
         <translation>Enter 打开   Tab 按持有者或名称分组   Esc 返回</translation>
-    </message>
-    <message>
-        <source>import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
-        <translation>导入由 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 connections --json 导出的连接（不含密码）</translation>
     </message>
     <message numerus="yes">
         <source>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
@@ -6535,10 +6319,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>显示哪些锁持有最久，哪些锁未释放就已过期</translation>
     </message>
     <message>
-        <source>list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
-        <translation>从录制中列出过去某一时间的锁，例如 03:12、2h 或 2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
         <source>restore requires --yes when no terminal is available for confirmation</source>
         <translation>没有可用于确认的终端时，restore 需要指定 --yes</translation>
     </message>
@@ -6547,22 +6327,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>显示此锁的持有者和等待者</translation>
     </message>
     <message>
-        <source>MONITOR slows the server down, and no terminal is available for confirmation; add --yes</source>
-        <translation>MONITOR 会拖慢服务器，且没有可用于确认的终端；请添加 --yes</translation>
-    </message>
-    <message numerus="yes">
-        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
-        <translation>
-            <numerusform>%2 个锁中有 %1 个的等待者未知，因为大多数锁库不在 Redis 中记录等待者。请使用 trace 命令查找。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>with --metrics: if the port is in use, keep recording and retry the port instead of exiting</source>
         <translation>与 --metrics 配合使用：端口被占用时继续录制并重试该端口，而不是退出</translation>
-    </message>
-    <message>
-        <source>to acquire a lock yourself, set --family to plain or redlock, not &apos;%1&apos;</source>
-        <translation>自行加锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
     </message>
     <message>
         <source>test your own lock code: each client runs the COMMAND given after --</source>
@@ -6579,14 +6345,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>number of connections; use the same value as --clients to give each client a dedicated connection</source>
         <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
-    </message>
-    <message>
-        <source>write every operation to a file, one JSON object per line; a file named FILE.edn is written in Jepsen&apos;s format</source>
-        <translation>将每个操作写入文件，每行一个 JSON 对象；名为 FILE.edn 的文件使用 Jepsen 格式</translation>
-    </message>
-    <message>
-        <source>using client tracking: Lockscope infers from each lock&apos;s expiry time whether the lock was released, expired or was evicted</source>
-        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被淘汰</translation>
     </message>
     <message>
         <source>Left/Right move 10 s</source>
@@ -6625,10 +6383,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>this dry run determined the age of locks from their idle time. Reading a key resets its idle time if the server is older than Redis 7.2 (in a cluster, Redis 8.4 or Valkey 9) or the user lacks the +client|no-touch permission, so the real run may skip these locks. If that happens, pass each KEY and --expect-token TOKEN.</source>
-        <translation>本次试运行根据空闲时间判断锁的持有时长。如果服务器版本低于 Redis 7.2（集群中为 Redis 8.4 或 Valkey 9），或用户缺少 +client|no-touch 权限，读取键会重置其空闲时间，实际运行时可能跳过这些锁。此时请逐个指定 KEY 和 --expect-token TOKEN。</translation>
-    </message>
-    <message>
         <source>Waiting for %1</source>
         <translation>正在等待 %1</translation>
     </message>
@@ -6647,10 +6401,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>preview and force-release this lock or the selected locks</source>
         <translation>预览并强制释放此锁或选中的锁</translation>
-    </message>
-    <message>
-        <source>diagnose all locks (d), or list the problems and open one (p)</source>
-        <translation>诊断所有锁（d），或列出问题并打开其中一个（p）</translation>
     </message>
     <message>
         <source>trace this lock (t) or all locks (T) to find holders and waiters</source>
@@ -6707,10 +6457,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>has no effect, because clusters are detected automatically</source>
         <translation>此选项不起作用，因为集群会被自动识别</translation>
-    </message>
-    <message>
-        <source>ACL username (audit has its own --user option)</source>
-        <translation>ACL 用户名（audit 命令有自己的 --user 选项）</translation>
     </message>
     <message>
         <source>prompt for the password</source>
@@ -6781,10 +6527,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已存在同名连接。请先将其删除，或选择其他名称</translation>
     </message>
     <message>
-        <source>the password was not saved, so you will be prompted for it. To avoid the prompt, add the connection with --password-command</source>
-        <translation>密码未保存，连接时会提示输入。要避免提示，请在添加连接时使用 --password-command</translation>
-    </message>
-    <message>
         <source>added connection %1</source>
         <translation>已添加连接 %1</translation>
     </message>
@@ -6837,10 +6579,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>正在扫描锁</translation>
     </message>
     <message>
-        <source>no terminal is available to confirm MONITOR, so the diagnosis continues without it (add --yes to allow it)</source>
-        <translation>没有可用于确认 MONITOR 的终端，因此诊断将在不使用 MONITOR 的情况下继续（添加 --yes 可允许使用）</translation>
-    </message>
-    <message>
         <source>the diagnosis continues without MONITOR</source>
         <translation>诊断将继续，但不使用 MONITOR</translation>
     </message>
@@ -6877,10 +6615,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如仍要释放被跳过的锁，请添加 --unproven-age，或逐个指定 KEY 和 --expect-token TOKEN</translation>
     </message>
     <message>
-        <source>--expect-token requires a KEY; with --match, each lock is checked against the token that the scan found</source>
-        <translation>--expect-token 需要 KEY；使用 --match 时，每个锁都会与扫描时发现的令牌比对</translation>
-    </message>
-    <message>
         <source>--unproven-age requires --filter</source>
         <translation>--unproven-age 需要 --filter</translation>
     </message>
@@ -6889,20 +6623,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>--ttl %1 表示 %1 毫秒，因此锁几乎会立即过期。如需以秒为单位，请使用 --ttl %1s</translation>
     </message>
     <message>
-        <source>Options from redis-cli and kubectl</source>
-        <translation>兼容 redis-cli 和 kubectl 的选项</translation>
-    </message>
-    <message>
         <source>Run lockscope-cli help filter for the filter language.</source>
         <translation>运行 lockscope-cli help filter 可查看筛选语法。</translation>
     </message>
     <message>
         <source>the key, token or holder contains the text</source>
         <translation>键、令牌或持有者包含该文本</translation>
-    </message>
-    <message>
-        <source>the key matches the pattern, or contains the text if it has no * or ?</source>
-        <translation>键匹配该模式；如果不含 * 或 ?，则表示键包含该文本</translation>
     </message>
     <message>
         <source>the token or holder contains the text</source>
@@ -6915,14 +6641,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the lock has this state; family:, mode: and type: work the same way</source>
         <translation>锁处于此状态；family:、mode: 和 type: 的用法相同</translation>
-    </message>
-    <message>
-        <source>compare the remaining TTL or the age, in ms, s, m, h or d</source>
-        <translation>比较剩余 TTL 或持有时长，单位为 ms、s、m、h 或 d</translation>
-    </message>
-    <message>
-        <source>compare a count: waiters, renewals, missed (renewals) or db</source>
-        <translation>比较数值：waiters、renewals、missed（错过的续期）或 db</translation>
     </message>
     <message>
         <source>the lock is possibly stuck</source>
@@ -6939,10 +6657,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>list the locks that web-3 has held for more than 10 minutes</source>
         <translation>列出 web-3 持有超过 10 分钟的锁</translation>
-    </message>
-    <message>
-        <source>PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is fitted to the width unless you add -o wide. Other commands accept a key or token that is truncated with …; show KEY and --json print the full values.</source>
-        <translation>PATTERN 等同于 --match。在终端中，可能卡住的锁排在最前面；除非添加 -o wide，否则表格会适应终端宽度。其他命令接受以 … 截断的键或令牌；show KEY 和 --json 会输出完整的值。</translation>
     </message>
     <message>
         <source>%1 possibly stuck (total: %2)</source>
@@ -6969,10 +6683,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>  and key %1, which has the same token and expiry time</source>
         <translation>  以及令牌和过期时间都相同的键 %1</translation>
-    </message>
-    <message>
-        <source>not restored: the lock has been renewed, released or acquired again since its TTL was changed</source>
-        <translation>未恢复：TTL 更改之后，该锁已被续期、释放或重新获取</translation>
     </message>
     <message>
         <source>Selected keys: %1.</source>
@@ -7062,14 +6772,6 @@ are recorded here before anything is sent to a server.</source>
 </translation>
     </message>
     <message>
-        <source>only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos; (see help filter)</source>
-        <translation>仅显示匹配筛选条件的锁，例如 &apos;holder:web-3 held&gt;10m&apos;（参见 help filter）</translation>
-    </message>
-    <message>
-        <source>%1 is a replica, and its master may still have the lock</source>
-        <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
-    </message>
-    <message>
         <source>--%1 requires a value, but is followed by %2</source>
         <translation>--%1 需要一个值，但其后是 %2</translation>
     </message>
@@ -7088,10 +6790,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>alerts that would have fired as of %1: %2</source>
         <translation>截至 %1 本会触发的告警：%2</translation>
-    </message>
-    <message>
-        <source>a production connection is saved as read-only. To allow releases, clear Read-only in the window, or set read_only to false in connections.json</source>
-        <translation>生产连接已保存为只读。如需允许释放，请在窗口中取消勾选“只读”，或在 connections.json 中将 read_only 设为 false</translation>
     </message>
     <message>
         <source>find the lock that is causing a problem, identify its holder, and suggest a fix</source>
@@ -7114,24 +6812,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>新的 TTL，从现在开始计算</translation>
     </message>
     <message>
-        <source>evaluate age conditions against the listed age, even if that age is unproven</source>
-        <translation>按列表中显示的时长评估持有时长条件，即使该时长未经证实</translation>
-    </message>
-    <message>
         <source>release only if the lock is still held with this token; specify once for all keys, or once per key</source>
         <translation>仅当锁的令牌仍为此值时才释放；可只指定一次（用于所有键），也可为每个键各指定一次</translation>
     </message>
     <message>
         <source>specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)</source>
         <translation>--expect-token 应只指定一次（用于所有键），或为每个键各指定一次（键：%1 个，令牌：%2 个）</translation>
-    </message>
-    <message>
-        <source>nothing was done, because the answer was not the requested text</source>
-        <translation>输入的内容与要求不符，未执行任何操作</translation>
-    </message>
-    <message>
-        <source>show totals (longest first) instead of individual holds</source>
-        <translation>显示汇总而非单次持有，按时长从长到短排列</translation>
     </message>
     <message>
         <source>no hook is named &apos;%1&apos;; available hooks: %2</source>
@@ -7148,10 +6834,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing</source>
         <translation>单次快照无法反映续期情况。添加 --duration 30s 可先监视续期，再列出锁</translation>
-    </message>
-    <message>
-        <source>keys that contain … are truncated. To see a full key, pass the truncated key to show KEY</source>
-        <translation>含有 … 的键已被截断。要查看完整的键，请将截断的键传给 show KEY</translation>
     </message>
     <message>
         <source>the token or holder matches this text exactly (case-insensitive)</source>
@@ -7186,10 +6868,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未知选项 %1；请使用 %2</translation>
     </message>
     <message>
-        <source>expected a per-second rate greater than 0 and at most %1</source>
-        <translation>应为每秒速率，大于 0 且不超过 %1</translation>
-    </message>
-    <message>
         <source>, </source>
         <comment>between column names</comment>
         <translation>、</translation>
@@ -7219,6 +6897,328 @@ are recorded here before anything is sent to a server.</source>
         <translation>
             <numerusform>还有 %n 个问题（按 p）</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>the lock was not acquired: Lua scripts are not allowed, and they are needed to renew and release the lock</source>
+        <translation>未获取该锁：续期和释放都需要 Lua 脚本，但当前不允许执行脚本</translation>
+    </message>
+    <message>
+        <source>run one backup at a time; the lock is renewed until the command exits, and is then released</source>
+        <translation>同一时间只运行一个备份任务；命令运行期间自动为锁续期，命令退出后释放锁</translation>
+    </message>
+    <message>
+        <source>how long to wait if the lock is already held (default: 0)</source>
+        <translation>锁已被占用时的等待时长（默认：0）</translation>
+    </message>
+    <message>
+        <source>exit code if the lock is already held (default: 1)</source>
+        <translation>锁已被占用时的退出码（默认：1）</translation>
+    </message>
+    <message>
+        <source>send a test alert through this hook, then send a notification that the alert is resolved</source>
+        <translation>通过此钩子发送一条测试告警，随后发送告警恢复通知</translation>
+    </message>
+    <message>
+        <source>with silence: show the matching locks, but do not create the silence</source>
+        <translation>与 silence 配合使用：显示匹配的锁，但不创建静默</translation>
+    </message>
+    <message>
+        <source>no recorder is running. An open Lockscope window is evaluating the alert rules, but the window does not run hooks</source>
+        <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
+    </message>
+    <message>
+        <source>No alerts are firing, but the rules could be evaluated for only some of the locks on %1.</source>
+        <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
+    </message>
+    <message>
+        <source>The holder has not released the lock after %1.</source>
+        <translation>已等待 %1，持有者仍未释放锁。</translation>
+    </message>
+    <message>
+        <source>list only these actions, such as force_release, restore or write_armed</source>
+        <translation>仅列出这些操作，例如 force_release、restore 或 write_armed</translation>
+    </message>
+    <message>
+        <source>list only these outcomes, such as released or outcome_unknown; use unfinished for entries with no recorded outcome</source>
+        <translation>仅列出这些结果，例如 released 或 outcome_unknown；unfinished 表示未记录结果的条目</translation>
+    </message>
+    <message>
+        <source>the password was not saved, so you will be prompted for it. To avoid the prompt, use --password-command when you add the connection</source>
+        <translation>密码未保存，连接时会提示输入。如不想每次输入，请在添加连接时使用 --password-command</translation>
+    </message>
+    <message>
+        <source>production connections are saved as read-only. To allow releases, clear the Read-only checkbox in the Lockscope window, or set read_only to false in connections.json</source>
+        <translation>生产连接会保存为只读。如需允许释放锁，请在 Lockscope 窗口中取消勾选“只读”，或在 connections.json 中将 read_only 设为 false</translation>
+    </message>
+    <message>
+        <source>import connections (without passwords) from an export file; supports RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM and the output of connections --json</source>
+        <translation>从导出文件导入连接（不含密码）；支持 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 以及 connections --json 的输出</translation>
+    </message>
+    <message>
+        <source>exit with code 5 if any finding has warning or critical severity</source>
+        <translation>发现警告或严重级别的问题时，以退出码 5 退出</translation>
+    </message>
+    <message>
+        <source>the diagnosis continues without MONITOR, because no terminal is available for confirmation (add --yes to allow MONITOR)</source>
+        <translation>诊断将继续，但不使用 MONITOR，因为没有可用于确认的终端（添加 --yes 可允许运行 MONITOR）</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found. Try again while your application holds locks, try another database (redis://HOST/1), or specify the keys: %1</source>
+        <translation>未找到锁的键模式。请在应用持有锁时重试，或换一个数据库（redis://HOST/1），或直接指定键：%1</translation>
+    </message>
+    <message>
+        <source>No keys match any declared family.</source>
+        <translation>没有键与已声明的锁库匹配。</translation>
+    </message>
+    <message>
+        <source>list lock libraries and validate your custom lock families</source>
+        <translation>列出支持的锁库，并校验自定义的锁库定义</translation>
+    </message>
+    <message>
+        <source>mark a key: lock (is a lock), none (is not a lock) or forget (removes the mark); --db selects the database</source>
+        <translation>标记键：lock（是锁）、none（不是锁）或 forget（清除标记）；用 --db 选择数据库</translation>
+    </message>
+    <message>
+        <source>the real run may skip locks whose age this dry run determined from their idle time. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time on servers older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9). It also does so if the user lacks the +client|no-touch permission.</source>
+        <translation>本次试运行根据空闲时间推算了锁的持有时长，实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。原因是在以下情况下，读取键会重置其空闲时间：服务器版本低于 Redis 7.2（集群为 Redis 8.4 或 Valkey 9），或用户缺少 +client|no-touch 权限。</translation>
+    </message>
+    <message>
+        <source>preview a release: show its effect, the holder and the holder&apos;s recent activity</source>
+        <translation>预览释放操作：显示其影响、持有者及持有者的近期活动</translation>
+    </message>
+    <message>
+        <source>apply the filter&apos;s age conditions to the displayed lock age, even if that age is unverified</source>
+        <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
+    </message>
+    <message>
+        <source>rate limit: at most N locks per second; press Ctrl+C to stop after the current lock</source>
+        <translation>速率限制：每秒最多处理 N 个锁；按 Ctrl+C 可在处理完当前锁后停止</translation>
+    </message>
+    <message>
+        <source>how long to wait for the next holder to appear (default: 500ms)</source>
+        <translation>等待下一个持有者出现的时长（默认：500ms）</translation>
+    </message>
+    <message>
+        <source>force-release requires one of KEY, --match GLOB or --filter TEXT</source>
+        <translation>force-release 需要指定 KEY、--match GLOB 或 --filter TEXT 中的一项</translation>
+    </message>
+    <message>
+        <source>--expect-token requires a KEY; with --match, each lock&apos;s token is compared with the one found during the scan</source>
+        <translation>--expect-token 需要指定 KEY；使用 --match 时，会将每个锁的令牌与扫描时读到的令牌比对</translation>
+    </message>
+    <message>
+        <source>nothing was done, because your input did not match the confirmation text</source>
+        <translation>输入的内容与确认文本不符，未执行任何操作</translation>
+    </message>
+    <message>
+        <source>no locks were recorded as held from %1 to %2</source>
+        <translation>%1 至 %2 期间没有持锁记录</translation>
+    </message>
+    <message>
+        <source>no matching locks were held in the recorded period</source>
+        <translation>录制的时间段内没有匹配的持锁记录</translation>
+    </message>
+    <message>
+        <source>show only this holder (specify a token, a recorded token prefix, a #fingerprint or a host)</source>
+        <translation>仅显示此持有者（可指定令牌、已记录的令牌前缀、#指纹或主机）</translation>
+    </message>
+    <message>
+        <source>show total hold times (longest first) instead of individual records</source>
+        <translation>显示总持有时长（从长到短排列），而不是逐条记录</translation>
+    </message>
+    <message>
+        <source>how --stats groups its results (default: lock)</source>
+        <translation>--stats 结果的分组方式（默认：lock）</translation>
+    </message>
+    <message>
+        <source>use --possible to show possible locks and why each one is uncertain</source>
+        <translation>使用 --possible 可显示疑似锁，以及无法确定的原因</translation>
+    </message>
+    <message>
+        <source>to catch short-lived locks, use the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
+        <translation>要捕捉持有时间很短的锁，请使用 watch 命令。如果知道锁的名称，可用“show NAME”查看该键。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
+    </message>
+    <message>
+        <source>how long to watch the locks before listing them (in seconds if no unit is given)</source>
+        <translation>列出锁之前先监视多长时间（不带单位时以秒计）</translation>
+    </message>
+    <message>
+        <source>list the locks that were held at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z (read from the recording)</source>
+        <translation>根据录制文件，列出过去某一时刻被持有的锁；时间格式如 03:12、2h 或 2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is fitted to the terminal width unless you add -o wide. Truncated keys and tokens (marked with …) can be passed to other commands. To see the full values, use show KEY or --json.</source>
+        <translation>PATTERN 等同于 --match。在终端中，可能卡住的锁排在最前面，表格会适应终端宽度（添加 -o wide 时除外）。被截断的键和令牌（带有 …）可直接传给其他命令。要查看完整的值，请使用 show KEY 或 --json。</translation>
+    </message>
+    <message>
+        <source>keys shown with … are truncated. To see a full key, run show KEY with the truncated key</source>
+        <translation>带有 … 的键已被截断。要查看完整的键，请用截断的键运行 show KEY</translation>
+    </message>
+    <message>
+        <source>record events from two saved connections in one process</source>
+        <translation>在一个进程中录制两个已保存连接的事件</translation>
+    </message>
+    <message>
+        <source>record events from this saved connection, and keep retrying if the server is unreachable; can be specified more than once</source>
+        <translation>录制此已保存连接的事件，服务器无法访问时持续重试；可多次指定</translation>
+    </message>
+    <message>
+        <source>%1. Locks on that server are not being recorded. Reconnecting…</source>
+        <translation>%1。当前未录制该服务器上的锁。正在重连…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 events recorded in %2 and saved to %3</source>
+        <translation>
+            <numerusform>%2 内共录制 %1 个事件，已保存到 %3</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore the lock? Its holder may no longer be running, and restoring the lock will keep waiters blocked. Type yes: </source>
+        <translation>要恢复该锁吗？其持有者可能已停止运行，恢复后等待者将继续被阻塞。请输入 yes：</translation>
+    </message>
+    <message>
+        <source>restore a force-released lock using its audit log entry</source>
+        <translation>根据审计日志条目恢复被强制释放的锁</translation>
+    </message>
+    <message>
+        <source>run the test on a temporary, isolated server</source>
+        <translation>在临时的独立服务器上运行测试</translation>
+    </message>
+    <message>
+        <source>number of critical sections to start per second, regardless of latency</source>
+        <translation>每秒发起的临界区执行次数，不受延迟影响</translation>
+    </message>
+    <message>
+        <source>with the read-write strategy: percentage of critical sections that are read-only (default: 80)</source>
+        <translation>用于 read-write 策略：只读临界区的百分比（默认：80）</translation>
+    </message>
+    <message>
+        <source>write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)</source>
+        <translation>将所有操作写入文件，每行一个 JSON 对象（文件名以 .edn 结尾时使用 Jepsen 格式）</translation>
+    </message>
+    <message>
+        <source>expected verdict: held (no violations) or violated (default: held); exit with a nonzero code if the actual verdict differs</source>
+        <translation>预期结论：held（无违规）或 violated（默认：held）；实际结论不符时以非零退出码退出</translation>
+    </message>
+    <message>
+        <source>save the run&apos;s critical sections as a recording; to open it, run lockscope FILE</source>
+        <translation>将本次运行的临界区执行记录保存为录制文件；运行 lockscope FILE 可打开该文件</translation>
+    </message>
+    <message>
+        <source>MONITOR requires confirmation because it slows the server down, but no terminal is available; add --yes</source>
+        <translation>MONITOR 会拖慢服务器，需要确认后才能运行，但当前没有可用的终端；请添加 --yes</translation>
+    </message>
+    <message>
+        <source>%1 is a replica; the lock may still exist on its master</source>
+        <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
+    </message>
+    <message>
+        <source>using client tracking: Lockscope uses each lock&apos;s expiry time to infer why the lock disappeared (release, expiration or eviction)</source>
+        <translation>正在使用客户端跟踪：Lockscope 根据锁的过期时间推断锁消失的原因（释放、过期或淘汰）</translation>
+    </message>
+    <message>
+        <source>polling; briefly held locks may be missed</source>
+        <translation>正在轮询；可能遗漏持有时间很短的锁</translation>
+    </message>
+    <message>
+        <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. If any events arrive, Lockscope will start using them. For now: %1</source>
+        <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。一旦收到事件，Lockscope 就会改用事件通知。目前：%1</translation>
+    </message>
+    <message>
+        <source>the server sends no keyspace events, and they cannot be enabled with --read-only set: %1</source>
+        <translation>服务器未发送键空间事件，且使用 --read-only 时无法启用这些事件：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was reloaded: %2 lock families declared</source>
+        <translation>
+            <numerusform>已重新加载 %1：其中定义了 %2 个锁库</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has errors: the previously loaded lock families remain in use</source>
+        <translation>%1 有错误：将继续使用之前加载的锁库定义</translation>
+    </message>
+    <message>
+        <source>Options compatible with redis-cli and kubectl</source>
+        <translation>兼容 redis-cli 和 kubectl 的选项</translation>
+    </message>
+    <message>
+        <source>the key matches the pattern; a pattern without * or ? matches any part of the key</source>
+        <translation>键与该模式匹配；不含 * 或 ? 的模式可匹配键的任意部分</translation>
+    </message>
+    <message>
+        <source>compare the lock&apos;s remaining TTL or age with a duration in ms, s, m, h or d</source>
+        <translation>将锁的剩余 TTL 或持有时长与指定时长比较，单位为 ms、s、m、h 或 d</translation>
+    </message>
+    <message>
+        <source>compare a numeric field: waiters, renewals, missed (missed renewals) or db</source>
+        <translation>比较数值字段：waiters、renewals、missed（错过的续期次数）或 db</translation>
+    </message>
+    <message>
+        <source>ACL username (the audit command has a separate --user option)</source>
+        <translation>ACL 用户名（audit 命令另有同名的 --user 选项）</translation>
+    </message>
+    <message>
+        <source>the exact key name (\xHH escapes are supported); use this option for keys that begin with a dash</source>
+        <translation>精确的键名（支持 \xHH 转义）；以短横线开头的键请使用此选项</translation>
+    </message>
+    <message>
+        <source>expected a rate (per second) that is greater than 0 and at most %1</source>
+        <translation>应为大于 0 且不超过每秒 %1 的速率</translation>
+    </message>
+    <message>
+        <source>include only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos; (see help filter)</source>
+        <translation>仅包含符合筛选条件的锁，例如 &apos;holder:web-3 held&gt;10m&apos;（参见 help filter）</translation>
+    </message>
+    <message>
+        <source>not restored: after its TTL was changed, the lock was renewed, released or acquired again</source>
+        <translation>未恢复：TTL 更改之后，该锁已被续期、释放或重新获取</translation>
+    </message>
+    <message>
+        <source>--family plain requires a single --uri, because multiple masters are treated as a Redlock</source>
+        <translation>--family plain 只能指定一个 --uri，因为多个主节点会按 Redlock 处理</translation>
+    </message>
+    <message>
+        <source>--family redlock requires several independent masters: specify --uri once per master</source>
+        <translation>--family redlock 需要多个独立的主节点：请为每个主节点指定一次 --uri</translation>
+    </message>
+    <message>
+        <source>to acquire a lock, set --family to plain or redlock, not &apos;%1&apos;</source>
+        <translation>获取锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
+    </message>
+    <message>
+        <source>command that prints the password; it is rerun if the password is rejected</source>
+        <translation>用于输出密码的命令；密码被拒绝时会重新运行</translation>
+    </message>
+    <message>
+        <source>file that defines custom lock families (default: $LOCKSCOPE_FAMILIES_FILE)</source>
+        <translation>自定义的锁库定义文件（默认：$LOCKSCOPE_FAMILIES_FILE）</translation>
+    </message>
+    <message>
+        <source>enable the keyspace notifications needed to watch locks</source>
+        <translation>启用监视锁所需的键空间通知</translation>
+    </message>
+    <message>
+        <source>allow this command to write to production; use of this option is recorded in the audit log</source>
+        <translation>允许此命令写入生产环境；使用此选项会记入审计日志</translation>
+    </message>
+    <message numerus="yes">
+        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record waiters in Redis. Use the trace command to find them.</source>
+        <translation>
+            <numerusform>%2 个锁中有 %1 个无法确定等待者，因为大多数锁库不在 Redis 中记录等待者。请使用 trace 命令查找等待者。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>polling every %1: briefly held locks may be missed</source>
+        <translation>每 %1 轮询一次：可能遗漏持有时间很短的锁</translation>
+    </message>
+    <message>
+        <source>diagnose all locks (d), or browse the list of problems (p)</source>
+        <translation>诊断所有锁（d），或浏览问题列表（p）</translation>
+    </message>
+    <message>
+        <source>the lock is not held: only %1 of %2 masters agree, so there is no quorum</source>
+        <translation>该锁未被持有：%2 个主节点中只有 %1 个一致，未达到法定多数</translation>
     </message>
 </context>
 <context>
@@ -7362,10 +7362,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>要比较的策略</translation>
     </message>
     <message>
-        <source>Progress of the comparison</source>
-        <translation>比较进度</translation>
-    </message>
-    <message>
         <source>Strategies</source>
         <translation>策略</translation>
     </message>
@@ -7424,20 +7420,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>比较结果已导出。</translation>
     </message>
     <message>
-        <source>Comparison and runs in this session</source>
-        <translation>比较结果与本次会话的运行</translation>
-    </message>
-    <message>
-        <source>All strategies use the same load and fault settings. Runs are interleaved so that changes in machine load affect all strategies equally. Single-server strategies use one master.</source>
-        <translation>所有策略使用相同的负载和故障设置。各策略交替运行，使机器负载的变化对它们的影响相同。单服务器策略使用一个主节点。</translation>
-    </message>
-    <message>
-        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to plot only those rows.</source>
-        <translation>均值及 95% 置信区间（学生 t 分布）。选择若干行可仅绘制这些行。</translation>
-    </message>
-    <message>
         <source>Not available during a run or while the settings are invalid</source>
         <translation>运行期间或设置无效时不可用</translation>
+    </message>
+    <message>
+        <source>Comparison progress</source>
+        <translation>比较进度</translation>
+    </message>
+    <message>
+        <source>All strategies use the same load and fault settings. Runs are interleaved so that changes in machine load affect all strategies equally. Single-server strategies use only one master.</source>
+        <translation>所有策略使用相同的负载和故障设置。各策略交替运行，使机器负载的波动对各策略的影响一致。单服务器策略只使用一个主节点。</translation>
+    </message>
+    <message>
+        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the chart to them.</source>
+        <translation>均值及 95% 置信区间（t 分布）。选中若干行后，图表只显示这些行。</translation>
+    </message>
+    <message>
+        <source>Comparison results and this session&apos;s runs</source>
+        <translation>比较结果与本次会话的运行记录</translation>
     </message>
 </context>
 <context>
@@ -7517,10 +7517,6 @@ are recorded here before anything is sent to a server.</source>
         <source>last completed %1 ago</source>
         <translation>上次完成于 %1前</translation>
     </message>
-    <message>
-        <source>%1 of them not readable by this user</source>
-        <translation>其中 %1 个此用户无法读取</translation>
-    </message>
     <message numerus="yes">
         <source>%1 databases skipped</source>
         <translation>
@@ -7564,6 +7560,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>sampled</source>
         <translation>已抽样</translation>
+    </message>
+    <message>
+        <source>this user cannot read %1 of them</source>
+        <translation>此用户无法读取其中 %1 个</translation>
     </message>
 </context>
 <context>
@@ -7771,10 +7771,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>轮询</translation>
     </message>
     <message>
-        <source>Scans the keyspace repeatedly without subscribing. Short holds can be missed.</source>
-        <translation>不订阅，而是反复扫描键空间。可能错过短暂的持有。</translation>
-    </message>
-    <message>
         <source>Change detection:</source>
         <translation>变更检测：</translation>
     </message>
@@ -7783,24 +7779,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>仅本次使用，不会保存</translation>
     </message>
     <message>
-        <source>The password is not stored in the connections file. If you also use this connection with lockscope-cli, use a password command instead, because the CLI cannot read the keychain.</source>
-        <translation>密码不保存在连接文件中。如果还要在 lockscope-cli 中使用此连接，请改用密码命令，因为命令行无法读取密钥环。</translation>
-    </message>
-    <message>
-        <source>The command runs without a shell and must print the password on its first line. The command itself is stored in the connections file, so do not include secrets in it.</source>
-        <translation>该命令不经 shell 运行，必须在第一行输出密码。命令本身保存在连接文件中，请勿在其中包含机密。</translation>
-    </message>
-    <message>
         <source>Clear the field and save again. Lockscope will ask for the password when it connects.</source>
         <translation>请清空该字段后重新保存。Lockscope 会在连接时询问密码。</translation>
     </message>
     <message>
         <source>Connect</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>This setting is saved for this server. Production is read-only unless you enable writes.</source>
-        <translation>此设置会针对该服务器保存。除非启用写入，否则生产环境为只读。</translation>
     </message>
     <message>
         <source>&amp;Save and connect</source>
@@ -7841,6 +7825,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Press Esc again to discard your changes.</source>
         <translation>再按一次 Esc 将放弃更改。</translation>
+    </message>
+    <message>
+        <source>Scans the keyspace repeatedly instead of subscribing to events. Briefly held locks may be missed.</source>
+        <translation>反复扫描键空间，不订阅事件。可能遗漏持有时间很短的锁。</translation>
+    </message>
+    <message>
+        <source>The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a password command instead if you also need this connection in the CLI.</source>
+        <translation>密码不保存在连接文件中。lockscope-cli 无法读取密钥环，因此如果还要在命令行中使用此连接，请改用密码命令。</translation>
+    </message>
+    <message>
+        <source>The command runs without a shell and must print the password as the first line of its output. The command itself is stored in the connections file, so do not include secrets in it.</source>
+        <translation>该命令不通过 shell 运行，输出的第一行必须是密码。命令本身会保存在连接文件中，请勿在其中包含敏感信息。</translation>
+    </message>
+    <message>
+        <source>Lockscope remembers this setting for this server. Production servers are read-only unless you enable writes.</source>
+        <translation>Lockscope 会记住该服务器的此项设置。除非启用写入，否则生产服务器为只读。</translation>
     </message>
 </context>
 <context>
@@ -8026,10 +8026,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>Sentinel 中配置的主节点名称，例如 mymaster</translation>
     </message>
     <message>
-        <source>All traffic goes through SSH, which must be able to connect without prompting. Host names and addresses are resolved on the SSH host.</source>
-        <translation>所有流量都经过 SSH，SSH 必须能在无提示的情况下连接。主机名和地址在 SSH 主机上解析。</translation>
-    </message>
-    <message>
         <source>Recent servers</source>
         <translation>最近使用的服务器</translation>
     </message>
@@ -8052,6 +8048,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>default: the Kubernetes target and its Redis port</source>
         <translation>默认：Kubernetes 目标及其 Redis 端口</translation>
+    </message>
+    <message>
+        <source>All traffic goes through SSH. The SSH login must work without interactive prompts. Host names and addresses are resolved on the SSH host.</source>
+        <translation>所有流量都通过 SSH 传输。SSH 必须能够免交互登录。主机名和地址在 SSH 主机上解析。</translation>
     </message>
 </context>
 <context>
@@ -8131,8 +8131,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>所有写命令都会被拦截，不会发送到服务器。</translation>
     </message>
     <message>
-        <source>A temporary local server with demo locks. It stops when you close the tab.</source>
-        <translation>带演示锁的临时本地服务器。关闭标签页时停止。</translation>
+        <source>A temporary local server with demo locks. The server stops when you close the tab.</source>
+        <translation>带有演示锁的临时本地服务器。关闭标签页后，该服务器即停止。</translation>
     </message>
 </context>
 <context>
@@ -8166,10 +8166,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>Steps of the connection test</source>
-        <translation>连接测试的步骤</translation>
-    </message>
-    <message>
         <source>This connection works.</source>
         <translation>此连接可用。</translation>
     </message>
@@ -8188,6 +8184,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Time</source>
         <translation>时间</translation>
+    </message>
+    <message>
+        <source>Connection test steps</source>
+        <translation>连接测试步骤</translation>
     </message>
 </context>
 <context>
@@ -8225,8 +8225,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有匹配的连接</translation>
     </message>
     <message>
-        <source>The search covers names, groups, servers and notes.</source>
-        <translation>搜索范围包括名称、分组、服务器和备注。</translation>
+        <source>You can search by name, group, server or note.</source>
+        <translation>可按名称、分组、服务器或备注搜索。</translation>
     </message>
 </context>
 <context>
@@ -8385,24 +8385,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法读取已标记键的列表，因此您的标记未生效。</translation>
     </message>
     <message>
-        <source>The locks that you held in this tab are no longer renewed and will expire.</source>
-        <translation>您在本标签页中持有的锁不再续期，将会过期。</translation>
-    </message>
-    <message>
         <source>Waiting for kubectl…</source>
         <translation>正在等待 kubectl…</translation>
-    </message>
-    <message>
-        <source>Links do not start kubectl. Connect with --kube or the connection form, then open the link again.</source>
-        <translation>链接不会启动 kubectl。请先使用 --kube 或连接表单建立连接，然后再次打开该链接。</translation>
     </message>
     <message>
         <source>This server is marked as production, so this tab has reconnected with writes disabled.</source>
         <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
     </message>
     <message>
-        <source>This link points to %1, which is not an open or saved connection.</source>
-        <translation>此链接指向 %1，它不是已打开或已保存的连接。</translation>
+        <source>This link points to %1, which does not match any open or saved connection.</source>
+        <translation>此链接指向 %1，与任何已打开或已保存的连接都不匹配。</translation>
+    </message>
+    <message>
+        <source>Opening a link does not start kubectl. Connect with --kube or the connection form, then open the link again.</source>
+        <translation>打开链接不会启动 kubectl。请先使用 --kube 或连接表单建立连接，然后再次打开该链接。</translation>
+    </message>
+    <message>
+        <source>The locks that you acquired in this tab are no longer being renewed and will expire.</source>
+        <translation>您在此标签页中获取的锁已停止续期，将会过期。</translation>
     </message>
 </context>
 <context>
@@ -8420,16 +8420,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>不是锁：此键记录信号量的空闲许可数。删除后，任何客户端都无法获取许可</translation>
     </message>
     <message>
-        <source>not a lock: this key marks a semaphore as initialized. If it is deleted, the next client recreates the semaphore, which admits an extra holder</source>
-        <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个持有者</translation>
-    </message>
-    <message>
         <source>not a lock: this key counts running jobs. If it is deleted, the concurrency limit can be exceeded</source>
         <translation>不是锁：此键记录正在运行的作业数。删除后，可能超出并发上限</translation>
     </message>
     <message>
         <source>not a lock: this key stores a version or sequence number, which is reset if the key is deleted</source>
         <translation>不是锁：此键保存版本号或序列号，删除后会被重置</translation>
+    </message>
+    <message>
+        <source>not a lock: this key marks a semaphore as initialized. If it is deleted, the next client recreates the semaphore, and an extra client can then acquire it</source>
+        <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个持有者</translation>
     </message>
 </context>
 <context>
@@ -8454,12 +8454,6 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>有 %n 个包含键的数据库未扫描</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n keys could not be read and may include locks</source>
-        <translation>
-            <numerusform>有 %n 个键无法读取，其中可能有锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the server is unreachable</source>
         <translation>无法访问服务器</translation>
@@ -8467,12 +8461,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 is unreachable</source>
         <translation>无法访问 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>the search stopped at its limit after reading %n keys</source>
-        <translation>
-            <numerusform>搜索在读取 %n 个键后达到上限并停止</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n keys were not read because their names are too long</source>
@@ -8485,16 +8473,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>部分键在扫描期间迁移到了其他节点</translation>
     </message>
     <message>
-        <source>only one master of the quorum was scanned</source>
-        <translation>只扫描了法定多数组中的一个主节点</translation>
-    </message>
-    <message>
         <source>changes may have been missed, and the keys have not been rescanned yet</source>
         <translation>可能遗漏了变更，且尚未重新扫描键</translation>
     </message>
     <message>
         <source>the result may be incomplete</source>
         <translation>结果可能不完整</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read; some of them may be locks</source>
+        <translation>
+            <numerusform>有 %n 个键无法读取，其中可能有锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the search reached its limit and stopped after reading %n keys</source>
+        <translation>
+            <numerusform>搜索已达到上限，在读取 %n 个键后停止</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>only one master in the quorum was scanned</source>
+        <translation>只扫描了法定多数组中的一个主节点</translation>
     </message>
 </context>
 <context>
@@ -8722,14 +8722,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此服务器是集群的一个节点，该键位于其他节点</translation>
     </message>
     <message>
-        <source>this replica has not synchronized yet, so held locks may be missing</source>
-        <translation>此副本尚未同步，可能缺少被持有的锁</translation>
-    </message>
-    <message>
-        <source>connections to this address reach different servers, each with its own locks</source>
-        <translation>指向此地址的连接会到达不同的服务器，每台服务器都有各自的锁</translation>
-    </message>
-    <message>
         <source>bypass the load balancer and connect to each server directly</source>
         <translation>请绕过负载均衡器，直接连接每台服务器</translation>
     </message>
@@ -8770,10 +8762,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此副本已与主节点断开，且不提供过时数据</translation>
     </message>
     <message>
-        <source>the cluster does not serve this key&apos;s slot</source>
-        <translation>集群中没有节点负责此键的槽位</translation>
-    </message>
-    <message>
         <source>the server has reached its client limit</source>
         <translation>服务器的客户端数量已达上限</translation>
     </message>
@@ -8792,10 +8780,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>use rediss:// instead of redis://</source>
         <translation>请使用 rediss:// 代替 redis://</translation>
-    </message>
-    <message>
-        <source>the connection was closed before the first reply</source>
-        <translation>连接在第一次响应之前就被关闭</translation>
     </message>
     <message>
         <source>the servers announced an address that is unreachable from this machine</source>
@@ -8826,24 +8810,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>要获得即时更新，请绕过代理直接连接服务器</translation>
     </message>
     <message>
-        <source>check that the master, %2, is running, and connect to that master</source>
-        <translation>请确认主节点 %2 正在运行，并连接该主节点</translation>
-    </message>
-    <message>
         <source>free up disk space on the server; writes will resume automatically</source>
         <translation>请释放服务器的磁盘空间；写入会自动恢复</translation>
     </message>
     <message>
-        <source>the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend server</source>
-        <translation>该端口可能要求 TLS（请尝试 rediss://），也可能属于没有后端服务器的负载均衡器</translation>
-    </message>
-    <message>
         <source>check that the username is correct and that the command prints a valid password</source>
         <translation>请检查用户名，并确认命令输出的是有效密码</translation>
-    </message>
-    <message>
-        <source>check whether those holders are still running, because work may be duplicated. Run the doctor command to check the server&apos;s persistence settings</source>
-        <translation>请检查这些持有者是否仍在运行，以免工作被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
     </message>
     <message>
         <source>free up disk space on the server and save the snapshot again. To allow writes in the meantime, run this command</source>
@@ -8866,32 +8838,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>请恢复故障节点。如需列出这些节点，请运行此命令</translation>
     </message>
     <message>
-        <source>retrying only adds load. Use an existing connection to disconnect unused clients or raise the client limit</source>
-        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
-    </message>
-    <message>
-        <source>the server rejected the password that the password command returned</source>
-        <translation>服务器拒绝了密码命令返回的密码</translation>
-    </message>
-    <message>
         <source>locks cannot be listed without this command. Bypass the proxy and connect to the server directly</source>
         <translation>没有此命令就无法列出锁。请绕过代理，直接连接服务器</translation>
     </message>
     <message>
-        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
-        <translation>为锁续期以及释放大多数类型的锁都需要脚本。请绕过代理，直接连接服务器</translation>
-    </message>
-    <message>
         <source>the command has been renamed or is blocked by a proxy. Allow the command, or connect to the server directly</source>
         <translation>该命令已被重命名或被代理拦截。请放行该命令，或直接连接服务器</translation>
-    </message>
-    <message>
-        <source>whose address is shown by INFO replication</source>
-        <translation>其地址可通过 INFO replication 查看</translation>
-    </message>
-    <message>
-        <source>this replica is disconnected from its master, so it shows stale locks and does not show new ones</source>
-        <translation>此副本已与主节点断开，因此显示的是过时的锁，且不显示新的锁</translation>
     </message>
     <message>
         <source>the server restarted and lost its locks. Other clients can now acquire them, even though the original holders may still be running</source>
@@ -8906,20 +8858,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>仍可读取该文件</translation>
     </message>
     <message>
-        <source>to write to it, stop the other program first</source>
-        <translation>如需写入，请先停止另一个程序</translation>
-    </message>
-    <message>
-        <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which reach every node</source>
-        <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST，它们可以访问每个节点</translation>
-    </message>
-    <message>
         <source>the address was announced by %2. Connect through Kubernetes (--kube) or SSH (ssh=HOST in the URI), or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
         <translation>该地址由 %2 通告。请通过 Kubernetes（--kube）或 SSH（在 URI 中使用 ssh=HOST）连接，或将服务器配置为通告可访问的地址（cluster-announce-ip、replica-announce-ip）</translation>
-    </message>
-    <message>
-        <source>if this is a forwarded port, use --kube or ssh=HOST, which reach every node. Otherwise, connect to the whole cluster: %2</source>
-        <translation>如果这是转发的端口，请使用 --kube 或 ssh=HOST，它们可以访问每个节点。否则，请连接整个集群：%2</translation>
     </message>
     <message>
         <source>wait for the pause to end, or cancel the pause</source>
@@ -8928,6 +8868,66 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 is not available: the connection closes when this command is sent</source>
         <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
+    </message>
+    <message>
+        <source>if this is a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole cluster: %2</source>
+        <translation>如果这是转发的端口，请使用 --kube 或 ssh=HOST 以访问所有节点。否则，请连接到整个集群：%2</translation>
+    </message>
+    <message>
+        <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead to reach every node</source>
+        <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST 以访问所有节点</translation>
+    </message>
+    <message>
+        <source>this replica has not synchronized yet, so some locks may be missing from it</source>
+        <translation>此副本尚未完成同步，其中可能缺少部分锁</translation>
+    </message>
+    <message>
+        <source>this replica is disconnected from its master, so it shows stale locks and is missing new ones</source>
+        <translation>此副本已与主节点断开，因此显示的锁已过时，也看不到新获取的锁</translation>
+    </message>
+    <message>
+        <source>check that the master (%2) is running, and connect to it</source>
+        <translation>请确认主节点（%2）正在运行，并连接到该主节点</translation>
+    </message>
+    <message>
+        <source>this address routes connections to different servers, each with its own locks</source>
+        <translation>此地址会将连接转发到不同的服务器，每台服务器都有各自的锁</translation>
+    </message>
+    <message>
+        <source>check whether the original holders are still running, because work may be duplicated. Run the doctor command to check the server&apos;s persistence settings</source>
+        <translation>请检查原持有者是否仍在运行，因为任务可能被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
+    </message>
+    <message>
+        <source>no node in the cluster serves this key&apos;s slot</source>
+        <translation>集群中没有节点负责此键的槽位</translation>
+    </message>
+    <message>
+        <source>retrying only adds load. From a connection that is already open, disconnect idle clients or raise the client limit</source>
+        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
+    </message>
+    <message>
+        <source>the connection was closed before the first reply was received</source>
+        <translation>尚未收到任何响应，连接就已关闭</translation>
+    </message>
+    <message>
+        <source>the port may require TLS (try rediss://), or it may belong to a load balancer with no backends</source>
+        <translation>该端口可能要求 TLS（请尝试 rediss://），也可能属于没有后端服务器的负载均衡器</translation>
+    </message>
+    <message>
+        <source>the server rejected the password returned by the password command</source>
+        <translation>服务器拒绝了密码命令返回的密码</translation>
+    </message>
+    <message>
+        <source>to write to the file, first stop the program that is using it</source>
+        <translation>如需写入，请先停止正在使用该文件的程序</translation>
+    </message>
+    <message>
+        <source>renewing locks requires scripts, as does releasing most types of lock. Bypass the proxy and connect to the server directly</source>
+        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
+    </message>
+    <message>
+        <source>see INFO replication for its address</source>
+        <translation>地址见 INFO replication 的输出</translation>
     </message>
 </context>
 <context>
@@ -9047,20 +9047,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>未达到法定多数</translation>
     </message>
     <message>
-        <source>The quorum has an even number of masters</source>
-        <translation>法定多数组的主节点数为偶数</translation>
-    </message>
-    <message>
         <source>Use an odd number of masters: three or five.</source>
         <translation>请使用奇数个主节点（3 个或 5 个）。</translation>
     </message>
     <message>
         <source>The masters form a quorum</source>
         <translation>主节点构成法定多数</translation>
-    </message>
-    <message>
-        <source>%1 of %2 at %3</source>
-        <translation>%2 个中有 %1 个在 %3</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9089,12 +9081,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>connected_slaves 0</source>
         <translation>connected_slaves 0</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 replicas, replication is asynchronous</source>
-        <translation>
-            <numerusform>%1 个副本，复制是异步的</numerusform>
-        </translation>
     </message>
     <message>
         <source>An isolated master stops granting locks</source>
@@ -9143,16 +9129,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器不支持此设置</translation>
     </message>
     <message>
-        <source>if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks</source>
-        <translation>如果 CLIENT TRACKING 也被拒绝，Lockscope 将使用轮询，可能错过短时锁</translation>
-    </message>
-    <message>
         <source>Lockscope cannot enable notifications</source>
         <translation>Lockscope 无法启用通知</translation>
-    </message>
-    <message>
-        <source>without notifications, Lockscope polls and may miss short-lived locks</source>
-        <translation>没有通知时，Lockscope 将使用轮询，可能错过短时锁</translation>
     </message>
     <message>
         <source>version, role, memory and replicas are unknown</source>
@@ -9163,16 +9141,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法列出锁，只能查看单个键</translation>
     </message>
     <message>
-        <source>the server&apos;s clock is assumed to match this machine&apos;s, so absolute deadlines may be wrong</source>
-        <translation>假定服务器时钟与本机一致，因此绝对过期时间可能有误</translation>
-    </message>
-    <message>
         <source>Lockscope cannot check whether a holder is still connected</source>
         <translation>Lockscope 无法检查持有者是否仍保持连接</translation>
-    </message>
-    <message>
-        <source>lock libraries are recognized by their keys only</source>
-        <translation>只能根据键识别锁库</translation>
     </message>
     <message>
         <source>slow scripts cannot be detected</source>
@@ -9185,10 +9155,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>locks cannot be acquired</source>
         <translation>无法获取锁</translation>
-    </message>
-    <message>
-        <source>the audit log cannot save the deleted value, so a force-release cannot be undone</source>
-        <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
     </message>
     <message>
         <source>force-released locks cannot be restored</source>
@@ -9303,10 +9269,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁的淘汰</translation>
     </message>
     <message>
-        <source>When memory is full, this policy evicts keys that have a TTL, which includes locks. The holder is not notified, and another client can acquire the lock.</source>
-        <translation>内存已满时，此策略会淘汰带有 TTL 的键，其中包括锁。持有者不会收到通知，其他客户端可以获取该锁。</translation>
-    </message>
-    <message>
         <source>When memory is full, this policy can evict any key, including locks. The holder is not notified, and another client can acquire the lock.</source>
         <translation>内存已满时，此策略可能淘汰任何键，包括锁。持有者不会收到通知，其他客户端可以获取该锁。</translation>
     </message>
@@ -9323,16 +9285,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>默认用户必须使用密码才能连接</translation>
     </message>
     <message>
-        <source>this connection required no password</source>
-        <translation>此连接不需要密码</translation>
-    </message>
-    <message>
         <source>This connection does not verify the server&apos;s certificate</source>
         <translation>此连接不验证服务器证书</translation>
-    </message>
-    <message>
-        <source>An attacker on the network can read the password and all tokens, and impersonate the server.</source>
-        <translation>网络上的攻击者可以读取密码和所有令牌，并冒充服务器。</translation>
     </message>
     <message>
         <source>Specify the CA certificate (cacert=FILE) instead of insecure=true.</source>
@@ -9419,14 +9373,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>续期时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
-        <source>uses its local clock to decide whether it still holds the lock, then deletes the key without checking the token</source>
-        <translation>根据本地时钟判断是否仍持有锁，然后不检查令牌就删除键</translation>
-    </message>
-    <message>
-        <source>recreates a missing lock when the holder acquires it again, so a force-released lock can reappear</source>
-        <translation>持有者再次获取时会重新创建缺失的锁，因此被强制释放的锁可能重新出现</translation>
-    </message>
-    <message>
         <source>Lock libraries identified by their scripts</source>
         <translation>通过脚本识别的锁库</translation>
     </message>
@@ -9467,10 +9413,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>appendonly no，save %1：只能恢复最近一次快照</translation>
     </message>
     <message>
-        <source>appendonly no, no snapshots: the server restarts empty</source>
-        <translation>appendonly no，无快照：服务器重启后数据为空</translation>
-    </message>
-    <message>
         <source>appendonly no, snapshot setting not reported</source>
         <translation>appendonly no，未报告快照设置</translation>
     </message>
@@ -9479,24 +9421,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 个主节点中有 %1 个可以访问；法定多数为 %3</translation>
     </message>
     <message>
-        <source>No lock can be acquired, and existing locks cannot be confirmed.</source>
-        <translation>无法获取任何锁，也无法确认现有的锁。</translation>
-    </message>
-    <message>
-        <source>same run_id at %1</source>
-        <translation>%1 的 run_id 相同</translation>
-    </message>
-    <message>
         <source>One server is counted twice, so a lock can be acquired without a true majority.</source>
         <translation>同一台服务器被重复计数，因此即使未真正过半，也可能获取到锁。</translation>
-    </message>
-    <message>
-        <source>Specify each independent server once.</source>
-        <translation>每台独立的服务器只能指定一次。</translation>
-    </message>
-    <message>
-        <source>Run the masters on machines that fail independently.</source>
-        <translation>请在故障互不影响的机器上运行各主节点。</translation>
     </message>
     <message>
         <source>The server does not report its status</source>
@@ -9507,20 +9433,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>有服务器无法连接</translation>
     </message>
     <message>
-        <source>The quorum requires a majority of the masters. Each unreachable master increases the risk that no lock can be acquired.</source>
-        <translation>法定多数要求过半数的主节点可用。无法访问的主节点越多，无法获取任何锁的风险就越高。</translation>
-    </message>
-    <message>
         <source>Locks on this server cannot be acquired or released.</source>
         <translation>此服务器上的锁既不能获取也不能释放。</translation>
     </message>
     <message>
         <source>Wait until loading finishes, then run the checks again.</source>
         <translation>请等待加载完成，然后重新运行检查。</translation>
-    </message>
-    <message>
-        <source>A Sentinel stores no keys, so no locks are found here.</source>
-        <translation>Sentinel 不存储键，因此在这里找不到锁。</translation>
     </message>
     <message>
         <source>All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover).</source>
@@ -9559,16 +9477,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法获取或释放锁（NOREPLICAS），锁只能等待过期。</translation>
     </message>
     <message>
-        <source>Writes on an isolated master</source>
-        <translation>被隔离主节点上的写入</translation>
-    </message>
-    <message>
         <source>An isolated master keeps granting locks</source>
         <translation>被隔离的主节点会继续授予锁</translation>
-    </message>
-    <message>
-        <source>An isolated master and its replacement can both grant the same lock until the old master learns that it was replaced.</source>
-        <translation>在旧主节点得知自己已被取代之前，被隔离的旧主节点和新主节点可能同时授予同一个锁。</translation>
     </message>
     <message>
         <source>Replicas are lagging</source>
@@ -9631,10 +9541,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>用户 %1 可以运行 FLUSHALL</translation>
     </message>
     <message>
-        <source>A mistake or a stolen password can delete every lock.</source>
-        <translation>一次误操作或密码泄露就可能删除所有锁。</translation>
-    </message>
-    <message>
         <source>Use a dedicated user with observer or operator permissions. See docs/access-rights.md.</source>
         <translation>请使用具有观察者或操作员权限的专用用户。参见 docs/access-rights.md。</translation>
     </message>
@@ -9651,16 +9557,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法终止卡死的脚本</translation>
     </message>
     <message>
-        <source>A script can hang for a long time before it can be killed</source>
-        <translation>脚本可能挂起很久才能终止</translation>
-    </message>
-    <message>
         <source>Sentinel quorum</source>
         <translation>Sentinel 法定多数</translation>
-    </message>
-    <message>
-        <source>If the master fails now, no replica is promoted. No lock can be acquired or released until an operator intervenes.</source>
-        <translation>如果主节点现在发生故障，不会有副本被提升。在操作员介入之前，无法获取或释放任何锁。</translation>
     </message>
     <message>
         <source>A Sentinel is in TILT mode</source>
@@ -9713,14 +9611,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1。锁库通过脚本释放锁，因此无法通过禁用 EVAL 来规避。</translation>
     </message>
     <message>
-        <source>Upgrade to %1 or a later release of this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>请升级到 %1 或此分支的更高版本。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
-    </message>
-    <message>
-        <source>a reply larger than %1 kB</source>
-        <translation>大于 %1 kB 的响应</translation>
-    </message>
-    <message>
         <source>a Lua script could execute arbitrary code on the server</source>
         <translation>Lua 脚本可能在服务器上执行任意代码</translation>
     </message>
@@ -9765,32 +9655,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器停顿期间 TTL 仍在倒计时。续期请求会被延迟，导致锁在使用过程中过期。</translation>
     </message>
     <message>
-        <source>has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
-        <translation>在此服务器上有锁，但其 safeUpdate 脚本均未被缓存。该锁库很可能直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
-        <translation>写入磁盘的时机由操作系统决定，通常在 30 秒内。如果锁丢失，其他客户端可能在原持有者仍在运行时获取该锁。</translation>
-    </message>
-    <message>
-        <source>After a server crash, the lock becomes available immediately while its holder is still running, so two clients can hold it at once.</source>
-        <translation>服务器崩溃后，锁会立即变为可用，而其持有者仍在运行，因此两个客户端可能同时持有该锁。</translation>
-    </message>
-    <message>
-        <source>%1: %2, behind by %3 s and %4</source>
-        <translation>%1：%2，落后 %3 秒、%4</translation>
-    </message>
-    <message>
         <source>This user lacks the permissions needed to watch locks</source>
         <translation>此用户缺少监视锁所需的权限</translation>
     </message>
     <message>
         <source>This user has more permissions than lock operations require</source>
         <translation>此用户的权限超出了锁操作所需</translation>
-    </message>
-    <message>
-        <source>Set the limit to five seconds (the default) or less.</source>
-        <translation>请将限制设为五秒（默认值）或更短。</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %2 locks (%3), found in %4</source>
@@ -9801,10 +9671,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>changes are detected with CLIENT TRACKING, so releases and expirations are inferred</source>
         <translation>通过 CLIENT TRACKING 检测变更，因此锁是被释放还是过期只能靠推断</translation>
-    </message>
-    <message>
-        <source>Lockscope cannot tell whether notifications are enabled until an event arrives, and doctor runs fewer checks; %1</source>
-        <translation>收到事件之前，Lockscope 无法确定通知是否已启用，doctor 的检查项也会减少；%1</translation>
     </message>
     <message>
         <source>locks cannot be extended, and only locks stored as strings can be released (using WATCH and MULTI)</source>
@@ -9827,20 +9693,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>请调高上限，使缓冲区足以容纳突发消息。</translation>
     </message>
     <message>
-        <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock differences also affect libraries that store timestamps in their locks.</source>
-        <translation>TTL 取决于服务器时钟，调整该时钟会使锁提前或推迟过期。时钟偏差还会影响在锁中保存时间戳的锁库。</translation>
-    </message>
-    <message>
         <source>Synchronize both clocks with NTP, and configure NTP to adjust them gradually (slew) rather than in steps.</source>
         <translation>请用 NTP 同步两台机器的时钟，并配置为平滑调整（slew）而非跳变。</translation>
     </message>
     <message>
         <source>%1 is ahead of %4 by %2 ms ± %3 ms</source>
         <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
-    </message>
-    <message>
-        <source>Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry times, and clock differences affect libraries that store timestamps in their locks.</source>
-        <translation>Redlock 不要求时钟同步。但调整时钟会改变过期时间，时钟偏差也会影响在锁中保存时间戳的锁库。</translation>
     </message>
     <message>
         <source>Synchronize all servers with NTP, and configure NTP to adjust the clocks gradually (slew) rather than in steps.</source>
@@ -9855,24 +9713,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>设置内存上限后，锁可能被淘汰</translation>
     </message>
     <message>
-        <source>Keep locks on a separate server from caches, and configure that server to reject writes when its memory is full.</source>
-        <translation>请将锁与缓存放在不同的服务器上，并将存放锁的服务器配置为内存已满时拒绝写入。</translation>
-    </message>
-    <message>
         <source>Free up memory, or raise the limit if the machine has memory to spare.</source>
         <translation>请释放内存；如果机器还有空闲内存，也可提高上限。</translation>
     </message>
     <message>
         <source>Set a password for the default user, or disable that user. Give each application its own user.</source>
         <translation>请为默认用户设置密码，或禁用该用户。为每个应用程序分配独立的用户。</translation>
-    </message>
-    <message>
-        <source>High latency reduces the usable time of each lock. A lock with a short TTL can expire before the client learns that it was acquired.</source>
-        <translation>高延迟会缩短锁的可用时间。TTL 较短的锁可能在客户端得知获取成功之前就已过期。</translation>
-    </message>
-    <message>
-        <source>Investigate the cause of the stalls, and keep TTLs longer than the longest stall.</source>
-        <translation>请排查停顿的原因，并让 TTL 大于最长的停顿时间。</translation>
     </message>
     <message>
         <source>releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
@@ -9891,28 +9737,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>将过期时间保存在另一个键中而不设置 TTL，因此持有者崩溃后，相关的键会一直残留，直到下一个客户端获取该锁</translation>
     </message>
     <message>
-        <source>checks the token and deletes the key in separate commands, so it can delete a lock that another client acquired in between</source>
-        <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
-    </message>
-    <message>
-        <source>recreates a Redlock on masters that have lost it, so a force-released lock can reappear if it still exists on a majority of the masters</source>
-        <translation>会在丢失了 Redlock 的主节点上重建该锁，因此只要过半数主节点上仍有该锁，强制释放的锁就可能重新出现</translation>
-    </message>
-    <message>
         <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token atomically in a script.</source>
         <translation>请确保任务耗时远小于 TTL，并改用能通过脚本原子地校验令牌的锁库或模式。</translation>
     </message>
     <message>
         <source>Without notifications, Lockscope uses client tracking or polling and must infer whether a lock expired or was released.</source>
         <translation>没有通知时，Lockscope 使用客户端跟踪或轮询，只能推断锁是过期还是被释放。</translation>
-    </message>
-    <message>
-        <source>Your locks work without notifications, but Lockscope must infer whether a lock expired or was released, and polling can miss short-lived locks.</source>
-        <translation>没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短时锁。</translation>
-    </message>
-    <message>
-        <source>If a master loses a lock when it restarts, a second client can reach a quorum while the first client still holds the lock.</source>
-        <translation>如果主节点在重启时丢失了锁，第二个客户端可能在第一个客户端仍持有锁时达到法定多数。</translation>
     </message>
     <message>
         <source>Locks are lost on restart</source>
@@ -9931,10 +9761,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>两个主节点地址指向同一台服务器</translation>
     </message>
     <message>
-        <source>These masters share a single point of failure. If that machine restarts, a majority of the masters lose their locks at once.</source>
-        <translation>这些主节点存在单点故障。该机器重启时，过半数主节点会同时丢失锁。</translation>
-    </message>
-    <message>
         <source>Bring the server back online, or remove it from the deployment.</source>
         <translation>请恢复该服务器，或将其从部署中移除。</translation>
     </message>
@@ -9951,10 +9777,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果锁尚未复制到副本，副本就被提升为主节点，其他客户端便能在该节点上获取同一个锁。Redlock 假定各主节点的故障相互独立。</translation>
     </message>
     <message>
-        <source>The master grants a lock before replicating it. If the master fails in between, the promoted replica can grant the same lock to a second client.</source>
-        <translation>主节点先授予锁，再进行复制。如果主节点在此期间故障，被提升的副本可能将同一个锁授予第二个客户端。</translation>
-    </message>
-    <message>
         <source>Disable automatic failover for Redlock masters.</source>
         <translation>请禁用 Redlock 主节点的自动故障转移。</translation>
     </message>
@@ -9963,16 +9785,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌（fencing token），或改用多个独立主节点，过半数成功才算获取到锁。</translation>
     </message>
     <message>
-        <source>If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.</source>
-        <translation>如果提升了滞后的副本，它尚未收到的获取和释放操作都会丢失。</translation>
-    </message>
-    <message>
         <source>These permissions are not needed to watch locks, but without them you cannot release a stuck lock during an incident.</source>
         <translation>监视锁不需要这些权限，但缺少它们就无法在故障期间释放卡住的锁。</translation>
-    </message>
-    <message>
-        <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset the remaining ones one at a time.</source>
-        <translation>请恢复缺失的 Sentinel。可访问的 Sentinel 必须超过所有已知 Sentinel 的半数，并达到配置的法定多数。要移除已下线的 Sentinel，请逐个重置其余的 Sentinel。</translation>
     </message>
     <message>
         <source>In TILT mode, a Sentinel does not start failovers or confirm that the master is down. If the master fails now, the failover may be delayed by 30 seconds, and no lock can be acquired during that time.</source>
@@ -9981,10 +9795,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The Sentinel&apos;s clock jumped, or its process stalled for two seconds. The Sentinel leaves TILT mode automatically after 30 seconds. Investigate if this happens again.</source>
         <translation>Sentinel 的时钟发生了跳变，或其进程停顿了两秒。30 秒后它会自动退出 TILT 模式。如果再次发生，请排查原因。</translation>
-    </message>
-    <message>
-        <source>it is not known whether this release branch includes fixes for %1</source>
-        <translation>不确定此版本分支是否已修复 %1</translation>
     </message>
     <message>
         <source>Search for these IDs in the release notes for this branch, or in your package&apos;s changelog.</source>
@@ -10009,10 +9819,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
         <translation>如果启用了 TLS，任何能访问服务器的客户端都可能在服务器上执行任意代码</translation>
-    </message>
-    <message>
-        <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the master&apos;s, locks expire early or late by that amount.</source>
-        <translation>副本以绝对时间戳保存过期时间。如果被提升的副本与主节点时钟不一致，锁会按时钟差提前或推迟过期。</translation>
     </message>
     <message>
         <source>Authentication for the default user</source>
@@ -10049,14 +9855,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>最近获取的锁可能在断电时丢失</translation>
     </message>
     <message>
-        <source>Sync every lock to disk before granting it, or wait longer than the longest TTL before restarting a crashed master.</source>
-        <translation>请在授予每个锁之前将其同步到磁盘，或在主节点崩溃后，等待时间超过最长 TTL 再重启。</translation>
-    </message>
-    <message>
-        <source>Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.</source>
-        <translation>请启用 AOF 持久化，或在服务器崩溃后，等待时间超过最长 TTL 再重启。</translation>
-    </message>
-    <message>
         <source>No action is needed if you can tolerate locks being unavailable while the server is down.</source>
         <translation>如果可以接受服务器宕机期间锁不可用，则无需处理。</translation>
     </message>
@@ -10065,24 +9863,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>最近获取的锁可能在故障转移时丢失</translation>
     </message>
     <message>
-        <source>Configure the master to refuse writes when no replica is connected. Locks then cannot be acquired or released until a replica connects.</source>
-        <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，在有副本连接之前无法获取或释放锁。</translation>
-    </message>
-    <message>
-        <source>Until the time limit is reached, the server does not respond to any command, not even SCRIPT KILL. Locks can expire in the meantime.</source>
-        <translation>达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
-    </message>
-    <message>
         <source>Bring the Sentinel back online, or correct the address.</source>
         <translation>请恢复该 Sentinel，或更正地址。</translation>
     </message>
     <message>
         <source>All detected locks have a TTL</source>
         <translation>检测到的所有锁都有 TTL</translation>
-    </message>
-    <message>
-        <source>If its holder crashes, a lock without a TTL is never released and blocks all waiters.</source>
-        <translation>如果持有者崩溃，没有 TTL 的锁将永远不会释放，并阻塞所有等待者。</translation>
     </message>
     <message>
         <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
@@ -10103,10 +9889,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>要读取所有键，请运行 lockscope-cli doctor --deep。</translation>
     </message>
     <message>
-        <source>waiters cannot be notified, so locks from libraries that use Pub/Sub cannot be force-released</source>
-        <translation>无法通知等待者，因此对于使用 Pub/Sub 的锁库，无法强制释放其锁</translation>
-    </message>
-    <message>
         <source>Subscriber buffer limits are too low</source>
         <translation>订阅者缓冲区上限过低</translation>
     </message>
@@ -10115,40 +9897,258 @@ are recorded here before anything is sent to a server.</source>
         <translation>在服务器的脚本缓存中发现了该锁库的脚本</translation>
     </message>
     <message>
-        <source>The masters of a cluster do not form a Redlock</source>
-        <translation>集群的主节点不构成 Redlock</translation>
-    </message>
-    <message>
-        <source>A cluster stores each lock on one master, so no lock can reach a quorum.</source>
-        <translation>集群只在一个主节点上存储每个锁，因此任何锁都无法达到法定多数。</translation>
-    </message>
-    <message>
-        <source>Connect with one redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.</source>
-        <translation>请使用一个 redis-cluster:// URI 连接。如果这些是转发的端口，请使用 --kube 或 ssh=HOST。</translation>
-    </message>
-    <message>
-        <source>%1 masters provide no more fault tolerance than %2, and an even number allows tied votes.</source>
-        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
-    </message>
-    <message>
         <source>A majority of the masters run on one machine</source>
         <translation>过半数的主节点运行在同一台机器上</translation>
-    </message>
-    <message>
-        <source>Without these permissions, Lockscope may miss locks, holders or releases.</source>
-        <translation>缺少这些权限时，Lockscope 可能遗漏锁、持有者或释放事件。</translation>
     </message>
     <message>
         <source>Clients configured with the same addresses must rely on the other Sentinels, and this Sentinel cannot vote on a failover.</source>
         <translation>配置了相同地址的客户端只能依赖其他 Sentinel，且此 Sentinel 无法参与故障转移投票。</translation>
     </message>
     <message>
-        <source>Some keys were not checked for a missing TTL</source>
-        <translation>部分键未检查是否缺少 TTL</translation>
+        <source>if CLIENT TRACKING is also denied, Lockscope falls back to polling and may miss short-lived locks</source>
+        <translation>如果 CLIENT TRACKING 也被拒绝，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
     </message>
     <message>
-        <source>No locks without a TTL were found in the keys that were read, but the remaining keys may include some.</source>
-        <translation>已读取的键中未发现没有 TTL 的锁，但其余键中可能有。</translation>
+        <source>Lockscope cannot tell whether notifications are enabled until an event arrives. In addition, the doctor command runs fewer checks; %1</source>
+        <translation>收到事件之前，Lockscope 无法确定通知是否已启用。此外，doctor 命令的检查项也会减少；%1</translation>
+    </message>
+    <message>
+        <source>without notifications, Lockscope falls back to polling and may miss short-lived locks</source>
+        <translation>没有通知时，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
+    </message>
+    <message>
+        <source>the server&apos;s clock is assumed to match the local clock, so absolute expiry times may be wrong</source>
+        <translation>假定服务器时钟与本机一致，因此绝对过期时间可能有误</translation>
+    </message>
+    <message>
+        <source>lock libraries can be identified only by their keys</source>
+        <translation>只能根据键识别锁库</translation>
+    </message>
+    <message>
+        <source>waiters cannot be notified, so you cannot force-release locks created by libraries that use Pub/Sub</source>
+        <translation>无法通知等待者，因此如果锁库使用 Pub/Sub，则无法强制释放其锁</translation>
+    </message>
+    <message>
+        <source>the deleted value cannot be saved in the audit log, so a force-release cannot be undone</source>
+        <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
+    </message>
+    <message>
+        <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock skew also affects libraries that store timestamps in their locks.</source>
+        <translation>TTL 取决于服务器时钟，调整该时钟会使锁提前或推迟过期。时钟偏差还会影响在锁中保存时间戳的锁库。</translation>
+    </message>
+    <message>
+        <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the old master&apos;s, locks expire early or late by the difference.</source>
+        <translation>副本以绝对时间戳保存过期时间。如果被提升的副本与原主节点的时钟不一致，锁会提前或推迟过期，偏差等于两者的时钟差。</translation>
+    </message>
+    <message>
+        <source>Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry times, and clock skew affects libraries that store timestamps in their locks.</source>
+        <translation>Redlock 不要求时钟同步。但调整时钟会改变过期时间，时钟偏差也会影响在锁中保存时间戳的锁库。</translation>
+    </message>
+    <message>
+        <source>When memory is full, this policy evicts keys that have a TTL, including locks. The holder is not notified, and another client can acquire the lock.</source>
+        <translation>内存已满时，此策略会淘汰带有 TTL 的键，其中包括锁。持有者不会收到通知，其他客户端可以获取该锁。</translation>
+    </message>
+    <message>
+        <source>Keep locks and caches on separate servers, and configure the lock server to reject writes when its memory is full.</source>
+        <translation>请将锁与缓存放在不同的服务器上，并将存放锁的服务器配置为内存已满时拒绝写入。</translation>
+    </message>
+    <message>
+        <source>no password was required for this connection</source>
+        <translation>此连接无需密码</translation>
+    </message>
+    <message>
+        <source>An attacker on the network could read the password and all tokens, and impersonate the server.</source>
+        <translation>网络上的攻击者可以读取密码和所有令牌，并冒充服务器。</translation>
+    </message>
+    <message>
+        <source>High latency reduces the time for which each lock is usable. A lock with a short TTL may expire before the client receives the reply that grants it.</source>
+        <translation>高延迟会缩短锁的可用时间。TTL 较短的锁可能在客户端得知获取成功之前就已过期。</translation>
+    </message>
+    <message>
+        <source>Investigate the cause of the stalls, and use TTLs that exceed the longest stall.</source>
+        <translation>请排查停顿的原因，并确保 TTL 大于最长的停顿时间。</translation>
+    </message>
+    <message>
+        <source>relies on its local clock to decide whether it still holds the lock, and then deletes the key without checking the token</source>
+        <translation>根据本地时钟判断是否仍持有锁，然后不检查令牌就删除键</translation>
+    </message>
+    <message>
+        <source>checks the token and deletes the key in separate commands, so it may delete a lock that another client acquired between the two commands</source>
+        <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
+    </message>
+    <message>
+        <source>recreates a missing lock when the holder reacquires it, so a force-released lock can reappear</source>
+        <translation>持有者再次获取锁时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
+    </message>
+    <message>
+        <source>recreates a Redlock lock on any master that has lost it. A force-released lock can therefore reappear if it still exists on a majority of the masters</source>
+        <translation>会在丢失锁的主节点上重建 Redlock 锁。因此，只要过半数主节点上仍有该锁，被强制释放的锁就可能重新出现</translation>
+    </message>
+    <message>
+        <source>has locks on this server, but none of its safeUpdate scripts are in the script cache. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
+        <translation>在此服务器上有锁，但其 safeUpdate 脚本均未被缓存。该锁库很可能直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>Your locks work without notifications, but Lockscope must infer whether a lock expired or was released, and polling may miss short-lived locks.</source>
+        <translation>即使没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短暂持有的锁。</translation>
+    </message>
+    <message>
+        <source>The operating system decides when to flush data to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
+        <translation>写入磁盘的时机由操作系统决定，通常在 30 秒内。如果锁丢失，其他客户端可能在原持有者仍在运行时获取该锁。</translation>
+    </message>
+    <message>
+        <source>If a master loses a lock on restart, a second client can acquire that lock on a majority of the masters while the first client still holds it.</source>
+        <translation>如果主节点在重启时丢失了锁，即使第一个客户端仍持有该锁，第二个客户端也可能在过半数主节点上获取成功。</translation>
+    </message>
+    <message>
+        <source>Sync every lock to disk before granting it, or delay the restart of a crashed master until the longest TTL has elapsed.</source>
+        <translation>请在授予每个锁之前先将其刷盘，或在主节点崩溃后，等最长的 TTL 过后再重启。</translation>
+    </message>
+    <message>
+        <source>appendonly no, no snapshots: all data is lost on restart</source>
+        <translation>appendonly no，无快照：重启后所有数据都会丢失</translation>
+    </message>
+    <message>
+        <source>After a server crash, a lock becomes available immediately even though its holder is still running, so two clients can hold it at once.</source>
+        <translation>服务器崩溃后，锁会立即变为可用，而其持有者仍在运行，因此两个客户端可能同时持有该锁。</translation>
+    </message>
+    <message>
+        <source>Enable the append-only file, or delay the restart of a crashed server until the longest TTL has elapsed.</source>
+        <translation>请启用 AOF 持久化，或在服务器崩溃后，等最长的 TTL 过后再重启。</translation>
+    </message>
+    <message>
+        <source>Cluster masters do not form a Redlock deployment</source>
+        <translation>集群的主节点不能构成 Redlock 部署</translation>
+    </message>
+    <message>
+        <source>A cluster stores each lock on only one master, so no lock can be acquired on a majority of the masters.</source>
+        <translation>集群中的每个锁只存储在一个主节点上，因此无法在过半数主节点上获取锁。</translation>
+    </message>
+    <message>
+        <source>Connect with a single redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.</source>
+        <translation>请使用单个 redis-cluster:// URI 连接。如果这些是转发的端口，请使用 --kube 或 ssh=HOST。</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired, and existing locks cannot be verified.</source>
+        <translation>无法获取任何锁，也无法验证现有的锁。</translation>
+    </message>
+    <message>
+        <source>The Redlock deployment has an even number of masters</source>
+        <translation>Redlock 部署的主节点数为偶数</translation>
+    </message>
+    <message>
+        <source>%1 masters provide no more fault tolerance than %2, and an even number can result in a tie.</source>
+        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
+    </message>
+    <message>
+        <source>same run_id on %1</source>
+        <translation>%1 的 run_id 相同</translation>
+    </message>
+    <message>
+        <source>List each independent server only once.</source>
+        <translation>每台独立的服务器只能指定一次。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 on %3</source>
+        <translation>%2 个主节点中有 %1 个位于 %3</translation>
+    </message>
+    <message>
+        <source>These masters run on one machine, which is a single point of failure. If it restarts, a majority of the masters lose their locks at once.</source>
+        <translation>这些主节点运行在同一台机器上，存在单点故障风险。该机器重启时，过半数主节点会同时丢失锁。</translation>
+    </message>
+    <message>
+        <source>Run the masters on machines in separate failure domains.</source>
+        <translation>请将各主节点部署在不同故障域的机器上。</translation>
+    </message>
+    <message>
+        <source>A quorum requires a majority of the masters. Each unreachable master increases the risk that no lock can be acquired.</source>
+        <translation>达到法定多数需要过半数的主节点可用。无法访问的主节点越多，无法获取锁的风险就越高。</translation>
+    </message>
+    <message>
+        <source>A Sentinel stores no keys, so it has no locks to show.</source>
+        <translation>Sentinel 不存储键，因此没有可显示的锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replicas, asynchronous replication</source>
+        <translation>
+            <numerusform>%1 个副本，异步复制</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The master grants a lock before replicating it. If the master fails before the lock is replicated, the promoted replica can grant the same lock to a second client.</source>
+        <translation>主节点先授予锁，再进行复制。如果主节点在复制完成前发生故障，被提升的副本可能将同一个锁授予另一个客户端。</translation>
+    </message>
+    <message>
+        <source>Write behavior of an isolated master</source>
+        <translation>主节点被隔离时的写入行为</translation>
+    </message>
+    <message>
+        <source>Until an isolated master learns that it has been replaced, both it and the new master can grant the same lock.</source>
+        <translation>被隔离的主节点在得知自己已被取代之前，可能与新主节点同时授予同一个锁。</translation>
+    </message>
+    <message>
+        <source>Configure the master to refuse writes when no replica is connected. With this setting, locks can be acquired or released only while a replica is connected.</source>
+        <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，只有在有副本连接时才能获取或释放锁。</translation>
+    </message>
+    <message>
+        <source>%1: %2, lagging by %3 s and %4</source>
+        <translation>%1：%2，延迟 %3 秒，数据落后 %4</translation>
+    </message>
+    <message>
+        <source>If a lagging replica is promoted, any lock acquisitions and releases that have not yet been replicated are lost.</source>
+        <translation>如果滞后的副本被提升为主节点，尚未复制的锁获取和释放操作都会丢失。</translation>
+    </message>
+    <message>
+        <source>Without these permissions, Lockscope may miss locks, holders or release events.</source>
+        <translation>缺少这些权限时，Lockscope 可能遗漏锁、持有者或释放事件。</translation>
+    </message>
+    <message>
+        <source>Anyone who makes a mistake or steals the password could delete every lock.</source>
+        <translation>一旦误操作或密码泄露，所有锁都可能被删除。</translation>
+    </message>
+    <message>
+        <source>A hung script cannot be killed until a long timeout elapses</source>
+        <translation>脚本卡死后，要等待很久才能将其终止</translation>
+    </message>
+    <message>
+        <source>The server does not respond to any command, including SCRIPT KILL, until the script reaches the time limit. Locks may expire in the meantime.</source>
+        <translation>在脚本运行达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
+    </message>
+    <message>
+        <source>Set the time limit to five seconds (the default) or less.</source>
+        <translation>请将时限设为 5 秒（默认值）或更短。</translation>
+    </message>
+    <message>
+        <source>If the master fails now, no replica will be promoted. No lock can then be acquired or released until an operator intervenes.</source>
+        <translation>如果主节点此时发生故障，不会有副本被提升为主节点。在人工介入之前，将无法获取或释放任何锁。</translation>
+    </message>
+    <message>
+        <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset each remaining Sentinel in turn.</source>
+        <translation>请恢复失联的 Sentinel。可访问的 Sentinel 数量必须超过已知 Sentinel 总数的一半，并达到配置的 quorum 值。要移除已停用的 Sentinel，请逐个重置其余的 Sentinel。</translation>
+    </message>
+    <message>
+        <source>Some keys were not checked for a TTL</source>
+        <translation>部分键未检查是否设置了 TTL</translation>
+    </message>
+    <message>
+        <source>All locks found so far have a TTL, but the keys that were not read may include locks without one.</source>
+        <translation>已读取的键中未发现没有 TTL 的锁，但未读取的键中可能存在这样的锁。</translation>
+    </message>
+    <message>
+        <source>A lock without a TTL is never released if its holder crashes, and all waiters stay blocked.</source>
+        <translation>如果持有者崩溃，没有 TTL 的锁将永远不会释放，并阻塞所有等待者。</translation>
+    </message>
+    <message>
+        <source>it is unknown whether this release branch includes fixes for %1</source>
+        <translation>不确定此版本分支是否已修复 %1</translation>
+    </message>
+    <message>
+        <source>Upgrade to %1 or a later release in this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
+        <translation>请升级到 %1 或此分支的更高版本。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
+    </message>
+    <message>
+        <source>the reply is larger than %1 kB</source>
+        <translation>响应超过 %1 kB</translation>
     </message>
 </context>
 <context>
@@ -10226,20 +10226,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1。检查时间：%2。</translation>
     </message>
     <message>
-        <source>The server is not responding. The checks will run as soon as it responds.</source>
-        <translation>服务器没有响应。服务器恢复响应后将立即运行检查。</translation>
-    </message>
-    <message>
         <source>Checking the server and its keys…</source>
         <translation>正在检查服务器及其键…</translation>
     </message>
     <message>
-        <source>Outdated: a server was disconnected or replaced after the checks at %1.</source>
-        <translation>结果已过时：在 %1 的检查之后，有服务器断开连接或被替换。</translation>
-    </message>
-    <message>
         <source>Permissions and affected features</source>
         <translation>权限及受影响的功能</translation>
+    </message>
+    <message>
+        <source>The server is not responding. The checks will run as soon as it is available again.</source>
+        <translation>服务器没有响应。服务器恢复响应后将立即运行检查。</translation>
+    </message>
+    <message>
+        <source>Outdated: a server has been disconnected or replaced since the checks ran at %1.</source>
+        <translation>结果已过时：上次检查（%1）之后，有服务器断开连接或被替换。</translation>
     </message>
 </context>
 <context>
@@ -10321,10 +10321,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>正常：%1</translation>
     </message>
     <message>
-        <source>Is it safe for locks? %1</source>
-        <translation>对锁是否安全？%1</translation>
-    </message>
-    <message>
         <source>%1; in %2</source>
         <translation>%1；用时 %2</translation>
     </message>
@@ -10340,13 +10336,13 @@ are recorded here before anything is sent to a server.</source>
         <source>Incomplete: %1</source>
         <translation>不完整：%1</translation>
     </message>
+    <message>
+        <source>Is this deployment safe for locks? %1</source>
+        <translation>此部署能否安全地用于锁？%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Doubts</name>
-    <message>
-        <source>the elements may be locked resources rather than holders</source>
-        <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
-    </message>
     <message>
         <source>the value is data (an object, a list or text) rather than a token</source>
         <translation>值是数据（对象、列表或文本），而不是令牌</translation>
@@ -10362,10 +10358,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the value indicates that the lock is not held</source>
         <translation>值表明锁未被持有</translation>
-    </message>
-    <message>
-        <source>the key name suggests a setting or statistic about locks</source>
-        <translation>键名表明这是与锁有关的设置或统计数据</translation>
     </message>
     <message>
         <source>the key name suggests a session, token, checksum or other data that only resembles a lock</source>
@@ -10400,10 +10392,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该键符合此锁格式，但其他数据也可能有相同格式</translation>
     </message>
     <message>
-        <source>the key name and the TTL suggest a lockout after failed sign-in attempts</source>
-        <translation>键名和 TTL 表明这可能是登录失败后的账号锁定</translation>
-    </message>
-    <message>
         <source>the value may be a status rather than a lock</source>
         <translation>该值可能是状态，而不是锁</translation>
     </message>
@@ -10412,12 +10400,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>该键看起来像锁，但没有 TTL，因此可能只是普通数据</translation>
     </message>
     <message>
-        <source>similar keys live longer than typical locks, so they probably store identifiers</source>
-        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
-    </message>
-    <message>
         <source>the key is renewed regularly, but its name and value are not typical of a lock</source>
         <translation>该键会定期续期，但其名称和值不像典型的锁</translation>
+    </message>
+    <message>
+        <source>the key name suggests a lock-related setting or statistic</source>
+        <translation>键名表明这是与锁有关的设置或统计数据</translation>
+    </message>
+    <message>
+        <source>the key name and the TTL suggest an account lockout after failed sign-in attempts</source>
+        <translation>键名和 TTL 表明这可能是登录失败后的账号锁定</translation>
+    </message>
+    <message>
+        <source>the elements may represent locked resources rather than holders</source>
+        <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
+    </message>
+    <message>
+        <source>similar keys are longer-lived than typical locks, so they probably store identifiers</source>
+        <translation>同类键的存活时间比一般的锁更长，保存的很可能是标识符</translation>
     </message>
 </context>
 <context>
@@ -10470,10 +10470,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未连接</translation>
     </message>
     <message>
-        <source>Choose a server with Connect (Ctrl+O).</source>
-        <translation>请用“连接”（Ctrl+O）选择服务器。</translation>
-    </message>
-    <message>
         <source>No locks at the moment</source>
         <translation>当前没有锁</translation>
     </message>
@@ -10518,20 +10514,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>目前尚未发现锁。</translation>
     </message>
     <message>
-        <source>No locks among the readable keys</source>
-        <translation>可读取的键中没有锁</translation>
-    </message>
-    <message>
         <source>No locks among the keys that were read</source>
         <translation>已读取的键中没有锁</translation>
     </message>
     <message>
         <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
         <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
-    </message>
-    <message>
-        <source>Some keys may be locks. Use the button next to the filter to show them.</source>
-        <translation>部分键可能是锁。使用筛选框旁的按钮可显示这些键。</translation>
     </message>
     <message>
         <source>This database has no locks, but %1.</source>
@@ -10554,10 +10542,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此沙箱仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
     </message>
     <message>
-        <source>Lockscope is polling, so it can miss locks that are held briefly between scans.</source>
-        <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
-    </message>
-    <message>
         <source>No matches yet; %1% of the keys have not been scanned</source>
         <translation>暂无匹配项；还有 %1% 的键未扫描</translation>
     </message>
@@ -10572,6 +10556,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No locks were recorded at that time</source>
         <translation>当时没有锁的记录</translation>
+    </message>
+    <message>
+        <source>Use Connect (Ctrl+O) to choose a server.</source>
+        <translation>请通过“连接”（Ctrl+O）选择服务器。</translation>
+    </message>
+    <message>
+        <source>No locks found in the readable keys</source>
+        <translation>可读取的键中未发现锁</translation>
+    </message>
+    <message>
+        <source>Some keys may be locks. To show them, click the button next to the filter.</source>
+        <translation>部分键可能是锁。点击筛选框旁的按钮可显示这些键。</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling, so it may miss locks that are held briefly between scans.</source>
+        <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
     </message>
 </context>
 <context>
@@ -10728,10 +10728,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未发送任何命令；请先启用写入（Ctrl+Shift+W）</translation>
     </message>
     <message>
-        <source>wait for the lock, or contact the holder</source>
-        <translation>请等待锁释放，或联系持有者</translation>
-    </message>
-    <message>
         <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
         <translation>请确认服务器正在运行、正在监听此地址，且未被防火墙拦截</translation>
     </message>
@@ -10746,10 +10742,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>nothing was changed; try again when the connection is restored</source>
         <translation>未做任何更改；请在连接恢复后重试</translation>
-    </message>
-    <message>
-        <source>check that the host and port belong to a Redis server</source>
-        <translation>请检查主机和端口是否属于 Redis 服务器</translation>
     </message>
     <message>
         <source>check the key and the server&apos;s state</source>
@@ -10820,10 +10812,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请检查证书、cacert 选项和主机名。如果该端口不使用 TLS，请使用 redis:// 代替 rediss://</translation>
     </message>
     <message>
-        <source>check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and known_hosts)</source>
-        <translation>请确认用 ssh 连接该主机时不会出现提示（检查 SSH agent、密钥和 known_hosts）</translation>
-    </message>
-    <message>
         <source>nothing was sent; to allow writes, run the command without --read-only</source>
         <translation>未发送任何命令；如需写入，请去掉 --read-only 后运行</translation>
     </message>
@@ -10834,10 +10822,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a script is blocking the server; if the script has not written any data, you can stop it with SCRIPT KILL</source>
         <translation>有脚本正在阻塞服务器；若其尚未写入数据，可用 SCRIPT KILL 停止</translation>
-    </message>
-    <message>
-        <source>the lock may have expired or been released; also check the key name and the database</source>
-        <translation>锁可能已过期或已被释放；也请检查键名和数据库</translation>
     </message>
     <message>
         <source>bring the failed masters back online; a majority must be reachable</source>
@@ -10856,20 +10840,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>某个函数正在阻塞服务器；如果该函数尚未写入数据，可以使用 FUNCTION KILL 将其停止</translation>
     </message>
     <message>
-        <source>the command was not retried, but it may have run; check the lock before you continue</source>
-        <translation>命令未重试，但可能已经执行；请先检查锁再继续</translation>
-    </message>
-    <message>
         <source>cannot connect through Kubernetes</source>
         <translation>无法通过 Kubernetes 连接</translation>
-    </message>
-    <message>
-        <source>this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master</source>
-        <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
-    </message>
-    <message>
-        <source>check that kubectl reaches the cluster and that Redis runs at this address. Write a service as svc/NAME, and give another address or port in a URI</source>
-        <translation>请检查 kubectl 能否访问集群，以及 Redis 是否在此地址上运行。服务应写作 svc/NAME；其他地址或端口请在 URI 中指定</translation>
     </message>
     <message>
         <source>if kubectl is waiting for a login, run kubectl get pods in a terminal first. Otherwise, the server may be blocked, or the timeout may be too short</source>
@@ -10884,8 +10856,36 @@ are recorded here before anything is sent to a server.</source>
         <translation>请检查 kubectl 的登录状态以及目标和 Secret 的名称；docs/kubernetes.md 列出了所需的权限</translation>
     </message>
     <message>
-        <source>wait longer with --wait, or contact the holder</source>
+        <source>wait for the lock to be released, or contact the holder</source>
+        <translation>请等待锁释放，或联系持有者</translation>
+    </message>
+    <message>
+        <source>check that kubectl can reach the cluster and that Redis is running at this address. Specify a service as svc/NAME. To use a different address or port, specify it in a URI</source>
+        <translation>请确认 kubectl 能访问集群，且 Redis 正在此地址上运行。Service 应写作 svc/NAME。如需使用其他地址或端口，请在 URI 中指定</translation>
+    </message>
+    <message>
+        <source>check that ssh can connect to the host without prompting (check the SSH agent, your key and known_hosts)</source>
+        <translation>请确认 ssh 无需交互输入即可连接该主机（检查 SSH agent、密钥和 known_hosts）</translation>
+    </message>
+    <message>
+        <source>check that the host and port point to a Redis server</source>
+        <translation>请确认该主机和端口指向 Redis 服务器</translation>
+    </message>
+    <message>
+        <source>the lock may have expired or been released; also check that the key name and the database are correct</source>
+        <translation>锁可能已过期或已被释放；另请确认键名和数据库是否正确</translation>
+    </message>
+    <message>
+        <source>use --wait to wait longer, or contact the holder</source>
         <translation>请用 --wait 延长等待时间，或联系持有者</translation>
+    </message>
+    <message>
+        <source>the command may have run and was not retried; check the lock before you continue</source>
+        <translation>命令可能已经执行，未进行重试；请先检查锁的状态再继续</translation>
+    </message>
+    <message>
+        <source>this server is not part of a cluster. For a single master, use redis://HOST:PORT. For Sentinel, use redis-sentinel://HOST,HOST?master=NAME. For Redlock, specify one URI per master</source>
+        <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
     </message>
 </context>
 <context>
@@ -10991,10 +10991,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁库</translation>
     </message>
     <message>
-        <source>Click Save to overwrite those changes, or Revert to load them.</source>
-        <translation>点击“保存”可覆盖这些更改，点击“还原”可加载这些更改。</translation>
-    </message>
-    <message>
         <source>Saving creates the file. The example rules have no effect until you uncomment them.</source>
         <translation>保存时会创建该文件。示例规则在取消注释之前不起作用。</translation>
     </message>
@@ -11007,6 +11003,10 @@ are recorded here before anything is sent to a server.</source>
         <translation>
             <numerusform>已保存。%Ln 个自定义锁库已生效。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Click Save to overwrite the external changes, or Revert to load them.</source>
+        <translation>点击“保存”可覆盖外部更改，点击“还原”可加载外部更改。</translation>
     </message>
 </context>
 <context>
@@ -11039,10 +11039,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the key has a TTL</source>
         <translation>键有 TTL</translation>
-    </message>
-    <message>
-        <source>the value is too long for a token</source>
-        <translation>值太长，不可能是令牌</translation>
     </message>
     <message>
         <source>the file is larger than 1 MiB</source>
@@ -11125,10 +11121,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>“%1”必须是以下值之一：%2</translation>
     </message>
     <message>
-        <source>the value must be valid UTF-8 of at most 500 bytes</source>
-        <translation>值必须是不超过 500 字节的有效 UTF-8 文本</translation>
-    </message>
-    <message>
         <source>invalid regular expression: %1, at character %2</source>
         <translation>无效的正则表达式：%1，位于第 %2 个字符</translation>
     </message>
@@ -11165,16 +11157,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>该行包含不可见字符：%1。请删除该字符；如果它是名称的一部分，请将其字节写作 \xHH</translation>
     </message>
     <message>
-        <source>a section header must be [family NAME] or [owner NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
-        <translation>节标题必须为 [family NAME] 或 [owner NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
-    </message>
-    <message>
         <source>this line is outside any section; add a header such as [family NAME] above it</source>
         <translation>此行不属于任何节；请在其上方添加 [family NAME] 之类的节标题</translation>
-    </message>
-    <message>
-        <source>too many different family names have been declared since Lockscope started; restart Lockscope</source>
-        <translation>Lockscope 启动以来声明的锁库名称过多；请重启 Lockscope</translation>
     </message>
     <message>
         <source>&apos;token&apos; must be a regular expression between slashes, or one of: %1</source>
@@ -11205,10 +11189,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 第 %2 行的持有者模式</translation>
     </message>
     <message>
-        <source>this name must refer to a key other than the lock&apos;s own key</source>
-        <translation>此名称必须指向锁自身的键以外的键</translation>
-    </message>
-    <message>
         <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;. Placeholder names can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
         <translation>“&lt;”表示占位符（如 &lt;name&gt;）的开始。占位符名称只能包含字母、数字、连字符和下划线；要表示“&lt;”本身，请写作 \&lt;</translation>
     </message>
@@ -11217,8 +11197,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>模式的长度必须为 1 到 1024 个字符</translation>
     </message>
     <message>
-        <source>the key has no holder in the declared location</source>
-        <translation>键中声明的位置没有持有者</translation>
+        <source>no holder was found at the declared location in the key</source>
+        <translation>在该键的声明位置未找到持有者</translation>
+    </message>
+    <message>
+        <source>the value is too long to be a token</source>
+        <translation>值太长，不可能是令牌</translation>
+    </message>
+    <message>
+        <source>a section header must be [family NAME] or [owner NAME]. NAME can contain up to 40 letters, digits, hyphens, underscores or periods</source>
+        <translation>节标题必须为 [family NAME] 或 [owner NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
+    </message>
+    <message>
+        <source>the value must be valid UTF-8 and no longer than 500 bytes</source>
+        <translation>值必须是不超过 500 字节的有效 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>this name must not refer to the lock&apos;s own key</source>
+        <translation>此名称不能指向锁自身的键</translation>
+    </message>
+    <message>
+        <source>too many different family names have been declared since startup; restart Lockscope</source>
+        <translation>Lockscope 启动以来声明的锁库名称过多；请重启 Lockscope</translation>
     </message>
 </context>
 <context>
@@ -11304,28 +11304,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>正在对键抽样…</translation>
     </message>
     <message>
-        <source>This search was replaced by a newer one.</source>
-        <translation>此搜索已被新的搜索取代。</translation>
-    </message>
-    <message>
         <source>Sample only: %1, %2</source>
         <translation>仅为抽样结果：%1，%2</translation>
-    </message>
-    <message>
-        <source>No key matches these families: %1</source>
-        <translation>没有键匹配这些锁库：%1</translation>
     </message>
     <message>
         <source>Family</source>
         <translation>锁库</translation>
     </message>
     <message>
-        <source>Matches for the last valid version of your declarations:</source>
+        <source>is part of another library&apos;s lock</source>
+        <translation>属于另一锁库的锁</translation>
+    </message>
+    <message>
+        <source>Showing matches for the last valid version of your declarations:</source>
         <translation>上一版有效声明的匹配结果：</translation>
     </message>
     <message>
-        <source>is part of another library&apos;s lock</source>
-        <translation>属于另一锁库的锁</translation>
+        <source>This search was superseded by a newer one.</source>
+        <translation>此搜索已被新的搜索取代。</translation>
+    </message>
+    <message>
+        <source>No keys match these families: %1</source>
+        <translation>以下锁库没有匹配的键：%1</translation>
     </message>
 </context>
 <context>
@@ -11497,10 +11497,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>Saved views: named combinations of filter, sort order and columns (Ctrl+Shift+V)</source>
-        <translation>已保存的视图：筛选条件、排序和列的命名组合（Ctrl+Shift+V）</translation>
-    </message>
-    <message>
         <source>Invalid filter: %1</source>
         <translation>无效的筛选条件：%1</translation>
     </message>
@@ -11511,6 +11507,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>&lt;p&gt;All terms must match. Plain words are matched against the key, token and holder; patterns with &lt;b&gt;*&lt;/b&gt; or &lt;b&gt;?&lt;/b&gt; must match the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
         <translation>&lt;p&gt;必须匹配所有条件。普通文字与键、令牌和持有者匹配；含 &lt;b&gt;*&lt;/b&gt; 或 &lt;b&gt;?&lt;/b&gt; 的模式必须匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（精确匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（所有可能卡住的锁） · stuck:no_ttl&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>Saved views: save and reuse a filter, sort order and columns (Ctrl+Shift+V)</source>
+        <translation>已保存的视图：保存并复用筛选条件、排序方式和列设置（Ctrl+Shift+V）</translation>
     </message>
 </context>
 <context>
@@ -11528,8 +11528,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态筛选，请使用 state:%1</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, add a colon, as in stuck:</source>
-        <translation>“%1”会被当作要在键和持有者中搜索的文本。要显示可能卡住的锁，请加上冒号，即 stuck:</translation>
+        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, add a trailing colon, as in stuck:</source>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请在末尾加上冒号，即 stuck:</translation>
     </message>
 </context>
 <context>
@@ -11559,10 +11559,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>应为以下之一：%1</translation>
     </message>
     <message>
-        <source>separate terms with spaces only</source>
-        <translation>只能用空格分隔各项</translation>
-    </message>
-    <message>
         <source>unknown family; run &apos;lockscope-cli families&apos; to list the valid names</source>
         <translation>未知的锁库；运行 &apos;lockscope-cli families&apos; 可列出有效名称</translation>
     </message>
@@ -11585,6 +11581,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
         <translation>不是有效的条件。请用空格分隔各个条件。要搜索文本，请用双引号将其括起来</translation>
+    </message>
+    <message>
+        <source>use only spaces to separate terms</source>
+        <translation>只能用空格分隔各个条件</translation>
     </message>
 </context>
 <context>
@@ -11684,8 +11684,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>在已读取的键中未找到锁的键模式。</translation>
     </message>
     <message>
-        <source>Not every key was read.</source>
-        <translation>并非所有键都已读取。</translation>
+        <source>Some keys were not read.</source>
+        <translation>部分键未读取。</translation>
     </message>
 </context>
 <context>
@@ -11855,10 +11855,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法读取锁</translation>
     </message>
     <message>
-        <source>Confirm the warning above first</source>
-        <translation>请先确认上方的警告</translation>
-    </message>
-    <message>
         <source>Type the four confirmation characters</source>
         <translation>请输入四个确认字符</translation>
     </message>
@@ -11900,10 +11896,6 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>安全上限为每次操作 %n 个锁，可在“首选项”中修改。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The safety limit is one lock until this setting is fixed: %1</source>
-        <translation>修正此设置之前，安全上限为 1 个锁：%1</translation>
-    </message>
     <message numerus="yes">
         <source>Next %n locks…</source>
         <translation>
@@ -11939,8 +11931,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>部分匹配的锁可能未被选中。</translation>
     </message>
     <message>
-        <source>Restores the previous token if the lock still has your token</source>
-        <translation>如果锁仍保存您的令牌，则恢复先前的令牌</translation>
+        <source>The safety limit is one lock per action until you fix this setting: %1</source>
+        <translation>修正以下设置之前，安全上限为每次操作 1 个锁：%1</translation>
+    </message>
+    <message>
+        <source>Restores the previous token if you still hold the lock</source>
+        <translation>如果您仍持有该锁，则恢复先前的令牌</translation>
+    </message>
+    <message>
+        <source>Acknowledge the warning above first</source>
+        <translation>请先确认上方的警告</translation>
     </message>
 </context>
 <context>
@@ -11958,16 +11958,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>跳转(&amp;G)</translation>
     </message>
     <message>
-        <source>Enter a time or an age, or paste a timestamp from a log.</source>
-        <translation>输入时间或距今时长，也可以粘贴日志中的时间戳。</translation>
-    </message>
-    <message>
         <source>%1 is in the future.</source>
         <translation>%1 是未来的时间。</translation>
     </message>
     <message>
         <source>%1, %2 ago</source>
         <translation>%1，%2 前</translation>
+    </message>
+    <message>
+        <source>Enter an absolute or relative time, or paste a timestamp from a log.</source>
+        <translation>输入绝对时间或相对时间，也可以粘贴日志中的时间戳。</translation>
     </message>
 </context>
 <context>
@@ -12187,14 +12187,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器，格式与 --uri 相同。</translation>
     </message>
     <message>
-        <source>A recording to open instead of a server.</source>
-        <translation>要打开的录制（代替服务器）。</translation>
-    </message>
-    <message>
-        <source>A link to a lock, as copied from the window.</source>
-        <translation>从窗口中复制的锁链接。</translation>
-    </message>
-    <message>
         <source>--connection cannot be used with --uri or --sandbox</source>
         <translation>--connection 不能与 --uri 或 --sandbox 同时使用</translation>
     </message>
@@ -12215,10 +12207,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--enable-notifications 需要 --listen auto 或 notifications</translation>
     </message>
     <message>
-        <source>--budget must be from 1 to %1 keys per second</source>
-        <translation>--budget 必须在每秒 1 到 %1 个键之间</translation>
-    </message>
-    <message>
         <source>--environment (or $LOCKSCOPE_ENVIRONMENT) must be production, staging or development</source>
         <translation>--environment（或 $LOCKSCOPE_ENVIRONMENT）必须是 production、staging 或 development</translation>
     </message>
@@ -12237,18 +12225,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--pace must be auto, gentle or full</source>
         <translation>--pace 只能是 auto、gentle 或 full</translation>
-    </message>
-    <message>
-        <source>Run this command to get the password. The command is rerun if the server rejects the password.</source>
-        <translation>运行此命令获取密码。服务器拒绝密码时会再次运行。</translation>
-    </message>
-    <message>
-        <source>File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf if the variable is not set).</source>
-        <translation>声明自定义锁库的文件（默认：$LOCKSCOPE_FAMILIES_FILE；如果未设置该变量，则为 lockscope/families.conf）。</translation>
-    </message>
-    <message>
-        <source>Server to watch (default: $LOCKSCOPE_URI, or redis://127.0.0.1:6379/0 if it is not set). For Redlock, specify once per master.</source>
-        <translation>要监视的服务器（默认：$LOCKSCOPE_URI；未设置时为 redis://127.0.0.1:6379/0）。使用 Redlock 时，每个主节点指定一次。</translation>
     </message>
     <message>
         <source>Open a saved connection in its own tab. Can be specified more than once.</source>
@@ -12273,10 +12249,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Change detection method: auto, notifications, tracking or poll (default: the last used setting).</source>
         <translation>变更检测方式：auto、notifications、tracking 或 poll（默认：上次使用的设置）。</translation>
-    </message>
-    <message>
-        <source>Maximum number of keys to verify per second (default: the last used setting). Without a limit, the rate adapts to server load.</source>
-        <translation>每秒最多校验的键数（默认：上次使用的设置）。未设上限时，速率随服务器负载调整。</translation>
     </message>
     <message>
         <source>How often to rerun the password command (default: 4m). Use off to disable.</source>
@@ -12319,8 +12291,36 @@ are recorded here before anything is sent to a server.</source>
         <translation>--kube-secret 不能与其他密码选项同时使用</translation>
     </message>
     <message>
-        <source>Enable the keyspace notifications that Lockscope needs on the server.</source>
+        <source>Server to watch (default: $LOCKSCOPE_URI if set, otherwise redis://127.0.0.1:6379/0). For Redlock, specify this option once per master.</source>
+        <translation>要监视的服务器（默认：$LOCKSCOPE_URI；未设置时为 redis://127.0.0.1:6379/0）。使用 Redlock 时，请为每个主节点各指定一次此选项。</translation>
+    </message>
+    <message>
+        <source>Maximum number of keys to verify per second (default: the last used setting). If no limit is set, the rate adapts to server load.</source>
+        <translation>每秒最多校验的键数（默认：上次使用的设置）。未设上限时，速率随服务器负载调整。</translation>
+    </message>
+    <message>
+        <source>Configure the server to send the keyspace notifications that Lockscope needs.</source>
         <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
+    </message>
+    <message>
+        <source>Run this command to get the password. The command runs again if the server rejects the password.</source>
+        <translation>运行此命令获取密码。如果服务器拒绝该密码，会重新运行此命令。</translation>
+    </message>
+    <message>
+        <source>File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE if set, otherwise lockscope/families.conf).</source>
+        <translation>锁库定义文件，用于声明自定义锁库（默认：$LOCKSCOPE_FAMILIES_FILE；未设置时为 lockscope/families.conf）。</translation>
+    </message>
+    <message>
+        <source>Open this recording instead of connecting to a server.</source>
+        <translation>打开此录制文件，而不连接服务器。</translation>
+    </message>
+    <message>
+        <source>A link to a lock, copied from the Lockscope window.</source>
+        <translation>从 Lockscope 窗口中复制的锁链接。</translation>
+    </message>
+    <message>
+        <source>--budget must be between 1 and %1 keys per second</source>
+        <translation>--budget 必须介于 1 和 %1 之间（单位：键/秒）</translation>
     </message>
 </context>
 <context>
@@ -12424,10 +12424,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>使用 Qt %1 构建。</translation>
     </message>
     <message>
-        <source>The first nine saved views</source>
-        <translation>前九个已保存的视图</translation>
-    </message>
-    <message>
         <source>In the table and filter</source>
         <translation>在表格和筛选框中</translation>
     </message>
@@ -12454,6 +12450,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Inspect and safely release distributed locks in Redis.</source>
         <translation>查看并安全释放 Redis 中的分布式锁。</translation>
+    </message>
+    <message>
+        <source>Switch to saved views 1 to 9</source>
+        <translation>切换到第 1 至 9 个已保存的视图</translation>
     </message>
 </context>
 <context>
@@ -12609,10 +12609,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>仅 %1</translation>
     </message>
     <message>
-        <source>Only the selected lock</source>
-        <translation>仅所选的锁</translation>
-    </message>
-    <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
     </message>
@@ -12667,14 +12663,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>连接到服务器或打开录制文件即可查看历史。</translation>
     </message>
     <message>
-        <source>No matching holds were recorded. Try a longer period or a different filter.</source>
-        <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
-    </message>
-    <message>
-        <source>No holds were recorded at that time.</source>
-        <translation>该时间没有持有记录。</translation>
-    </message>
-    <message>
         <source>Export part of the recording</source>
         <translation>导出部分录制内容</translation>
     </message>
@@ -12711,20 +12699,32 @@ are recorded here before anything is sent to a server.</source>
         <translation>当时没有录制任何内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
     </message>
     <message>
-        <source>No matching holds were recorded, but the recording is incomplete (see below).</source>
-        <translation>没有匹配的持有记录，但录制不完整（见下文）。</translation>
-    </message>
-    <message>
-        <source>Tokens are recorded as #fingerprints. To find a holder, paste its whole token above.</source>
-        <translation>令牌以 #指纹 的形式记录。要查找持有者，请在上方粘贴其完整令牌。</translation>
-    </message>
-    <message>
         <source>Record token &amp;prefixes…</source>
         <translation>录制令牌前缀(&amp;P)…</translation>
     </message>
     <message>
-        <source>Opens Preferences, where you can record the start of each token to search for it in application logs</source>
-        <translation>打开首选项，可在其中选择录制每个令牌的开头部分，以便在应用日志中搜索</translation>
+        <source>Tokens are recorded as #fingerprints. To find a holder, paste its full token above.</source>
+        <translation>令牌以 #指纹 的形式记录。要查找持有者，请在上方粘贴其完整令牌。</translation>
+    </message>
+    <message>
+        <source>Opens Preferences, where you can enable recording of token prefixes. You can then search application logs for a prefix</source>
+        <translation>打开首选项以启用令牌前缀录制，之后即可在应用日志中搜索该前缀</translation>
+    </message>
+    <message>
+        <source>Selected lock only</source>
+        <translation>仅限选中的锁</translation>
+    </message>
+    <message>
+        <source>No matching lock activity was recorded, but the recording is incomplete (see below).</source>
+        <translation>没有匹配的持有记录，但录制不完整（见下文）。</translation>
+    </message>
+    <message>
+        <source>No matching lock activity was recorded. Try a longer period or a different filter.</source>
+        <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
+    </message>
+    <message>
+        <source>No locks were recorded as held at that time.</source>
+        <translation>当时没有锁被持有的记录。</translation>
     </message>
 </context>
 <context>
@@ -13012,14 +13012,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 后被 %2 获取</translation>
     </message>
     <message>
-        <source>The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.</source>
-        <translation>防护计数器当前为 %1。校验防护令牌的资源会拒绝原持有者。</translation>
-    </message>
-    <message>
-        <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. They will be left unchanged, and their waiters will not be notified.</source>
-        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。它们将保持不变，其等待者也不会收到通知。</translation>
-    </message>
-    <message>
         <source>skipped: different holder</source>
         <translation>已跳过：持有者不同</translation>
     </message>
@@ -13056,12 +13048,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>该释放已在 %1 后被撤销。</translation>
     </message>
     <message>
-        <source>Every holder of this lock writes the same token, so the token check cannot tell a dead holder from a new one. Make sure that no other client has acquired the lock.</source>
+        <source>A client acquired the lock after %1. The token does not identify the client.</source>
+        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
+    </message>
+    <message>
+        <source>The fencing counter is at %1. Resources that check fencing tokens will reject requests from the old holder.</source>
+        <translation>防护计数器当前为 %1。校验防护令牌的资源会拒绝原持有者的请求。</translation>
+    </message>
+    <message>
+        <source>The token check cannot tell a dead holder from a new one, because every holder of this lock writes the same token. Make sure that no other client has acquired the lock.</source>
         <translation>此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。请确认没有其他客户端获取了该锁。</translation>
     </message>
     <message>
-        <source>A client acquired the lock after %1. The token does not identify the client.</source>
-        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
+        <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. The keys will be left unchanged, and waiters will not be notified.</source>
+        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。这些键将保持不变，等待者也不会收到通知。</translation>
     </message>
 </context>
 <context>
@@ -13320,12 +13320,6 @@ are recorded here before anything is sent to a server.</source>
         <source>not held</source>
         <translation>未被持有</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln locks held by this holder</source>
-        <translation>
-            <numerusform>此持有者持有 %Ln 个锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>exact key: %1</source>
         <translation>精确匹配的键：%1</translation>
@@ -13335,10 +13329,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>在服务器上精确查找此键</translation>
     </message>
     <message>
-        <source>look up this exact key when the server responds</source>
-        <translation>待服务器响应后，查找这个确切的键</translation>
-    </message>
-    <message>
         <source>all locks whose holder name contains this text</source>
         <translation>持有者名称包含此文本的所有锁</translation>
     </message>
@@ -13346,6 +13336,16 @@ are recorded here before anything is sent to a server.</source>
         <source>in %1</source>
         <comment>a tab</comment>
         <translation>%1后</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks with this holder</source>
+        <translation>
+            <numerusform>此持有者持有 %Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>look up this exact key once connected</source>
+        <translation>连接后精确查找此键</translation>
     </message>
 </context>
 <context>
@@ -13418,8 +13418,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>svc/NAME 或 Pod</translation>
     </message>
     <message>
-        <source>NAME[:KEY] of the password Secret</source>
-        <translation>密码 Secret 的 NAME[:KEY]</translation>
+        <source>Secret with the password: NAME[:KEY]</source>
+        <translation>存放密码的 Secret：NAME[:KEY]</translation>
     </message>
 </context>
 <context>
@@ -13481,10 +13481,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>每个临界区的获取尝试次数；最小值为 1</translation>
     </message>
     <message>
-        <source>Jain&apos;s fairness index for critical sections per client; 1 means that all clients had an equal share</source>
-        <translation>各客户端临界区数量的 Jain 公平性指数；1 表示所有客户端的份额相同</translation>
-    </message>
-    <message>
         <source>Failed commands / writes with an unknown outcome (reply lost)</source>
         <translation>失败的命令 / 结果未知的写入（响应丢失）</translation>
     </message>
@@ -13497,8 +13493,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>客户端崩溃或未收到响应而遗留的锁</translation>
     </message>
     <message>
-        <source>Shows values for the last second during a run, and for the whole run afterward</source>
+        <source>Shows the latest one-second values while a run is in progress, and overall values after it ends</source>
         <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
+    </message>
+    <message>
+        <source>Jain&apos;s fairness index, based on the number of critical sections per client; 1 means that all clients had an equal share</source>
+        <translation>Jain 公平性指数（按各客户端的临界区数量计算）；1 表示所有客户端的份额相同</translation>
     </message>
 </context>
 <context>
@@ -13718,20 +13718,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>故障</translation>
     </message>
     <message>
-        <source>The number of critical sections scheduled to start per second, regardless of latency. In a closed loop, each client starts a new section when its previous section ends.</source>
-        <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后开始新的临界区。</translation>
-    </message>
-    <message>
         <source>Stop at the f&amp;irst violation</source>
         <translation>首次违规时停止(&amp;I)</translation>
     </message>
     <message>
         <source>Adapter command</source>
         <translation>适配器命令</translation>
-    </message>
-    <message>
-        <source>The command that starts your adapter. It runs without a shell, so enclose arguments that contain spaces in double quotes. For examples, see /usr/share/lockscope/adapters.</source>
-        <translation>启动适配器的命令，不经过 shell。含空格的参数请加双引号。示例位于 /usr/share/lockscope/adapters。</translation>
     </message>
     <message>
         <source>The test writes only keys that begin with “lockscope-lab:” and removes them afterward. Faults that disrupt the server require a sandbox.</source>
@@ -13742,20 +13734,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>租约、速率和故障</translation>
     </message>
     <message>
-        <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. The run is slower as a result.</source>
-        <translation>让客户端经代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中还会添加一个副本。运行会因此变慢。</translation>
-    </message>
-    <message>
-        <source>enter a whole number of at least 1 as the seed, or leave the field empty for a random seed</source>
-        <translation>请输入不小于 1 的整数作为种子，或留空以使用随机种子</translation>
-    </message>
-    <message>
         <source>the main window is not connected to a server; connect first, or select a sandbox</source>
         <translation>主窗口未连接到服务器；请先连接，或选择沙箱</translation>
     </message>
     <message>
         <source>the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox options instead</source>
         <translation>当前连接是演示沙箱，压力实验室无法使用；请改选一个“沙箱”选项</translation>
+    </message>
+    <message>
+        <source>The command that starts your adapter. The command is not run through a shell. Use double quotes around arguments that contain spaces. For examples, see /usr/share/lockscope/adapters.</source>
+        <translation>用于启动适配器的命令。该命令不通过 shell 执行。含空格的参数请加双引号。示例见 /usr/share/lockscope/adapters。</translation>
+    </message>
+    <message>
+        <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client starts a new section as soon as its previous section ends.</source>
+        <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后立即开始新的临界区。</translation>
+    </message>
+    <message>
+        <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. Enabling this option slows the run.</source>
+        <translation>让客户端通过代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中，此选项还会添加一个副本。启用后运行速度会变慢。</translation>
+    </message>
+    <message>
+        <source>enter a positive integer as the seed, or leave the field empty for a random seed</source>
+        <translation>请输入正整数作为种子，或留空以使用随机种子</translation>
     </message>
 </context>
 <context>
@@ -13773,32 +13773,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
     </message>
     <message>
-        <source>A client deleted another client&apos;s lock. Use one script to check the token and delete the key.</source>
-        <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除。</translation>
-    </message>
-    <message>
-        <source>A client renewed a lock that it no longer held. Use one script to check the token and renew the lock.</source>
-        <translation>一个客户端为已不再持有的锁续期。请在同一个脚本中校验令牌并续期。</translation>
-    </message>
-    <message>
-        <source>The server lost a held lock in a restart or failover. Use Redlock with persistence, or a consensus store.</source>
-        <translation>服务器在重启或故障转移中丢失了被持有的锁。请使用开启持久化的 Redlock，或基于共识的存储。</translation>
-    </message>
-    <message>
         <source>A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.</source>
         <translation>锁没有 TTL，持有者退出后仍然存在。请用一条 SET NX PX 命令加锁。</translation>
     </message>
     <message>
         <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
         <translation>两个客户端获得了同一个锁。请确认代码检查了加锁命令的响应，并且只有持有者才能释放锁。</translation>
-    </message>
-    <message>
-        <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.</source>
-        <translation>两个客户端获得了同一个锁。请保证加锁的原子性，并检查是否发生了键淘汰。</translation>
-    </message>
-    <message>
-        <source>%1 Select the violation below to look for the cause.</source>
-        <translation>%1请在下方选择该违规以查找原因。</translation>
     </message>
     <message numerus="yes">
         <source>%1 passed: no violations in %2 sections.</source>
@@ -13823,16 +13803,36 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁服务的响应与任何有效的操作顺序都不一致。请导出报告以查看这些操作。</translation>
     </message>
     <message>
-        <source>No violations occurred, but not every requested fault was injected.</source>
-        <translation>未发生违规，但部分指定的故障未注入。</translation>
-    </message>
-    <message>
-        <source>A client continued although the server refused the lock. Check the reply to the acquire command.</source>
-        <translation>服务器拒绝加锁后，客户端仍继续执行。请检查加锁命令的响应。</translation>
-    </message>
-    <message>
         <source>The lock was not tested, because no critical section was checked.</source>
         <translation>没有检查任何临界区，因此该锁未经测试。</translation>
+    </message>
+    <message>
+        <source>A client proceeded even though the server refused the lock request. Check the reply to the acquire command.</source>
+        <translation>一个客户端在加锁请求被服务器拒绝后仍继续执行。请检查加锁命令的响应。</translation>
+    </message>
+    <message>
+        <source>A client deleted another client&apos;s lock. Check the token and delete the key in a single script.</source>
+        <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除键。</translation>
+    </message>
+    <message>
+        <source>A client renewed a lock that it no longer held. Check the token and renew the lock in a single script.</source>
+        <translation>一个客户端为已不再持有的锁续期。请在同一个脚本中校验令牌并为锁续期。</translation>
+    </message>
+    <message>
+        <source>The server lost an active lock during a restart or failover. Use Redlock with persistence, or a consensus store.</source>
+        <translation>服务器在重启或故障转移期间丢失了仍在使用的锁。请使用开启持久化的 Redlock，或基于共识的存储。</translation>
+    </message>
+    <message>
+        <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether the server is evicting keys.</source>
+        <translation>两个客户端获得了同一个锁。请保证加锁的原子性，并检查服务器是否在淘汰键。</translation>
+    </message>
+    <message>
+        <source>%1 Select the violation below to investigate the cause.</source>
+        <translation>%1请在下方选择该违规以排查原因。</translation>
+    </message>
+    <message>
+        <source>No violations occurred, but some of the requested faults were not injected.</source>
+        <translation>未发生违规，但部分指定的故障未注入。</translation>
     </message>
 </context>
 <context>
@@ -13970,10 +13970,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>轮询</translation>
     </message>
     <message>
-        <source>short holds can be missed</source>
-        <translation>可能漏掉短暂持有的锁</translation>
-    </message>
-    <message>
         <source>Notifications on</source>
         <translation>通知已打开</translation>
     </message>
@@ -14002,18 +13998,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器不支持客户端跟踪，或此用户无权使用该功能。</translation>
     </message>
     <message>
-        <source>FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.</source>
-        <translation>FLUSHDB 和 FLUSHALL 不发送通知，要到下一次扫描才能发现。</translation>
-    </message>
-    <message>
-        <source>SWAPDB sends no notifications, so a swap is detected only by the next scan.</source>
-        <translation>SWAPDB 不发送通知，要到下一次扫描才能发现。</translation>
-    </message>
-    <message>
-        <source>A lock that is acquired and released between two reads can be missed.</source>
-        <translation>在两次读取之间获取并释放的锁可能被漏掉。</translation>
-    </message>
-    <message>
         <source>This user is not receiving keyspace notifications, or the server&apos;s notification setting cannot be read.</source>
         <translation>此用户收不到键空间通知，或无法读取服务器的通知设置。</translation>
     </message>
@@ -14026,8 +14010,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断该锁是已过期、被释放还是被淘汰。</translation>
     </message>
     <message>
-        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
-        <translation>键的变更速度超过了 Lockscope 的读取速率上限。键名不像锁的短时锁可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
+        <source>FLUSHDB and FLUSHALL send no notifications, so a flush is not detected until the next scan.</source>
+        <translation>FLUSHDB 和 FLUSHALL 不发送通知，因此要到下一次扫描才能发现数据库已被清空。</translation>
+    </message>
+    <message>
+        <source>SWAPDB sends no notifications, so a swap is not detected until the next scan.</source>
+        <translation>SWAPDB 不发送通知，因此要到下一次扫描才能发现数据库已被交换。</translation>
+    </message>
+    <message>
+        <source>A lock that is acquired and released between two reads may be missed.</source>
+        <translation>在两次读取之间获取并释放的锁可能被漏掉。</translation>
+    </message>
+    <message>
+        <source>Keys are changing faster than Lockscope&apos;s rate limit allows it to read them. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
+        <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
+    </message>
+    <message>
+        <source>briefly held locks may be missed</source>
+        <translation>可能漏掉短暂持有的锁</translation>
     </message>
 </context>
 <context>
@@ -14072,10 +14072,6 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::LockAge</name>
     <message>
-        <source>before Redis 7.2, scripts can give a new key an old idle time</source>
-        <translation>在 Redis 7.2 之前，脚本可能使新键带有旧的空闲时间</translation>
-    </message>
-    <message>
         <source>a key that is written during a background save keeps its old idle time</source>
         <translation>在后台保存期间写入的键会保留旧的空闲时间</translation>
     </message>
@@ -14090,6 +14086,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the lock may have been acquired again with the same token</source>
         <translation>该锁可能已用同一令牌重新获取</translation>
+    </message>
+    <message>
+        <source>before Redis 7.2, a key created by a script may report an outdated idle time</source>
+        <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
     </message>
 </context>
 <context>
@@ -14247,10 +14247,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>续期间隔和错过的续期次数。续期逾期的锁排在最前。</translation>
     </message>
     <message>
-        <source>The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score.</source>
-        <translation>锁已卡住的依据强度，范围为 0 到 100。按分数排序。</translation>
-    </message>
-    <message>
         <source>will never expire</source>
         <translation>永不过期</translation>
     </message>
@@ -14271,14 +14267,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已结束</translation>
     </message>
     <message>
-        <source>The host, process or name found in the token. If none is found, the token itself is shown.</source>
-        <translation>从令牌中识别出的主机、进程或名称。如果未识别出，则显示令牌本身。</translation>
-    </message>
-    <message>
-        <source>Time since the lock was acquired. ≥ means that the lock was already held when watching started.</source>
-        <translation>锁被获取以来的时间。≥ 表示开始监视时该锁已被持有。</translation>
-    </message>
-    <message>
         <source>The number of waiters, if the library makes this information available.</source>
         <translation>等待者数量（如果锁库提供此信息）。</translation>
     </message>
@@ -14297,6 +14285,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>lock %1, %2, %3, %4, held for %5</source>
         <translation>锁 %1，%2，%3，%4，已持有 %5</translation>
+    </message>
+    <message>
+        <source>The host, process or name found in the token. If the token contains none of these, the token itself is shown.</source>
+        <translation>从令牌中识别出的主机、进程或名称。如果令牌不含这些信息，则显示令牌本身。</translation>
+    </message>
+    <message>
+        <source>Time since the lock was acquired. ≥ means that the lock was already held when Lockscope started watching.</source>
+        <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。</translation>
+    </message>
+    <message>
+        <source>How strongly the evidence suggests that the lock is stuck, from 0 to 100. Sorts by score.</source>
+        <translation>锁已卡住的证据强度（0 到 100）。按分数排序。</translation>
     </message>
 </context>
 <context>
@@ -14370,20 +14370,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>此处显示的是指纹。录制文件不保存完整的令牌。</translation>
     </message>
     <message>
-        <source>The token does not identify its holder.</source>
-        <translation>令牌无法标识其持有者。</translation>
-    </message>
-    <message>
         <source>Change detection: %1.</source>
         <translation>变更检测：%1。</translation>
     </message>
     <message>
         <source>The lock was force-released by %1 at %2.</source>
         <translation>此锁于 %2 被 %1 强制释放。</translation>
-    </message>
-    <message>
-        <source>No events since watching started.</source>
-        <translation>开始监视以来没有事件。</translation>
     </message>
     <message>
         <source>This semaphore stores the number of holders, but not their identities.</source>
@@ -14410,8 +14402,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>持有者大约每 %1 续期一次。</translation>
     </message>
     <message>
-        <source>This holder no longer holds the lock. The lock has since been acquired again (%1). Select the new row to see the current holder.</source>
-        <translation>此持有者已不再持有该锁。该锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
+        <source>No events since Lockscope started watching.</source>
+        <translation>自 Lockscope 开始监视以来没有发生事件。</translation>
+    </message>
+    <message>
+        <source>The token does not identify the holder.</source>
+        <translation>无法根据令牌确定持有者。</translation>
+    </message>
+    <message>
+        <source>This client no longer holds the lock. The lock has since been acquired again (%1). Select the new row to see the current holder.</source>
+        <translation>此客户端已不再持有该锁。该锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
     </message>
 </context>
 <context>
@@ -14802,10 +14802,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes that it is.</source>
-        <translation>%2 个主节点中只有 %1 个报告此持有者，但需要 %3 个。即使客户端认为自己持有该锁，该锁实际上也未被持有。</translation>
-    </message>
-    <message>
         <source>Other masters report a different holder. The vote is split, and no client can acquire the lock until some of the keys expire or are released.</source>
         <translation>其他主节点报告了不同的持有者。各节点意见不一致，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
     </message>
@@ -14854,10 +14850,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>在服务器端丢失</translation>
     </message>
     <message>
-        <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, choose Mark as › A lock in the row&apos;s menu.</source>
-        <translation>这是根据键的名称和值推断的。要确认该键是锁，请在该行的菜单中选择“标记为 › 锁”。</translation>
-    </message>
-    <message>
         <source>This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.</source>
         <translation>这些依据并非定论。释放锁之前，请联系负责该持有者的团队。</translation>
     </message>
@@ -14879,12 +14871,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>已持有 %1。</translation>
     </message>
     <message>
-        <source>The key exists. Its remaining TTL is %1 of %2.</source>
-        <translation>键存在。剩余 TTL 为 %1（共 %2）。</translation>
-    </message>
-    <message>
         <source>The connection is lost. The server last confirmed this lock %1 ago, so the lock may be gone or have a new holder.</source>
         <translation>连接已断开。服务器上次确认此锁是在 %1前，因此该锁可能已消失或已有新的持有者。</translation>
+    </message>
+    <message>
+        <source>The key exists. Its remaining TTL is %1 (full TTL: %2).</source>
+        <translation>键存在。剩余 TTL 为 %1（完整 TTL：%2）。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client believes that it holds the lock.</source>
+        <translation>%2 个主节点中只有 %1 个报告了此持有者，但至少需要 %3 个。即使客户端认为自己持有该锁，该锁实际上也未被持有。</translation>
+    </message>
+    <message>
+        <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, open the row&apos;s menu and choose Mark as › A lock.</source>
+        <translation>这是根据键的名称和值推断的。要确认该键是锁，请打开该行的菜单并选择“标记为 › 锁”。</translation>
     </message>
 </context>
 <context>
@@ -14949,10 +14949,6 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::NodeTracer</name>
     <message>
-        <source>Lockscope was suspended for %1, during which the server buffered the MONITOR output.</source>
-        <translation>Lockscope 被挂起了 %1，其间服务器缓冲了 MONITOR 输出。</translation>
-    </message>
-    <message>
         <source>%1 did not reply for %2.</source>
         <translation>%1 已有 %2 未响应。</translation>
     </message>
@@ -14973,20 +14969,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
     </message>
     <message>
-        <source>The MONITOR output of %1 has a format that Lockscope cannot read.</source>
-        <translation>Lockscope 无法读取 %1 的 MONITOR 输出格式。</translation>
-    </message>
-    <message>
         <source>a failover occurred during the trace, and the new master was not traced</source>
         <translation>追踪期间发生了故障转移，新的主节点未被追踪</translation>
     </message>
     <message>
-        <source>cluster slots moved during the trace, so the results for their locks may be incomplete</source>
-        <translation>追踪期间集群槽位发生了迁移，相关锁的结果可能不完整</translation>
+        <source>Lockscope was suspended for %1. During that time, the server buffered the MONITOR output.</source>
+        <translation>Lockscope 被挂起了 %1。在此期间，服务器缓冲了 MONITOR 输出。</translation>
     </message>
     <message>
-        <source>%1 is a replica, which does not show clients or failed attempts; trace its master instead</source>
-        <translation>%1 是副本，不显示客户端和失败的尝试；请改为追踪其主节点</translation>
+        <source>Lockscope cannot parse the MONITOR output from %1.</source>
+        <translation>Lockscope 无法解析 %1 的 MONITOR 输出。</translation>
+    </message>
+    <message>
+        <source>%1 is a replica, so clients and failed attempts are not visible there; trace its master instead</source>
+        <translation>%1 是副本，在其上看不到客户端和失败的加锁尝试；请改为追踪其主节点</translation>
+    </message>
+    <message>
+        <source>cluster slots moved during the trace, so results may be incomplete for locks in those slots</source>
+        <translation>追踪期间集群槽位发生了迁移，这些槽位中的锁的结果可能不完整</translation>
     </message>
 </context>
 <context>
@@ -15027,12 +15027,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>其他数据库中有键：%1</translation>
     </message>
     <message numerus="yes">
-        <source>%n databases with keys were not scanned: %1. Select them with --db</source>
-        <translation>
-            <numerusform>有 %n 个包含键的数据库未被扫描：%1。请使用 --db 选择</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys were skipped because a sample of similar keys contained no locks</source>
         <translation>
             <numerusform>已跳过 %n 个键，因为对同类键抽样时未发现锁</numerusform>
@@ -15042,6 +15036,12 @@ are recorded here before anything is sent to a server.</source>
         <source>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</source>
         <translation>
             <numerusform>有 %n 个键无法读取，其中可能有锁：%1。要为此用户授予缺少的权限，请运行 ACL SETUSER %2 &apos;%3&apos;</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned: %1. Select them with --db</source>
+        <translation>
+            <numerusform>有 %n 个非空数据库未被扫描：%1。请使用 --db 选择这些数据库</numerusform>
         </translation>
     </message>
 </context>
@@ -15087,10 +15087,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>TTL 必须至少为 1 毫秒</translation>
     </message>
     <message>
-        <source>no master serves the slot of this key</source>
-        <translation>没有主节点负责此键的槽位</translation>
-    </message>
-    <message>
         <source>unexpected reply to SET</source>
         <translation>SET 返回了意外的响应</translation>
     </message>
@@ -15105,10 +15101,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>; the lock is not held with this request&apos;s token</source>
         <translation>；该锁当前未以此请求的令牌持有</translation>
-    </message>
-    <message>
-        <source>; if the lock was acquired anyway, its token is %1</source>
-        <translation>；如果实际上已获取到锁，其令牌为 %1</translation>
     </message>
     <message>
         <source>the key that stores the lock&apos;s expiry time is in another cluster slot</source>
@@ -15135,10 +15127,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有客户端订阅 %1，因此持有者很可能收不到请求。</translation>
     </message>
     <message>
-        <source>Subscribers could be counted on only %1 of %2 masters.</source>
-        <translation>只能统计 %2 个主节点中 %1 个上的订阅者。</translation>
-    </message>
-    <message>
         <source>Subscribers on replicas also receive the request, but are not counted.</source>
         <translation>副本上的订阅者也会收到请求，但未计入。</translation>
     </message>
@@ -15155,10 +15143,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未连接到此服务器</translation>
     </message>
     <message>
-        <source>this master accepted the new token, but the change was rolled back because too few other masters accepted it</source>
-        <translation>此主节点接受了新令牌，但由于接受新令牌的其他主节点太少，更改已回滚</translation>
-    </message>
-    <message>
         <source>a force-release requires at least one lock and a reason</source>
         <translation>强制释放需要至少选择一个锁并填写原因</translation>
     </message>
@@ -15169,10 +15153,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 of %2 masters agreed, but %3 are required; these failed: %4</source>
         <translation>%2 个主节点中有 %1 个同意，但至少需要 %3 个；失败的主节点：%4</translation>
-    </message>
-    <message>
-        <source>the lock is held with another token</source>
-        <translation>该锁由其他令牌持有</translation>
     </message>
     <message>
         <source>the key no longer exists</source>
@@ -15189,10 +15169,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the lock is missing on %1 of %2 masters</source>
         <translation>%2 个主节点中有 %1 个缺少该锁</translation>
-    </message>
-    <message>
-        <source>the lock is held with another token on %1 of %2 masters</source>
-        <translation>在 %2 个主节点中的 %1 个上，该锁由其他令牌持有</translation>
     </message>
     <message>
         <source>%1 of %2 masters did not reply</source>
@@ -15219,18 +15195,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此持有者是读者，接管其锁只能阻止写者，无法阻止其他读者</translation>
     </message>
     <message>
-        <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys as the library does</source>
-        <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会像锁库那样更新辅助键</translation>
-    </message>
-    <message>
-        <source>this key is not a lock: its name or related keys show that its value, %1, is a counter. Deleting or changing the key would affect the clients that depend on it</source>
-        <translation>此键不是锁：键名或相关的键表明其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
-    </message>
-    <message>
-        <source>to take over a lock, you need a token that differs from the holder&apos;s token</source>
-        <translation>要接管锁，需要使用与持有者不同的令牌</translation>
-    </message>
-    <message>
         <source>Clients subscribed to %2: %1. Lockscope cannot tell whether the holder is one of them.</source>
         <translation>订阅 %2 的客户端数：%1。Lockscope 无法确定持有者是否在其中。</translation>
     </message>
@@ -15251,10 +15215,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁没有可校验的令牌；请改用 force-release</translation>
     </message>
     <message>
-        <source>to close a client connection, connect directly to the master that the client is connected to</source>
-        <translation>要关闭客户端连接，请直接连接该客户端所连的主节点</translation>
-    </message>
-    <message>
         <source>the key is of type %1, which this library never uses</source>
         <translation>此键的类型为 %1，该锁库从不使用此类型</translation>
     </message>
@@ -15271,36 +15231,72 @@ are recorded here before anything is sent to a server.</source>
         <translation>令牌包含该客户端的名称或地址</translation>
     </message>
     <message>
-        <source>the lock was acquired again or renewed with the same token after it was selected</source>
-        <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
+        <source>the age of the lock is unproven: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
+        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
     </message>
     <message>
-        <source>the server&apos;s memory is full, so transactions are rejected. Scripts are not allowed either, so the token cannot be checked atomically. Free some memory, allow EVAL, or release the lock without a token check (--any-token --yes)</source>
-        <translation>服务器内存已满，因此事务被拒绝。脚本也不允许使用，因此无法以原子方式检查令牌。请释放部分内存、允许 EVAL，或不检查令牌直接释放该锁（--any-token --yes）</translation>
+        <source>; if the request did succeed, the lock&apos;s token is %1</source>
+        <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
     </message>
     <message>
-        <source>the lock changed during every release attempt, so its holder is still running. Nothing was deleted</source>
+        <source>Lockscope could count subscribers on only %1 of %2 masters.</source>
+        <translation>%2 个主节点中，只有 %1 个能统计到订阅者数量。</translation>
+    </message>
+    <message>
+        <source>no master serves this key&apos;s slot</source>
+        <translation>没有主节点负责此键所在的槽位</translation>
+    </message>
+    <message>
+        <source>to close a client connection, connect directly to the master that serves the client</source>
+        <translation>要关闭客户端连接，请直接连接该客户端所在的主节点</translation>
+    </message>
+    <message>
+        <source>this master accepted the new token, but the change was rolled back because the quorum was not reached</source>
+        <translation>此主节点接受了新令牌，但因未达到法定多数，更改已回滚</translation>
+    </message>
+    <message>
+        <source>the lock is held with a different token</source>
+        <translation>该锁已被持有，但令牌不同</translation>
+    </message>
+    <message>
+        <source>the lock is held with a different token on %1 of %2 masters</source>
+        <translation>%2 个主节点中有 %1 个上的锁使用了其他令牌</translation>
+    </message>
+    <message>
+        <source>the token cannot be checked atomically: scripts are not allowed, and the server rejects transactions because its memory is full. Free some memory, allow EVAL, or release the lock without a token check (--any-token --yes)</source>
+        <translation>无法以原子方式检查令牌：服务器不允许使用脚本，且因内存已满而拒绝事务。请释放部分内存、允许 EVAL，或跳过令牌检查直接释放该锁（--any-token --yes）</translation>
+    </message>
+    <message>
+        <source>the lock changed during every release attempt, which means that its holder is still running. Nothing was deleted</source>
         <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
     </message>
     <message>
-        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to the lock key only, but the related keys will be left unchanged and waiters will not be notified</source>
+        <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys just as the library would</source>
+        <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会按锁库的方式更新辅助键</translation>
+    </message>
+    <message>
+        <source>this key is not a lock: its value, %1, is a counter, judging by its name or related keys. Deleting or changing the key would affect the clients that depend on it</source>
+        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
+    </message>
+    <message>
+        <source>to take over a lock, use a token that differs from the current holder&apos;s</source>
+        <translation>要接管锁，请使用与当前持有者的令牌不同的令牌</translation>
+    </message>
+    <message>
+        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to the lock key alone. In that case, the related keys will be left unchanged and waiters will not be notified</source>
         <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
     </message>
     <message>
-        <source>a failover is replacing the master that confirmed this action, so the lock may be unchanged on the new master</source>
-        <translation>故障转移正在替换确认此操作的主节点，因此新主节点上的锁可能仍未改变</translation>
+        <source>the lock may be unchanged on the new master, because the master that confirmed this action is being replaced in a failover</source>
+        <translation>确认此操作的主节点正在进行故障转移，因此新主节点上的锁可能仍未改变</translation>
     </message>
     <message>
-        <source>the age of the lock is unproven: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
-        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
+        <source>since you selected the lock, it has been reacquired or renewed with the same token</source>
+        <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
     </message>
 </context>
 <context>
     <name>lockscope::OutputGuard</name>
-    <message>
-        <source>%1 belongs to an audit log or another database. Choose another file</source>
-        <translation>%1 属于审计日志或其他数据库。请选择其他文件</translation>
-    </message>
     <message>
         <source>%1 is a Lockscope configuration file. Choose another file</source>
         <translation>%1 是 Lockscope 的配置文件。请选择其他文件</translation>
@@ -15318,7 +15314,11 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 同时也是此操作的输入文件。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is a connection&apos;s recording file. Choose another file</source>
+        <source>%1 is part of an audit log or another database. Choose another file</source>
+        <translation>%1 是审计日志或其他数据库的一部分。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is the recording file for a connection. Choose another file</source>
         <translation>%1 是某个连接的录制文件。请选择其他文件</translation>
     </message>
 </context>
@@ -15493,14 +15493,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>尚未录制任何内容。</translation>
     </message>
     <message>
-        <source>This recording contains no holds.</source>
-        <translation>此录制中没有持有记录。</translation>
-    </message>
-    <message>
-        <source>This connection is not being recorded. Click the recording indicator in the status bar to start.</source>
-        <translation>此连接未在录制。点击状态栏中的录制指示器即可开始。</translation>
-    </message>
-    <message>
         <source>This is a recording, so locks cannot be changed.</source>
         <translation>这是录制内容，因此无法更改锁。</translation>
     </message>
@@ -15519,6 +15511,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>History is read-only. Lockscope keeps watching the server in the background.</source>
         <translation>历史为只读。Lockscope 仍在后台监视服务器。</translation>
+    </message>
+    <message>
+        <source>This recording contains no held locks.</source>
+        <translation>此录制中没有任何持锁记录。</translation>
+    </message>
+    <message>
+        <source>This connection is not being recorded. To start recording, click the recording indicator in the status bar.</source>
+        <translation>当前未录制此连接。点击状态栏中的录制指示器即可开始录制。</translation>
     </message>
 </context>
 <context>
@@ -15551,7 +15551,7 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::PlainThread</name>
     <message>
-        <source>cannot start a thread. Raise the limit on processes (ulimit -u, TasksMax) or on memory (ulimit -v)</source>
+        <source>cannot start a thread. Raise the process limit (ulimit -u, TasksMax) or the memory limit (ulimit -v)</source>
         <translation>无法启动线程。请提高进程数限制（ulimit -u、TasksMax）或内存限制（ulimit -v）</translation>
     </message>
 </context>
@@ -15560,10 +15560,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Reduce &amp;motion</source>
         <translation>减少动画(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Record the history of open deployments</source>
-        <translation>录制已打开部署的历史(&amp;R)</translation>
     </message>
     <message>
         <source>Record the first %1 characters of to&amp;kens</source>
@@ -15596,10 +15592,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>&amp;Language:</source>
         <translation>语言(&amp;L)：</translation>
-    </message>
-    <message>
-        <source>A new language takes effect when you restart Lockscope.</source>
-        <translation>更改语言后，重启 Lockscope 即可生效。</translation>
     </message>
     <message>
         <source>LOCKSCOPE_LANGUAGE is set and overrides this setting.</source>
@@ -15662,12 +15654,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>安全上限(&amp;S)：</translation>
     </message>
     <message>
-        <source>The maximum number of locks in one force-release. This limit also applies to lockscope-cli.</source>
-        <translation>一次最多强制释放的锁数量，对 lockscope-cli 同样有效。</translation>
-    </message>
-    <message>
         <source>The safety limit is still %1 because another line in %2 overrides this setting.</source>
         <translation>安全上限仍为 %1，因为 %2 中的另一行配置覆盖了此设置。</translation>
+    </message>
+    <message>
+        <source>&amp;Record history for open deployments</source>
+        <translation>为已打开的部署录制历史(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Language changes take effect after you restart Lockscope.</source>
+        <translation>更改语言后，重启 Lockscope 即可生效。</translation>
+    </message>
+    <message>
+        <source>The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.</source>
+        <translation>单次可强制释放的锁数量上限。此上限也适用于 lockscope-cli。</translation>
     </message>
 </context>
 <context>
@@ -15757,12 +15757,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>立即开始追踪。MONITOR 会降低服务器性能，并将每条命令发送给 Lockscope。如果安全检查发现风险，Lockscope 会先请求确认。</translation>
     </message>
     <message>
-        <source>Other locks that are possibly stuck: %L1 (Ctrl+4).</source>
+        <source>Other possibly stuck locks: %L1 (Ctrl+4).</source>
         <translation>其他可能卡住的锁：%L1 个（Ctrl+4）。</translation>
     </message>
     <message>
-        <source>A trace of up to 45 s identifies holders and waiters, but slows the server.</source>
-        <translation>追踪（最长 45 秒）可确定持有者和等待者，但会降低服务器性能。</translation>
+        <source>A trace takes up to 45 s and identifies holders and waiters, but slows the server.</source>
+        <translation>追踪最长需要 45 秒，可确定持有者和等待者，但会降低服务器性能。</translation>
     </message>
 </context>
 <context>
@@ -15806,10 +15806,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>闭锁是供客户端等待的计数器，没有持有者、TTL 或令牌。</translation>
     </message>
     <message>
-        <source>Every holder already has its own expiry time in the key.</source>
-        <translation>每个持有者在该键中已有各自的过期时间。</translation>
-    </message>
-    <message>
         <source>Returns this permit to the free pool and notifies waiters of the new count, as Redisson does. Other permits are kept.</source>
         <translation>将此许可归还到空闲池，并像 Redisson 那样将新的数量通知等待者。其他许可保持不变。</translation>
     </message>
@@ -15842,24 +15838,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>移除此持有者并保留其他持有者。等待者会在下次尝试时发现变更。被移除的持有者会在下次续期时发现锁已丢失。</translation>
     </message>
     <message>
-        <source>The library is unknown, so Lockscope can only release this lock and cannot change its TTL or holder.</source>
-        <translation>锁库未知，因此 Lockscope 无法更改此锁的 TTL 或持有者，只能将其释放。</translation>
-    </message>
-    <message>
-        <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not woken.</source>
-        <translation>移除此锁的字段并保留任务结果。未能获取该锁的任务已经失败，不会被唤醒。</translation>
-    </message>
-    <message>
         <source>Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires automatically.</source>
         <translation>如果锁的令牌未变且没有 TTL，则为其设置 TTL。之后锁会自动过期。</translation>
-    </message>
-    <message>
-        <source>This lock has no TTL by design: a second key stores its expiry time. Use the &apos;Shorten the TTL&apos; action instead.</source>
-        <translation>此锁在设计上就没有 TTL，其过期时间保存在另一个键中。请改用“缩短 TTL”操作。</translation>
-    </message>
-    <message>
-        <source>The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease length, so an expiry time cannot be set.</source>
-        <translation>该键保存每个持有者获取或续期许可的时间。只有应用程序知道租约时长，因此无法设置过期时间。</translation>
     </message>
     <message>
         <source>Removes this holder and all its permits, and keeps the other holders. Waiters detect the change on their next attempt. The removed holder detects the loss at its next renewal.</source>
@@ -15870,14 +15850,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果该键及其同组键仍保存此令牌，则删除这些键。过半数的键被删除后，持有者的 context 会立即被取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
     </message>
     <message>
-        <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
-        <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。在该 gem 的第 8 版中，会唤醒一个等待中的作业。被移除的作业继续运行。</translation>
-    </message>
-    <message>
-        <source>In a declared family, only locks that store their token in a string key can be modified. Other locks can only be released.</source>
-        <translation>在自定义锁库中，只有将令牌保存在字符串键中的锁可以修改，其他锁只能释放。</translation>
-    </message>
-    <message>
         <source>Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the write lock instead.</source>
         <translation>接管读锁只能阻止写者，其他读者仍可获取该锁。请改为接管写锁。</translation>
     </message>
@@ -15886,56 +15858,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁是哈希中的一个字段，此哈希还保存任务结果。该字段没有 TTL，Huey 也从不检查其值。</translation>
     </message>
     <message>
-        <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the time that you set, unless you hand it back earlier. The original holder keeps running and detects the change only when it tries to renew or release the lock.</source>
-        <translation>用您的令牌替换持有者的令牌，使其他客户端在您排查期间无法获取该锁。除非提前交还，锁会在您设置的时间后过期。原持有者继续运行，只有在续期或释放时才会发现变化。</translation>
-    </message>
-    <message>
-        <source>Restores the previous token and its remaining TTL if the lock still has your token. If the original holder has already detected the loss, it will not renew the lock, and the lock will expire.</source>
-        <translation>如果锁仍保存您的令牌，则恢复原令牌及其剩余 TTL。如果原持有者已发现锁丢失，它不会再续期，锁将过期。</translation>
-    </message>
-    <message>
         <source>By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.</source>
         <translation>默认情况下，等待者会一直阻塞到锁被释放。锁过期时不会唤醒它们。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock and empties its queue if the lock still has this holder. The library does the same when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
-        <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
-    </message>
-    <message>
-        <source>Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
-        <translation>如果组中的某个值仍由此持有者持有，则解锁该值，并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
-    </message>
-    <message>
-        <source>Removes the first waiter from the queue and notifies it. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
-        <translation>将第一个等待者移出队列并通知它。如果跳过令牌校验，则移出并通知所有等待者。仍在运行的等待者会重新排队。如果此期间已有客户端获取该锁，则不做任何更改。</translation>
-    </message>
-    <message>
-        <source>Removes this reader and all its reentrant holds, or removes the writer and any read locks held by the same thread. If no holders remain, the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
-        <translation>移除此读者及其所有重入持有，或移除写者及同一线程持有的所有读锁。如果不再有持有者，则像 Redisson 那样删除锁并唤醒等待者。持有者继续运行，其 unlock() 将会失败。</translation>
-    </message>
-    <message>
-        <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns it later, the semaphore will have an extra permit.</source>
-        <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
     </message>
     <message>
         <source>Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The other holders are not affected.</source>
         <translation>像该 gem 那样将此令牌归还到空闲令牌列表，供等待者获取。其他持有者不受影响。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is notified. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍保存此令牌，则删除该键，并在注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，则无法确定注册表，因此会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。</translation>
-    </message>
-    <message>
         <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
         <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 将设为这些读者中最长的剩余 TTL。等待者会在下次尝试时发现变更。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if its value is unchanged. This releases all holders of a semaphore.</source>
-        <translation>如果键的值未变，则删除该键。这会释放信号量的所有持有者。</translation>
-    </message>
-    <message>
-        <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified and retry when the original TTL elapses.</source>
-        <translation>如果字段 `index` 仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
     <message>
         <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL is reset to its full value.</source>
@@ -15946,16 +15878,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
     </message>
     <message>
-        <source>Every 600 s, the gem removes locks that have no matching job, so it would remove this lock if you took it over.</source>
-        <translation>该 gem 每 600 秒清除一次没有对应作业的锁，因此会清除您接管的锁。</translation>
-    </message>
-    <message>
         <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
         <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance may start.</source>
-        <translation>如果键仍保存此令牌，则删除该键。作业可能已经完成，因为 lockAtLeastFor 会在作业结束后继续保持锁。如果作业仍在运行，它不会收到通知，且可能启动第二个实例。</translation>
     </message>
     <message>
         <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file.</source>
@@ -15978,28 +15902,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果哈希仍属于此持有者且只包含锁信息，则删除该哈希。如果哈希还包含其他数据，则只删除持有者字段。</translation>
     </message>
     <message>
-        <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job within two checks. If the worker is still running, the job runs twice.</source>
-        <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，会在两次检查内将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
-    </message>
-    <message>
         <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot.</source>
         <translation>如果锁仍保存此令牌，则删除锁及其过期时间键。在集群中，只有两个键位于同一槽位时才会删除过期时间键。</translation>
     </message>
     <message>
         <source>Removes the writer or one reader if the value has not changed. Other readers keep the lock. Lockscope cannot determine which client was removed.</source>
         <translation>如果值未改变，则移除写者或一个读者。其他读者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot.</source>
-        <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入元素以唤醒一个等待者。在集群中，只有两个键位于同一槽位时才会唤醒等待者。</translation>
-    </message>
-    <message>
-        <source>This lock has no holder. The first waiter is only queued, so there is no TTL to change.</source>
-        <translation>此锁没有持有者。第一个等待者只是在排队，没有可更改的 TTL。</translation>
-    </message>
-    <message>
-        <source>The key stores the tokens that are in use and must not have a TTL. If the semaphore&apos;s keys expired, the semaphore would be recreated while its tokens were still in use.</source>
-        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token.</source>
@@ -16014,16 +15922,108 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果键仍为空，则删除该键。该锁库不写入令牌，因此无法检测持有者是否变更。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
-        <translation>如果键仍保存此令牌，则将其删除。锁可能重新出现，因为持有者在 TTL 过半续期时会重建缺失的键。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s.</source>
-        <translation>如果键仍保存此令牌，则将其删除。锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键。</translation>
-    </message>
-    <message>
         <source>Deletes the fields `lock` and `hostname` if this host still holds the lock. The neural network is kept.</source>
         <translation>如果此主机仍持有锁，则删除字段 `lock` 和 `hostname`。神经网络数据会保留。</translation>
+    </message>
+    <message>
+        <source>In a declared family, a lock can be modified only if it stores its token in a string key. Other locks can be released but not modified.</source>
+        <translation>在自定义锁库中，只有字符串类型的锁（值为令牌）可以修改。其他锁只能释放，不能修改。</translation>
+    </message>
+    <message>
+        <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job by the second check. If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，最迟会在第二次检查时将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
+    </message>
+    <message>
+        <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not resumed.</source>
+        <translation>移除此锁的字段并保留任务结果。未能获取该锁的任务已经失败，不会恢复执行。</translation>
+    </message>
+    <message>
+        <source>This lock has no TTL by design: its expiry time is stored in a separate key. Use the &apos;Shorten the TTL&apos; action instead.</source>
+        <translation>此锁在设计上就没有 TTL，其过期时间保存在另一个键中。请改用“缩短 TTL”操作。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and pushes an element to the signal list to wake a waiter. In a cluster, the waiter is woken only if the lock and the list are in the same slot.</source>
+        <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入一个元素以唤醒一个等待者。在集群中，只有锁和该列表位于同一槽位时才会唤醒等待者。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and empties its queue if the holder has not changed, as the library does when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
+        <translation>如果持有者未变，则删除锁并清空其队列，与该锁库按名称释放锁的做法相同。等待者会自动重新排队，但顺序可能改变。</translation>
+    </message>
+    <message>
+        <source>An expiry time cannot be set, because only the application knows the lease length. The key stores only the time when each holder acquired or renewed its permit.</source>
+        <translation>无法设置过期时间，因为只有应用程序知道租约时长。该键只保存各持有者获取或续期许可的时间。</translation>
+    </message>
+    <message>
+        <source>The key already stores a separate expiry time for each holder.</source>
+        <translation>该键已为每个持有者分别保存了过期时间。</translation>
+    </message>
+    <message>
+        <source>Unlocks one value in the group if that value&apos;s holder has not changed, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
+        <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
+    </message>
+    <message>
+        <source>This lock has no holder, only queued waiters, so there is no TTL to change.</source>
+        <translation>此锁没有持有者，只有排队中的等待者，因此没有可更改的 TTL。</translation>
+    </message>
+    <message>
+        <source>Removes the first waiter from the queue and notifies that waiter. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
+        <translation>将第一个等待者移出队列并向其发送通知。如果跳过令牌校验，则移出并通知所有等待者。仍在运行的等待者会重新排队。如果在此期间已有客户端获取该锁，则不做任何更改。</translation>
+    </message>
+    <message>
+        <source>For a reader, removes the reader regardless of its reentrancy count. For the writer, removes the write lock and any read locks held by the same thread. If no holders remain, deletes the lock and wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
+        <translation>对于读者，无论重入多少次都将其移除。对于写者，移除写锁及同一线程持有的所有读锁。如果不再有持有者，则像 Redisson 那样删除锁并唤醒等待者。持有者会继续运行，但其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns the permit later, the semaphore will have one permit too many.</source>
+        <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
+    </message>
+    <message>
+        <source>This key must not have a TTL, because it stores the tokens that are in use. If the semaphore&apos;s keys expired, the semaphore would be recreated while clients still held its tokens.</source>
+        <translation>该键保存正在使用的令牌，因此不能设置 TTL。如果信号量的键过期，信号量会在客户端仍持有令牌时被重建。</translation>
+    </message>
+    <message>
+        <source>If you took over this lock, the gem would remove it. Every 600 s, the gem removes locks that have no matching job.</source>
+        <translation>即使接管此锁，它也会被清除：该 gem 每 600 秒清除一次没有对应作业的锁。</translation>
+    </message>
+    <message>
+        <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. With version 8 of the gem, a waiting job is also woken. The removed job keeps running.</source>
+        <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。使用该 gem 的第 8 版时，还会唤醒一个等待中的作业。被移除的作业会继续运行。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal.</source>
+        <translation>如果键仍保存此令牌，则删除该键，并在锁注册表（LockRegistry）的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。</translation>
+    </message>
+    <message>
+        <source>The library is unknown, so Lockscope can release this lock but cannot change its TTL or holder.</source>
+        <translation>锁库未知，因此 Lockscope 可以释放此锁，但无法更改其 TTL 或持有者。</translation>
+    </message>
+    <message>
+        <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the specified time, unless you hand it back earlier. The original holder keeps running and does not detect the change until it tries to renew or release the lock.</source>
+        <translation>用您的令牌替换持有者的令牌，使其他客户端在您排查期间无法获取该锁。除非提前交还，否则锁会在指定时间后过期。原持有者会继续运行，直到尝试续期或释放时才会发现变化。</translation>
+    </message>
+    <message>
+        <source>Restores the previous token and the remaining TTL if the lock still has your token. If the original holder has already detected that it lost the lock, it will stop renewing, and the lock will expire.</source>
+        <translation>如果锁的令牌仍是您的令牌，则恢复原令牌及剩余 TTL。如果原持有者已发现锁丢失，就不会再续期，锁将随后过期。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance of the job may start.</source>
+        <translation>如果键仍保存此令牌，则删除该键。作业可能已经完成，因为 lockAtLeastFor 可使锁在作业结束后继续保留。如果作业仍在运行，它不会收到通知，该作业的第二个实例可能会启动。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The lock may reappear: the holder renews it halfway through the TTL, and recreates the key if it is missing.</source>
+        <translation>如果键仍保存此令牌，则删除该键。锁可能重新出现：持有者会在 TTL 过半时续期，若键不存在则重新创建。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The lock may reappear within 6 s, because the holder recreates the key at its next renewal.</source>
+        <translation>如果键仍保存此令牌，则删除该键。锁可能在 6 秒内重新出现，因为持有者会在下次续期时重新创建该键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if its value is unchanged. For a semaphore, this releases the permits of all holders.</source>
+        <translation>如果键的值未变，则删除该键。对于信号量，这会释放所有持有者的许可。</translation>
+    </message>
+    <message>
+        <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified; they retry when the original TTL elapses.</source>
+        <translation>如果字段 `index` 的值仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
 </context>
 <context>
@@ -16137,14 +16137,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>所选的锁</translation>
     </message>
     <message>
-        <source>short holds may be missing: the server sent no change notifications, so the recorder used polling</source>
-        <translation>可能缺少短暂的持有：服务器未发送变更通知，因此录制器使用了轮询</translation>
-    </message>
-    <message>
-        <source>locks may be missing: the recorder lacked permission to read some keys: %1</source>
-        <translation>可能缺少锁：录制器无权读取部分键：%1</translation>
-    </message>
-    <message>
         <source>the results cover the period %1</source>
         <translation>结果涵盖的时间段：%1</translation>
     </message>
@@ -16161,10 +16153,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未知：无法写入录制文件（%1）</translation>
     </message>
     <message>
-        <source>short holds may be missing: the event buffer overflowed %1</source>
-        <translation>可能缺少短暂的持有：事件缓冲区溢出（%1）</translation>
-    </message>
-    <message>
         <source>%1 is not a recording</source>
         <translation>%1 不是录制文件</translation>
     </message>
@@ -16173,16 +16161,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 由更高版本的 Lockscope 写入</translation>
     </message>
     <message>
-        <source>%1 is already writing this recording: %2</source>
-        <translation>%1 已在写入此录制：%2</translation>
-    </message>
-    <message>
         <source>the file was deleted</source>
         <translation>文件已被删除</translation>
-    </message>
-    <message>
-        <source>recorded databases: %1; locks in other databases are unknown</source>
-        <translation>已录制的数据库：%1；其他数据库中的锁未知</translation>
     </message>
     <message>
         <source>recording stopped because the size limit is too small for this many locks; increase the limit</source>
@@ -16197,18 +16177,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未显示其他锁，因为录制器只监视了%1</translation>
     </message>
     <message>
-        <source>holds that ended before their holder could be identified: at least %1</source>
-        <translation>在识别出持有者之前就已结束的持有：至少 %1 次</translation>
-    </message>
-    <message>
-        <source>other holds are not shown because this export contains only selected holders</source>
-        <translation>此导出文件仅包含选定的持有者，因此不显示其他持有记录</translation>
-    </message>
-    <message>
-        <source>locks may be missing: the recorder had not read all keys at that time</source>
-        <translation>可能缺少锁：当时录制器尚未读取所有键</translation>
-    </message>
-    <message>
         <source>a recording keeps only the first %1 bytes of a key</source>
         <translation>录制文件只保留键名的前 %1 个字节</translation>
     </message>
@@ -16221,8 +16189,40 @@ are recorded here before anything is sent to a server.</source>
         <translation>未知：录制的数据已损坏（%1）</translation>
     </message>
     <message>
-        <source>no holds were recorded for that holder</source>
-        <translation>没有该持有者的持有记录</translation>
+        <source>other holders are not shown because this export contains only the selected holders</source>
+        <translation>此导出文件仅包含选定的持有者，因此不显示其他持有者</translation>
+    </message>
+    <message>
+        <source>recorded databases: %1; locks in other databases were not recorded</source>
+        <translation>已录制的数据库：%1；其他数据库中的锁未录制</translation>
+    </message>
+    <message>
+        <source>briefly held locks may not be listed: the event buffer overflowed %1</source>
+        <translation>短暂持有的锁可能未列出：事件缓冲区溢出（%1）</translation>
+    </message>
+    <message>
+        <source>briefly held locks may not be listed: the server sent no change notifications, so the recorder used polling</source>
+        <translation>短暂持有的锁可能未列出：服务器未发送变更通知，因此录制器使用了轮询</translation>
+    </message>
+    <message>
+        <source>some locks may not be listed: the recorder lacked permission to read some keys: %1</source>
+        <translation>部分锁可能未列出：录制器无权读取部分键：%1</translation>
+    </message>
+    <message>
+        <source>times a lock disappeared before its holder could be identified: at least %1</source>
+        <translation>锁在识别出持有者之前就已消失的次数：至少 %1 次</translation>
+    </message>
+    <message>
+        <source>some locks may not be listed: the recorder had not finished reading all keys at that time</source>
+        <translation>部分锁可能未列出：当时录制器尚未读完所有键</translation>
+    </message>
+    <message>
+        <source>no locks were recorded for that holder</source>
+        <translation>没有该持有者的持锁记录</translation>
+    </message>
+    <message>
+        <source>%1 is already writing to this recording: %2</source>
+        <translation>%1 正在写入此录制文件：%2</translation>
     </message>
 </context>
 <context>
@@ -16407,10 +16407,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未指定服务器</translation>
     </message>
     <message>
-        <source>this redis-cli command runs in a container or on another machine, so its address may not work here. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
-        <translation>此 redis-cli 命令在容器或其他机器上运行，其地址在本机可能无效。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
-    </message>
-    <message>
         <source>the redis-cli command contains a shell variable. Replace the variable with its value, or omit the password and enter it when prompted</source>
         <translation>redis-cli 命令包含 shell 变量。请将变量替换为其值，或省略密码并在提示时输入</translation>
     </message>
@@ -16425,10 +16421,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the database must be a non-negative integer</source>
         <translation>数据库编号必须是非负整数</translation>
-    </message>
-    <message>
-        <source>the URI contains an option that is not supported for its scheme</source>
-        <translation>URI 包含其协议不支持的选项</translation>
     </message>
     <message>
         <source>the &apos;scan&apos; option must be &apos;master&apos; or &apos;replica&apos;</source>
@@ -16471,16 +16463,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>“ssh”选项的格式必须为 [USER@]HOST[:PORT]，其中 HOST 是名称、地址或 SSH 配置中的别名</translation>
     </message>
     <message>
-        <source>multiple URIs form a Redlock quorum, so each must refer to a standalone server rather than Sentinel, a cluster or the sandbox</source>
-        <translation>多个 URI 构成 Redlock 法定多数组，因此每个 URI 都必须指向单机服务器，而不能是 Sentinel、集群或沙箱</translation>
-    </message>
-    <message>
         <source>%1 is specified twice; the masters in a quorum must all be different</source>
         <translation>%1 被指定了两次；Redlock 节点组中的主节点不能重复</translation>
-    </message>
-    <message>
-        <source>only production connections require writes to be enabled</source>
-        <translation>只有生产连接才需要启用写入</translation>
     </message>
     <message>
         <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode these characters as %2F and %3F</source>
@@ -16491,16 +16475,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 必须为“required”或“none”（“none”等同于 insecure=true）</translation>
     </message>
     <message>
-        <source>these settings describe several servers: paste the lines for one server only</source>
-        <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
-    </message>
-    <message>
         <source>the text contains several independent servers. Connect to one server at a time</source>
         <translation>文本中包含多台独立的服务器。请每次只连接一台服务器</translation>
-    </message>
-    <message>
-        <source>the option %1 is followed by text that is not a URI option. If the text is another server, connect to one server at a time</source>
-        <translation>选项 %1 后面的文本不是 URI 选项。如果该文本是另一台服务器，请每次只连接一台服务器</translation>
     </message>
     <message>
         <source>the &apos;ssh&apos; and &apos;kube&apos; options cannot be used together</source>
@@ -16513,10 +16489,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 exited</source>
         <translation>%1 已退出</translation>
-    </message>
-    <message>
-        <source>the Kubernetes login is missing or has expired: %1</source>
-        <translation>尚未登录 Kubernetes，或登录已过期：%1</translation>
     </message>
     <message>
         <source>a Kubernetes permission is missing: %1</source>
@@ -16555,14 +16527,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>kubectl 超时</translation>
     </message>
     <message>
-        <source>the address is not that of a pod or service in this namespace, so the pod must relay the connection, but a Kubernetes permission is missing: %1</source>
-        <translation>该地址不属于此命名空间中的 Pod 或服务，因此必须由 Pod 中继连接，但缺少 Kubernetes 权限：%1</translation>
-    </message>
-    <message>
-        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh and one of socat, bash or nc</source>
-        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请指定一个带有 sh 以及 socat、bash 或 nc 之一的 Pod</translation>
-    </message>
-    <message>
         <source>nothing listens on port %1 in the pod</source>
         <translation>Pod 中没有程序监听端口 %1</translation>
     </message>
@@ -16571,8 +16535,44 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务 %1 未匹配到任何 Pod。请指定一个 Pod 作为目标，并在 URI 中填写该服务的地址</translation>
     </message>
     <message>
-        <source>%1 has several ports, and none has a Redis port name. Specify the port in a URI, such as redis://%2:%3</source>
-        <translation>%1 有多个端口，且没有一个以 Redis 命名。请在 URI 中给出端口，例如 redis://%2:%3</translation>
+        <source>this redis-cli command runs in a container or on another machine, so the address in it may not be reachable from here. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
+        <translation>此 redis-cli 命令在容器或其他机器上运行，其中的地址可能无法从本机访问。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
+    </message>
+    <message>
+        <source>you need to enable writes only for production connections</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>the URI contains an option that is not supported for this scheme</source>
+        <translation>URI 中含有此协议不支持的选项</translation>
+    </message>
+    <message>
+        <source>the option %1 is followed by text that is not a URI option. If you meant to specify another server, connect to one server at a time</source>
+        <translation>选项 %1 后面的文本不是 URI 选项。如果您想指定另一台服务器，请分别连接，每次只连接一台</translation>
+    </message>
+    <message>
+        <source>you are not logged in to Kubernetes, or your login has expired: %1</source>
+        <translation>尚未登录 Kubernetes，或登录已过期：%1</translation>
+    </message>
+    <message>
+        <source>the address does not belong to a pod or service in this namespace, so the target pod must relay the connection. However, a Kubernetes permission is missing: %1</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，因此必须由目标 Pod 中继连接。但缺少 Kubernetes 权限：%1</translation>
+    </message>
+    <message>
+        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh, plus socat, bash or nc</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请另行指定一个 Pod（需装有 sh，以及 socat、bash 或 nc 中的任意一个）</translation>
+    </message>
+    <message>
+        <source>%1 has several ports, and none is named as a Redis port. Specify the port in a URI, such as redis://%2:%3</source>
+        <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
+    </message>
+    <message>
+        <source>these settings describe several servers: paste only the lines for one server</source>
+        <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
+    </message>
+    <message>
+        <source>multiple URIs form a Redlock quorum, so each URI must refer to a standalone server, not to Sentinel, a cluster or the sandbox</source>
+        <translation>多个 URI 会组成 Redlock 节点组，因此每个 URI 都必须指向单机服务器，而不能是 Sentinel、集群或沙箱</translation>
     </message>
 </context>
 <context>
@@ -16768,10 +16768,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已释放。%1</translation>
     </message>
     <message>
-        <source>This action applies to one holder. Select only one.</source>
-        <translation>此操作只适用于一个持有者。请只选择一个。</translation>
-    </message>
-    <message>
         <source>The holder&apos;s connection cannot be identified.</source>
         <translation>无法识别持有者的连接。</translation>
     </message>
@@ -16816,10 +16812,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>结果未知：命令已发送，但响应丢失。命令不会重试。</translation>
     </message>
     <message>
-        <source>The key could not be read afterwards. Check it before you continue.</source>
-        <translation>之后无法读取该键。请先检查再继续。</translation>
-    </message>
-    <message>
         <source>A later check found that the key is gone.</source>
         <translation>随后的检查发现该键已不存在。</translation>
     </message>
@@ -16856,10 +16848,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此键可能不是锁：%1。</translation>
     </message>
     <message>
-        <source>the key is marked as not a lock</source>
-        <translation>该键已被标记为非锁</translation>
-    </message>
-    <message>
         <source>neither the name nor the value suggests a lock; the key is treated as a lock only because you specified it</source>
         <translation>键名和值都不像锁；仅因为您指定了该键，才将其视为锁</translation>
     </message>
@@ -16870,10 +16858,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>more than one connection could belong to the holder, so you must select one: %1</source>
         <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
-    </message>
-    <message>
-        <source>This lock was not taken over from this window.</source>
-        <translation>此锁不是从此窗口接管的。</translation>
     </message>
     <message>
         <source>A later check found that the lock was still held with the same token.</source>
@@ -16894,6 +16878,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires.</source>
         <translation>您已持有该锁（令牌为 %2，TTL 为 %1）。您可以在过期前将其交还。</translation>
+    </message>
+    <message>
+        <source>the key is marked as “not a lock”</source>
+        <translation>该键已被标记为“不是锁”</translation>
+    </message>
+    <message>
+        <source>This action applies to a single holder. Select only one holder.</source>
+        <translation>此操作只适用于单个持有者。请只选择一个持有者。</translation>
+    </message>
+    <message>
+        <source>This window did not take over this lock.</source>
+        <translation>此窗口未接管该锁。</translation>
+    </message>
+    <message>
+        <source>The key could not be read after the action. Check the key before you continue.</source>
+        <translation>操作后无法读取该键。请先检查该键再继续。</translation>
     </message>
 </context>
 <context>
@@ -16919,15 +16919,15 @@ are recorded here before anything is sent to a server.</source>
         <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
     </message>
     <message>
-        <source>these locks have too many holders to read, so the unread holders are not released: %1</source>
-        <translation>以下锁的持有者过多，无法全部读取，因此不会释放未读取的持有者：%1</translation>
-    </message>
-    <message>
         <source>only a minimum or maximum age is known</source>
         <translation>仅知道持有时长的下限或上限</translation>
     </message>
     <message>
-        <source>these locks were skipped because a single scan cannot count their renewals or waiters: %1</source>
+        <source>these locks have too many holders to read in full; holders that were not read are not released: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取；未读取到的持有者不会被释放：%1</translation>
+    </message>
+    <message>
+        <source>these locks were skipped because their renewals or waiters cannot be counted in a single scan: %1</source>
         <translation>以下锁已被跳过，因为单次扫描无法统计其续期次数或等待者：%1</translation>
     </message>
 </context>
@@ -16946,7 +16946,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 持有 %2，且仍在运行。</translation>
     </message>
     <message>
-        <source>More locks with a live holder: %1</source>
+        <source>Other locks with a live holder: %1</source>
         <translation>持有者仍在运行的其他锁：%1</translation>
     </message>
 </context>
@@ -16991,10 +16991,6 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::Restore</name>
     <message>
-        <source>the lock&apos;s expiry time is in a second key, which was not saved</source>
-        <translation>锁的过期时间保存在另一个键中，而该键未被保存</translation>
-    </message>
-    <message>
         <source>the hash also contains other data, which a restore would overwrite</source>
         <translation>哈希还包含其他数据，恢复操作会将其覆盖</translation>
     </message>
@@ -17019,10 +17015,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>等待者已重新排队</translation>
     </message>
     <message>
-        <source>each reader&apos;s holds are stored in separate keys, which were not saved</source>
-        <translation>每个读者的持有记录保存在单独的键中，而这些键未被保存</translation>
-    </message>
-    <message>
         <source>the token was returned to the list of free tokens, so restoring it would create a duplicate</source>
         <translation>该令牌已归还到空闲令牌列表，恢复它会产生重复的令牌</translation>
     </message>
@@ -17039,16 +17031,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有可恢复的值</translation>
     </message>
     <message>
-        <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
-        <translation>写入条目 %2 之后，%1 处的服务器已被替换或重启（run_id 和复制 ID 已改变），该锁可能从未在其上存在过。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
-    </message>
-    <message>
         <source>entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the original server, or allow restoring on another server (--on-other-server)</source>
         <translation>条目 %1 属于 %2 的数据库 %3，但当前连接的是 %4 的数据库 %5。请连接原服务器，或允许在其他服务器上恢复（--on-other-server）</translation>
-    </message>
-    <message>
-        <source>this lock requires a majority of its keys, but only one key was saved</source>
-        <translation>此锁需要持有多个键中的过半数，但只保存了一个键</translation>
     </message>
     <message>
         <source>this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning</source>
@@ -17063,8 +17047,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>条目 %1 可能已由条目 %2 恢复，但后者的执行结果未知</translation>
     </message>
     <message>
-        <source>this action did not remove the lock, and the holder may have released the lock since then. A restore could leave a lock with no holder</source>
-        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
+        <source>the lock&apos;s expiry time is stored in a separate key, which was not saved</source>
+        <translation>锁的过期时间保存在另一个键中，而该键未被保存</translation>
+    </message>
+    <message>
+        <source>each reader&apos;s locks are stored in separate keys, which were not saved</source>
+        <translation>每个读者的持锁记录保存在单独的键中，而这些键未被保存</translation>
+    </message>
+    <message>
+        <source>this lock spans several keys and requires a majority of them, but only one key was saved</source>
+        <translation>此锁由多个键组成，需要持有其中过半数，但只保存了一个键</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock, and the holder may have released the lock since then. Restoring it could create a lock with no holder</source>
+        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复操作可能会产生一个没有持有者的锁</translation>
+    </message>
+    <message>
+        <source>the lock may never have existed on the server at %1, which has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed). To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
+        <translation>写入条目 %2 之后，服务器 %1 已被替换或重启（run_id 和复制 ID 已改变），因此该锁可能从未存在于这台服务器上。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
 </context>
 <context>
@@ -17269,10 +17269,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>用于唤醒等待者的列表</translation>
     </message>
     <message>
-        <source>the writer, or the marker of a waiting writer</source>
-        <translation>写者，或等待中的写者的标记</translation>
-    </message>
-    <message>
         <source>expiry time</source>
         <translation>过期时间</translation>
     </message>
@@ -17304,6 +17300,10 @@ are recorded here before anything is sent to a server.</source>
         <source>marker indicating that the semaphore is initialized</source>
         <translation>表示信号量已初始化的标记</translation>
     </message>
+    <message>
+        <source>the writer, or a marker for a waiting writer</source>
+        <translation>写者，或表示有写者在等待的标记</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RuleForm</name>
@@ -17316,10 +17316,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁的持有时间远超平常</translation>
     </message>
     <message>
-        <source>The holder&apos;s connection is gone</source>
-        <translation>持有者的连接已断开</translation>
-    </message>
-    <message>
         <source>Missed renewals reach</source>
         <translation>错过的续期次数达到</translation>
     </message>
@@ -17330,10 +17326,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>A fencing token decreases</source>
         <translation>防护令牌变小</translation>
-    </message>
-    <message>
-        <source>The server loses a held lock</source>
-        <translation>服务器丢失被持有的锁</translation>
     </message>
     <message>
         <source>The number of locks is above</source>
@@ -17358,10 +17350,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Name</source>
         <translation>名称</translation>
-    </message>
-    <message>
-        <source>The name must be unique and can have up to 40 letters, digits, hyphens, underscores or periods.</source>
-        <translation>名称必须唯一，最多包含 40 个字母、数字、连字符、下划线或句点。</translation>
     </message>
     <message>
         <source>E&amp;nabled</source>
@@ -17394,10 +17382,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>All locks, or a filter such as lock:invoice:* held&gt;10m</source>
         <translation>所有锁，或筛选条件，例如 lock:invoice:* held&gt;10m</translation>
-    </message>
-    <message>
-        <source>How long the condition must hold before the alert fires, such as 30s or 5m</source>
-        <translation>条件持续多久后触发告警，例如 30s 或 5m</translation>
     </message>
     <message>
         <source>Info</source>
@@ -17471,6 +17455,22 @@ are recorded here before anything is sent to a server.</source>
         <source>A trace finds a deadlock</source>
         <translation>追踪发现死锁</translation>
     </message>
+    <message>
+        <source>The holder has disconnected</source>
+        <translation>持有者的连接已断开</translation>
+    </message>
+    <message>
+        <source>The server loses an active lock</source>
+        <translation>服务器丢失仍在使用的锁</translation>
+    </message>
+    <message>
+        <source>The name must be unique and at most 40 characters long. Use only letters, digits, hyphens, underscores and periods.</source>
+        <translation>名称必须唯一，且不超过 40 个字符，只能包含字母、数字、连字符、下划线和句点。</translation>
+    </message>
+    <message>
+        <source>How long the condition must be true before the alert fires, such as 30s or 5m</source>
+        <translation>条件持续多久后触发告警，例如 30s 或 5m</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
@@ -17535,14 +17535,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>DistributedLock 格式的机器名、进程 ID 和 GUID</translation>
     </message>
     <message>
-        <source>a set, NAME.readers, that contains MACHINE_PID_GUID members and has a TTL</source>
-        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a set, NAME.readers, that contains MACHINE_PID_GUID members but has no TTL</source>
-        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，但没有 TTL</translation>
-    </message>
-    <message>
         <source>a machine name and process ID in DistributedLock&apos;s format</source>
         <translation>DistributedLock 格式的机器名和进程 ID</translation>
     </message>
@@ -17605,10 +17597,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a key prefixed with &quot;rq:scheduler-lock:&quot; that contains a process ID</source>
         <translation>前缀为“rq:scheduler-lock:”且包含进程 ID 的键</translation>
-    </message>
-    <message>
-        <source>a key prefixed with &quot;l:&quot; that has a TTL and contains a version 4 UUID written as 32 hexadecimal digits</source>
-        <translation>前缀为“l:”、有 TTL 且包含版本 4 UUID（32 位十六进制数字）的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
@@ -17711,10 +17699,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>`lonely_job:` 命名空间中包含过期时间的键</translation>
     </message>
     <message>
-        <source>a random UUID in a key whose name ends like that of a Bull job lock</source>
-        <translation>键名后缀与 Bull 作业锁相同，值为随机 UUID</translation>
-    </message>
-    <message>
         <source>a job key that contains a worker ID and counter in BullMQ&apos;s format</source>
         <translation>作业键，包含 BullMQ 格式的工作进程 ID 和计数器</translation>
     </message>
@@ -17767,10 +17751,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>有 TTL 且包含 16 个字母或数字的键</translation>
     </message>
     <message>
-        <source>a key prefixed with &apos;lock:owner:&apos; that contains a host name and process ID and has no TTL</source>
-        <translation>键以“lock:owner:”开头，包含主机名和进程 ID，没有 TTL</translation>
-    </message>
-    <message>
         <source>a key prefixed with &apos;lock:owner:&apos; that contains a host name and process ID</source>
         <translation>键以“lock:owner:”开头，包含主机名和进程 ID</translation>
     </message>
@@ -17793,10 +17773,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a timestamp and host name in ShedLock&apos;s format</source>
         <translation>ShedLock 格式的时间戳和主机名</translation>
-    </message>
-    <message>
-        <source>the key was specified by the operator and has a TTL and a token-like value</source>
-        <translation>该键由操作员指定，有 TTL，且值像令牌</translation>
     </message>
     <message>
         <source>the key name suggests work in progress, and the value identifies a holder</source>
@@ -17827,10 +17803,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>名称表明这是一项操作，且键有 TTL</translation>
     </message>
     <message>
-        <source>the key name indicates a lock, and each element looks like a holder</source>
-        <translation>名称表明这是锁，且每个元素都像持有者</translation>
-    </message>
-    <message>
         <source>the key name indicates a collection of locks, and each field contains a token</source>
         <translation>键名表明这是一组锁，且每个字段都包含令牌</translation>
     </message>
@@ -17845,10 +17817,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url</source>
         <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）</translation>
-    </message>
-    <message>
-        <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url, followed by text</source>
-        <translation>有 TTL、名称像锁且包含 16 个随机字节（base64url 编码）及后续文本的键</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 random bytes encoded as base64url</source>
@@ -17869,10 +17837,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a sorted set named semaphore:NAME that has a TTL and contains UUIDs with their acquisition times</source>
         <translation>名为 semaphore:NAME 且有 TTL 的有序集合，包含 UUID 及其获取时间</translation>
-    </message>
-    <message>
-        <source>a sorted set that has a TTL and &apos;semaphore:&apos; in its name, and contains UUIDs with their acquisition times</source>
-        <translation>名称含“semaphore:”且有 TTL 的有序集合，包含 UUID 及其获取时间</translation>
     </message>
     <message>
         <source>a hash that has a TTL and a single CLIENT_UUID:THREAD field with a hold count</source>
@@ -17935,14 +17899,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 作业 ID，每个 ID 附带时间戳或描述</translation>
     </message>
     <message>
-        <source>a key named REGISTRY:PATH that looks like a lock, contains a random UUID, and has a TTL of at most 60 s</source>
-        <translation>名为 REGISTRY:PATH 且像锁的键，包含随机 UUID，TTL 不超过 60 秒</translation>
-    </message>
-    <message>
-        <source>a key named REGISTRY:PATH that looks like a lock and contains a random UUID</source>
-        <translation>名为 REGISTRY:PATH 且像锁的键，包含随机 UUID</translation>
-    </message>
-    <message>
         <source>a key named REGISTRY:PATH that contains a random UUID</source>
         <translation>名为 REGISTRY:PATH 的键，包含随机 UUID</translation>
     </message>
@@ -17983,10 +17939,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>有 TTL 的哈希，其 `index` 字段为序号</translation>
     </message>
     <message>
-        <source>a key that has a binary name with a queue or task lock prefix, and stores an expiry time</source>
-        <translation>名称是带有队列锁或任务锁前缀的二进制数据，值为过期时间</translation>
-    </message>
-    <message>
         <source>the contents of a serialized value</source>
         <translation>序列化值的内容</translation>
     </message>
@@ -18003,28 +17955,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>值表示已锁定状态</translation>
     </message>
     <message>
-        <source>a flag and a short TTL</source>
-        <translation>标志值和较短的 TTL</translation>
-    </message>
-    <message>
-        <source>a key prefixed with `send_email_notif_` and an issue ID that has a TTL</source>
-        <translation>以 `send_email_notif_` 和 issue ID 为前缀且有 TTL 的键</translation>
-    </message>
-    <message>
         <source>a sorted set of running queries for one PostHog team or organization</source>
         <translation>有序集合，记录某个 PostHog 团队或组织正在运行的查询</translation>
     </message>
     <message>
-        <source>a cache entry whose name and value are the type name of a nopCommerce task</source>
-        <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
-    </message>
-    <message>
         <source>a key prefixed with `api:workflow:engine:` that has a TTL and is named after a workflow run</source>
         <translation>前缀为 `api:workflow:engine:` 的键，有 TTL，以工作流运行 ID 命名</translation>
-    </message>
-    <message>
-        <source>a neural network&apos;s hash with the fields `lock` and `hostname`</source>
-        <translation>神经网络的哈希，含有字段 `lock` 和 `hostname`</translation>
     </message>
     <message>
         <source>a key prefixed with `rsshub:path-requested:` whose value is 1</source>
@@ -18067,8 +18003,72 @@ are recorded here before anything is sent to a server.</source>
         <translation>名称和值符合锁的特征，但没有 TTL</translation>
     </message>
     <message>
-        <source>the value records who acquired a lock, or when</source>
+        <source>the key was specified by the operator, and it has a TTL and a token-like value</source>
+        <translation>该键由操作员指定，有 TTL，且值形似令牌</translation>
+    </message>
+    <message>
+        <source>the value records who acquired a lock or when it was acquired</source>
         <translation>值记录了加锁者或加锁时间</translation>
+    </message>
+    <message>
+        <source>a flag value with a short TTL</source>
+        <translation>值为标志位，且 TTL 较短</translation>
+    </message>
+    <message>
+        <source>a random UUID in a key with the suffix of a Bull job lock</source>
+        <translation>键名后缀与 Bull 作业锁相同，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>a set named NAME.readers that contains MACHINE_PID_GUID members and has a TTL</source>
+        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a set named NAME.readers that contains MACHINE_PID_GUID members but has no TTL</source>
+        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock:owner:&apos; that has no TTL and contains a host name and process ID</source>
+        <translation>键以“lock:owner:”开头，包含主机名和进程 ID，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a key with a TTL and a lock-like name, whose value is 16 random bytes (base64url) followed by text</source>
+        <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）后接文本</translation>
+    </message>
+    <message>
+        <source>a sorted set with &apos;semaphore:&apos; in its name that has a TTL and contains UUIDs with their acquisition times</source>
+        <translation>名称含“semaphore:”且有 TTL 的有序集合，包含 UUID 及其获取时间</translation>
+    </message>
+    <message>
+        <source>a lock-like key named REGISTRY:PATH that contains a random UUID and has a TTL of at most 60 s</source>
+        <translation>名为 REGISTRY:PATH 的键，符合锁的特征，值为随机 UUID，TTL 不超过 60 秒</translation>
+    </message>
+    <message>
+        <source>a lock-like key named REGISTRY:PATH that contains a random UUID</source>
+        <translation>名为 REGISTRY:PATH 的键，符合锁的特征，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>the key name indicates a lock, and each element appears to identify a holder</source>
+        <translation>键名表明这是锁，且每个元素都形似持有者标识</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;l:&quot; that has a TTL and contains a version 4 UUID (32 hexadecimal digits)</source>
+        <translation>前缀为“l:”的键，有 TTL，值为版本 4 UUID（32 位十六进制数字）</translation>
+    </message>
+    <message>
+        <source>a key that stores an expiry time and whose binary name has a queue-lock or task-lock prefix</source>
+        <translation>键名为二进制数据，带有队列锁或任务锁前缀，值为过期时间</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and is prefixed with `send_email_notif_` and an issue ID</source>
+        <translation>键名以 `send_email_notif_` 加 issue ID 开头，且有 TTL</translation>
+    </message>
+    <message>
+        <source>a cache entry whose name and value are both a nopCommerce task&apos;s type name</source>
+        <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
+    </message>
+    <message>
+        <source>a hash that stores a neural network and has the fields `lock` and `hostname`</source>
+        <translation>存储神经网络的哈希，含有 `lock` 和 `hostname` 字段</translation>
     </message>
 </context>
 <context>
@@ -18198,10 +18198,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>成功加锁的延迟中位数和 p99</translation>
     </message>
     <message>
-        <source>The number of waiting clients, and the number of attempts refused per second because the lock was held</source>
-        <translation>等待锁的客户端数，以及每秒因锁被占用而遭拒的尝试数</translation>
-    </message>
-    <message>
         <source>No violations so far in %1.</source>
         <translation>到目前为止，%1中未出现违规。</translation>
     </message>
@@ -18218,18 +18214,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>不良用法：%1 %2</translation>
     </message>
     <message>
-        <source>Waiting: %1 of %2. Holding a lock: %3.</source>
-        <translation>等待中：%1 / %2。持有锁：%3。</translation>
-    </message>
-    <message>
-        <source>Select a strategy and a load, then click Start.
-
-The lab runs virtual clients against the lock, injects the faults that you select, and checks the safety and performance of every critical section.</source>
-        <translation>请选择策略和负载，然后点击“开始”。
-
-实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和性能。</translation>
-    </message>
-    <message>
         <source>Safety violation: %1 in %2.</source>
         <translation>发现安全性违规：%2中出现 %1。</translation>
     </message>
@@ -18237,16 +18221,32 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>No ordering of these operations is consistent with the lock service&apos;s replies: %1.</source>
         <translation>以下操作无论如何排序，都与锁服务的响应不一致：%1。</translation>
     </message>
+    <message>
+        <source>The number of waiting clients, and the number of attempts per second that failed because the lock was already held</source>
+        <translation>等待锁的客户端数，以及每秒因锁已被持有而失败的尝试次数</translation>
+    </message>
+    <message>
+        <source>Select a strategy and a load, then click Start.
+
+The lab runs virtual clients that compete for the lock, injects the selected faults, and checks the safety and performance of every critical section.</source>
+        <translation>请选择策略和负载，然后点击“开始”。
+
+实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和性能。</translation>
+    </message>
+    <message>
+        <source>Clients waiting: %1 of %2. Holding a lock: %3.</source>
+        <translation>等待中的客户端：%1 / %2。持有锁的客户端：%3。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SafetySettings</name>
     <message>
-        <source>%1:%2: maximum-locks-per-act must be a number of at least 1</source>
-        <translation>%1:%2：maximum-locks-per-act 必须是不小于 1 的数字</translation>
-    </message>
-    <message>
         <source>%1:%2: unknown limit &apos;%3&apos; (expected maximum-locks-per-act)</source>
         <translation>%1:%2：未知的限制“%3”（应为 maximum-locks-per-act）</translation>
+    </message>
+    <message>
+        <source>%1:%2: maximum-locks-per-act must be a number, 1 or greater</source>
+        <translation>%1:%2：maximum-locks-per-act 必须是不小于 1 的数字</translation>
     </message>
 </context>
 <context>
@@ -18649,14 +18649,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>往返时间</translation>
     </message>
     <message>
-        <source>Commands that Lockscope sends, per second</source>
-        <translation>Lockscope 每秒发送的命令</translation>
-    </message>
-    <message>
-        <source>Bytes that Lockscope sends and receives, per second</source>
-        <translation>Lockscope 每秒收发的字节</translation>
-    </message>
-    <message>
         <source>paused at %1</source>
         <translation>暂停于 %1</translation>
     </message>
@@ -18693,16 +18685,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已运行 %1</translation>
     </message>
     <message>
-        <source>locks can be evicted when memory is full</source>
-        <translation>内存已满时锁可能被淘汰</translation>
-    </message>
-    <message>
         <source>%1 commands/s in total</source>
         <translation>合计 %1 条命令/秒</translation>
-    </message>
-    <message>
-        <source>polling only: holds shorter than %1 can be missed</source>
-        <translation>仅轮询：可能错过短于 %1 的持有</translation>
     </message>
     <message>
         <source>not checked yet</source>
@@ -18723,20 +18707,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>目前没有限制</translation>
     </message>
     <message>
-        <source>%1 keys/s and %2/s for verification</source>
-        <translation>校验速率：每秒 %1 个键、%2/秒</translation>
-    </message>
-    <message>
         <source>Server details</source>
         <translation>服务器详情</translation>
     </message>
     <message>
         <source>Time range of the plots</source>
         <translation>图表的时间范围</translation>
-    </message>
-    <message>
-        <source>Pause the plots while data collection continues (Space)</source>
-        <translation>暂停图表，数据收集仍会继续（空格键）</translation>
     </message>
     <message>
         <source>Scan progress</source>
@@ -18779,10 +18755,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已收发的字节数</translation>
     </message>
     <message>
-        <source>Notifications for watched keys, per second</source>
-        <translation>每秒收到的被监视键的通知数</translation>
-    </message>
-    <message>
         <source>Resume</source>
         <translation>继续</translation>
     </message>
@@ -18793,10 +18765,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>too many clients to list without blocking the server</source>
         <translation>客户端太多，列出它们会阻塞服务器</translation>
-    </message>
-    <message>
-        <source>listed every few seconds to identify holders</source>
-        <translation>每隔几秒列出一次，用于识别持有者</translation>
     </message>
     <message>
         <source>scan %1 in progress: %2</source>
@@ -18826,13 +18794,41 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts do not identify the library version.</source>
         <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
     </message>
+    <message>
+        <source>locks may be evicted when memory is full</source>
+        <translation>内存已满时锁可能被淘汰</translation>
+    </message>
+    <message>
+        <source>polling only: locks held for less than %1 may be missed</source>
+        <translation>仅轮询：可能遗漏持有时间短于 %1 的锁</translation>
+    </message>
+    <message>
+        <source>clients are listed every few seconds to identify holders</source>
+        <translation>每隔几秒获取一次客户端列表，用于识别持有者</translation>
+    </message>
+    <message>
+        <source>verification: %1 keys/s and %2/s</source>
+        <translation>校验速率：%1 个键/秒，%2/秒</translation>
+    </message>
+    <message>
+        <source>Pause the plots without stopping data collection (Space)</source>
+        <translation>暂停图表，数据收集仍会继续（空格键）</translation>
+    </message>
+    <message>
+        <source>Notifications per second for watched keys</source>
+        <translation>每秒收到的通知数（针对被监视的键）</translation>
+    </message>
+    <message>
+        <source>Commands sent by Lockscope per second</source>
+        <translation>Lockscope 每秒发送的命令数</translation>
+    </message>
+    <message>
+        <source>Bytes sent and received by Lockscope per second</source>
+        <translation>Lockscope 每秒收发的字节数</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SessionTrace</name>
-    <message>
-        <source>Traces are disabled in presentation mode because they show client addresses. Press F8 to leave presentation mode.</source>
-        <translation>追踪会显示客户端地址，因此在演示模式下不可用。按 F8 退出演示模式。</translation>
-    </message>
     <message>
         <source>Connect to a server to run a trace.</source>
         <translation>请先连接服务器再运行追踪。</translation>
@@ -18840,6 +18836,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>A trace can only run in the live view. Press Esc to return to that view.</source>
         <translation>只能在实时视图中运行追踪。按 Esc 返回实时视图。</translation>
+    </message>
+    <message>
+        <source>Traces show client addresses, so they are disabled in presentation mode. Press F8 to leave presentation mode.</source>
+        <translation>追踪会显示客户端地址，因此在演示模式下不可用。按 F8 退出演示模式。</translation>
     </message>
 </context>
 <context>
@@ -19138,16 +19138,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>仅检查了前 %1 个操作的线性一致性。</translation>
     </message>
     <message>
-        <source>The linearizability check was inconclusive: too many operations were concurrent.</source>
-        <translation>线性一致性检查没有得出结论：并发的操作太多。</translation>
-    </message>
-    <message>
         <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
         <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
-    </message>
-    <message>
-        <source>one holder at a time as long as no renewal is late</source>
-        <translation>只要续期都不延误，同一时间就只有一个持有者</translation>
     </message>
     <message>
         <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
@@ -19202,10 +19194,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1, %2 per second</source>
         <translation>%1，每秒 %2</translation>
-    </message>
-    <message>
-        <source>%1, %2 refused, %3 timed out</source>
-        <translation>%1，%2 次被拒绝，%3 次超时</translation>
     </message>
     <message>
         <source>%1 errors, %2 writes with unknown outcome</source>
@@ -19280,10 +19268,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>各百分位的延迟：总等待时间（实线）、成功的尝试（虚线）、释放（点线）</translation>
     </message>
     <message>
-        <source>%1 requires the proxy to be enabled before the run starts</source>
-        <translation>%1 要求在运行开始前启用代理</translation>
-    </message>
-    <message>
         <source>acquires the lock with a script that returns the current holder&apos;s TTL</source>
         <translation>使用会返回当前持有者 TTL 的脚本获取锁</translation>
     </message>
@@ -19316,10 +19300,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>锁的 TTL 与请求一致。</translation>
     </message>
     <message>
-        <source>The adapter was asked for a TTL of %1, but set a TTL of about %2. Use &quot;ttl_ms&quot;, or set --ttl to the TTL that your code uses.</source>
-        <translation>请求的 TTL 为 %1，适配器实际设置的约为 %2。请使用 &quot;ttl_ms&quot;，或将 --ttl 设为代码实际使用的 TTL。</translation>
-    </message>
-    <message>
         <source>A second process acquired the lock while the first process held it.</source>
         <translation>第一个进程持有锁期间，第二个进程也获取了该锁。</translation>
     </message>
@@ -19338,10 +19318,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The adapter failed to release a lock that it held.</source>
         <translation>适配器未能释放其持有的锁。</translation>
-    </message>
-    <message>
-        <source>A released lock is available to another process.</source>
-        <translation>锁释放后可被其他进程获取。</translation>
     </message>
     <message>
         <source>Every key begins with the lab&apos;s prefix.</source>
@@ -19388,10 +19364,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%2 内未收到对 %1 的响应。</translation>
     </message>
     <message>
-        <source>Flush standard output after each reply, and do not block when a lock is held. If the adapter is just slow, increase --timeout</source>
-        <translation>请在每次响应后刷新标准输出，并且不要等待已被持有的锁。如果适配器只是较慢，请调大 --timeout</translation>
-    </message>
-    <message>
         <source>A reply must end with a line feed. The adapter wrote &apos;%1&apos;</source>
         <translation>响应必须以换行符结尾。适配器输出的是“%1”</translation>
     </message>
@@ -19432,10 +19404,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>响应必须带有对应请求的数字 &quot;id&quot;</translation>
     </message>
     <message>
-        <source>your own lock code, with one process for each client</source>
-        <translation>您自己的加锁代码，每个客户端一个进程</translation>
-    </message>
-    <message>
         <source>whatever your library guarantees</source>
         <translation>以您的锁库提供的保证为准</translation>
     </message>
@@ -19450,10 +19418,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>pauses a client inside its critical section, like a GC pause (default duration: twice the TTL)</source>
         <translation>在临界区内暂停一个客户端，类似 GC 停顿（默认时长：TTL 的两倍）</translation>
-    </message>
-    <message>
-        <source>crashes a client just as it acquires a lock (default: for=1s)</source>
-        <translation>使一个客户端在刚获取锁时崩溃（默认：for=1s）</translation>
     </message>
     <message>
         <source>delays replication, kills the master and promotes the replica (for= sets the replication lag; default: 50ms)</source>
@@ -19492,10 +19456,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>每次获取锁时都发放递增的防护令牌</translation>
     </message>
     <message>
-        <source>that a holder whose lock has expired cannot write, as long as the resource rejects lower tokens</source>
-        <translation>只要资源拒绝较小的令牌，锁已过期的持有者就无法写入</translation>
-    </message>
-    <message>
         <source>prevent two clients from running at the same time, or survive the loss of the fencing counter</source>
         <translation>阻止两个客户端同时运行，也无法应对防护计数器丢失</translation>
     </message>
@@ -19508,10 +19468,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>允许多个读者或一个写者；每个读者有各自的 TTL</translation>
     </message>
     <message>
-        <source>that a writer never runs alongside a reader or another writer, as long as all holders finish before their locks expire</source>
-        <translation>只要所有持有者都在锁过期前完成，写者就不会与读者或其他写者同时运行</translation>
-    </message>
-    <message>
         <source>prevent writer starvation, because new readers can always join existing ones</source>
         <translation>防止写者饥饿，因为只要已有读者持有锁，新的读者就总能加入</translation>
     </message>
@@ -19520,20 +19476,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>以 Redisson 格式的哈希保存锁；每次释放发布一条消息，唤醒一个等待者</translation>
     </message>
     <message>
-        <source>preserve the order of waiters. If a message is lost, waiters sleep until the holder&apos;s TTL elapses</source>
-        <translation>保持等待者的顺序。如果消息丢失，等待者会休眠到持有者的 TTL 到期</translation>
-    </message>
-    <message>
         <source>acquires the lock on a majority of independent masters (specify --uri once per master)</source>
         <translation>在过半数独立主节点上获取锁（每个主节点指定一次 --uri）</translation>
-    </message>
-    <message>
-        <source>that there are never more holders than permits, as long as all holders finish before their permits expire</source>
-        <translation>只要所有持有者都在许可过期前完成，持有者数就不会超过许可数</translation>
-    </message>
-    <message>
-        <source>survive a jump in the server&apos;s clock, which determines when permits expire</source>
-        <translation>承受服务器时钟跳变，因为许可的过期时间取决于该时钟</translation>
     </message>
     <message>
         <source>acquires the lock with SET NX PX, and releases it with an atomic compare-and-delete</source>
@@ -19544,20 +19488,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>只要服务器不丢数据，且每个持有者都在锁过期前完成，同一时间就只有一个持有者</translation>
     </message>
     <message>
-        <source>stop a paused holder that resumes after its lock has expired, or survive the loss of the key</source>
-        <translation>阻止暂停到锁过期后才恢复的持有者，或承受键丢失</translation>
-    </message>
-    <message>
         <source>renews the lock with PEXPIRE without checking the token, and sends one late renewal after the release</source>
         <translation>用 PEXPIRE 续期而不校验令牌，且在释放锁后还会多发送一次续期命令</translation>
     </message>
     <message>
         <source>releases the lock in separate steps: GET, a comparison in the client, then DEL</source>
         <translation>分步释放锁：先执行 GET，在客户端比较令牌，再执行 DEL</translation>
-    </message>
-    <message>
-        <source>detect that the lock expired between GET and DEL, so a client can delete the next holder&apos;s lock</source>
-        <translation>发现锁在 GET 和 DEL 之间已过期，因此客户端可能删除下一个持有者的锁</translation>
     </message>
     <message>
         <source>ignores the reply to SETNX and assumes that the lock was acquired</source>
@@ -19586,14 +19522,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>recover from a holder that crashes before it sends EXPIRE: the lock is never released</source>
         <translation>应对持有者在发送 EXPIRE 前崩溃的情况：锁永远不会释放</translation>
-    </message>
-    <message>
-        <source>nothing after the TTL has elapsed</source>
-        <translation>TTL 到期后没有任何保证</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; is not a duration such as 250ms, 2s or 1m</source>
-        <translation>%1：“%2”不是有效的时长（例如 250ms、2s 或 1m）</translation>
     </message>
     <message>
         <source>enter the command that starts the adapter</source>
@@ -19628,14 +19556,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>TTL 必须在 1 毫秒到一天之间</translation>
     </message>
     <message>
-        <source>the hold time must be a range MIN..MAX between 0 and one day</source>
-        <translation>持有时长必须是 0 到一天之间的范围 MIN..MAX</translation>
-    </message>
-    <message>
-        <source>the retry delay must be a range MIN..MAX between 1 ms and one minute</source>
-        <translation>重试间隔必须是 1 毫秒到一分钟之间的范围 MIN..MAX</translation>
-    </message>
-    <message>
         <source>the duration must be between 1 ms and one day</source>
         <translation>时长必须在 1 毫秒到一天之间</translation>
     </message>
@@ -19650,10 +19570,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the number of threads must be at most 64</source>
         <translation>线程数不能超过 64</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a duration such as 250ms, 2s or 1m</source>
-        <translation>“%1”不是有效的时长（例如 250ms、2s 或 1m）</translation>
     </message>
     <message>
         <source>unknown fault &apos;%1&apos;; valid faults: %2</source>
@@ -19726,14 +19642,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
     </message>
     <message>
-        <source>the same safety as set-nx; after a release, a waiter acquires the lock within two round trips instead of at its next poll</source>
-        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
-    </message>
-    <message>
-        <source>stop a client that resumes after its lock has expired (there is no fencing token), or tolerate masters restarting without their data</source>
-        <translation>阻止锁过期后才恢复运行的客户端（没有防护令牌），或承受主节点丢失数据后重启</translation>
-    </message>
-    <message>
         <source>provides a fixed number of permits, each with its own TTL</source>
         <translation>提供固定数量的许可，每个许可有各自的 TTL</translation>
     </message>
@@ -19766,10 +19674,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>适配器必须对每个请求返回且仅返回一个响应，其 id 须与请求相同</translation>
     </message>
     <message>
-        <source>expected a reply with id %2 to the %1 request</source>
-        <translation>应收到 %1 请求的响应，且 id 为 %2</translation>
-    </message>
-    <message>
         <source>the adapter wrote more than %1 MiB to standard error without replying</source>
         <translation>适配器向标准错误写入了超过 %1 MiB 的数据，却没有任何响应</translation>
     </message>
@@ -19778,24 +19682,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>适配器的标准错误：</translation>
     </message>
     <message>
-        <source>at most %1 clients can be used with an adapter, because each client is a separate process</source>
-        <translation>使用适配器时最多支持 %1 个客户端，因为每个客户端都是独立的进程</translation>
-    </message>
-    <message>
         <source>the number of connections and threads cannot be set when using an adapter</source>
         <translation>使用适配器时不能设置连接数和线程数</translation>
     </message>
     <message>
         <source>the percentage of readers must be from 0 to 100, and the number of permits must be from 1 to 1000</source>
         <translation>读者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
-    </message>
-    <message>
-        <source>%1, of which %2 outlived their TTL; longest time until a lock became available: %3 ms</source>
-        <translation>%1 个，其中 %2 个在 TTL 之后仍然存在；锁重新可用的最长时间：%3 毫秒</translation>
-    </message>
-    <message>
-        <source>The adapter wrote no keys to the server and database specified in the init request, so network and server faults may not affect its lock. Connect to the address in &quot;servers&quot;, and select the database given in its &quot;db&quot; field.</source>
-        <translation>适配器没有向 init 请求指定的服务器和数据库写入任何键，因此网络故障和服务器故障可能不会影响它的锁。请连接 &quot;servers&quot; 中的地址，并选择其 &quot;db&quot; 字段指定的数据库。</translation>
     </message>
     <message>
         <source>The renewal could not be verified, because the server has no lock key with a TTL.</source>
@@ -19814,10 +19706,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>故障 %1 未注入，因为目标客户端在运行结束前没有获取到锁。请延长运行时间或减少客户端数量。</translation>
     </message>
     <message>
-        <source>No violations occurred, but not every requested fault was injected.</source>
-        <translation>未发生违规，但部分指定的故障未注入。</translation>
-    </message>
-    <message>
         <source>%1, %2, TTL %3 ms, hold %4 to %5 ms</source>
         <translation>%1，%2，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
     </message>
@@ -19832,10 +19720,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>
             <numerusform>%1 个键</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
     </message>
     <message>
         <source>buffers all traffic, then delivers it (default: for=1s)</source>
@@ -19856,8 +19740,124 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时锁可能已经过期。请使用更长的 TTL 或更少的客户端。</translation>
     </message>
     <message>
-        <source>the same safety as set-nx; waiters also receive the remaining TTL</source>
-        <translation>与 set-nx 相同的安全性；等待者还能获得剩余 TTL</translation>
+        <source>The adapter wrote no keys to the server and database specified in the init request. Network and server faults may therefore not affect its lock. Connect to the address in &quot;servers&quot;, and select the database given in that entry&apos;s &quot;db&quot; field.</source>
+        <translation>适配器没有向 init 请求指定的服务器和数据库写入任何键，因此网络故障和服务器故障可能不会影响它的锁。请连接 &quot;servers&quot; 中的地址，并选择其 &quot;db&quot; 字段指定的数据库。</translation>
+    </message>
+    <message>
+        <source>The adapter was asked for a TTL of %1, but set a TTL of about %2. Use the request&apos;s &quot;ttl_ms&quot; value, or set --ttl to the TTL that your code uses.</source>
+        <translation>请求的 TTL 为 %1，但适配器实际设置的 TTL 约为 %2。请使用请求中的 &quot;ttl_ms&quot; 值，或将 --ttl 设为代码实际使用的 TTL。</translation>
+    </message>
+    <message>
+        <source>After the lock is released, another process can acquire it.</source>
+        <translation>锁释放后可被其他进程获取。</translation>
+    </message>
+    <message>
+        <source>the reply to the %1 request must have id %2</source>
+        <translation>%1 请求的响应 id 必须为 %2</translation>
+    </message>
+    <message>
+        <source>Flush standard output after each reply, and do not block if a lock is already held. If the adapter is just slow, increase --timeout</source>
+        <translation>请在每次响应后刷新标准输出，并且不要等待已被持有的锁。如果适配器只是较慢，请调大 --timeout</translation>
+    </message>
+    <message>
+        <source>your own locking code, with one process per client</source>
+        <translation>您自己的加锁代码，每个客户端一个进程</translation>
+    </message>
+    <message>
+        <source>crashes a client immediately after it acquires a lock (default: for=1s)</source>
+        <translation>使一个客户端在获取锁后立即崩溃（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (by default, sets them back by twice the TTL until the run ends; override with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a valid duration (examples: 250ms, 2s, 1m)</source>
+        <translation>%1：“%2”不是有效的时长（例如 250ms、2s 或 1m）</translation>
+    </message>
+    <message>
+        <source>adapters support at most %1 clients, because each client is a separate process</source>
+        <translation>适配器最多支持 %1 个客户端，因为每个客户端都是独立的进程</translation>
+    </message>
+    <message>
+        <source>the hold time must be MIN..MAX, with both values between 0 and one day</source>
+        <translation>持有时长的格式必须为 MIN..MAX，且两个值都在 0 到一天之间</translation>
+    </message>
+    <message>
+        <source>the retry delay must be MIN..MAX, with both values between 1 ms and one minute</source>
+        <translation>重试间隔的格式必须为 MIN..MAX，且两个值都在 1 毫秒到一分钟之间</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a valid duration (examples: 250ms, 2s, 1m)</source>
+        <translation>“%1”不是有效的时长（例如 250ms、2s 或 1m）</translation>
+    </message>
+    <message>
+        <source>No violations occurred, but some of the requested faults were not injected.</source>
+        <translation>未发生违规，但部分指定的故障未注入。</translation>
+    </message>
+    <message>
+        <source>%1 (%2 refused, %3 timed out)</source>
+        <translation>%1 次（%2 次被拒绝，%3 次超时）</translation>
+    </message>
+    <message>
+        <source>%1 (%2 outlived their TTL); longest time for a lock to become available: %3 ms</source>
+        <translation>%1 个（%2 个在 TTL 到期后仍然存在）；锁恢复可用的最长耗时：%3 毫秒</translation>
+    </message>
+    <message>
+        <source>The linearizability check was inconclusive: there were too many concurrent operations.</source>
+        <translation>线性一致性检查没有得出结论：并发的操作太多。</translation>
+    </message>
+    <message>
+        <source>a holder cannot write after its lock has expired, as long as the resource rejects older tokens</source>
+        <translation>只要资源拒绝较旧的令牌，持有者在锁过期后就无法写入</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; waiters are also told the lock&apos;s remaining TTL</source>
+        <translation>与 set-nx 相同的安全性；等待者还能得知锁的剩余 TTL</translation>
+    </message>
+    <message>
+        <source>a writer never runs alongside a reader or another writer, as long as all holders finish before their locks expire</source>
+        <translation>只要所有持有者都在锁过期前完成，写者就不会与读者或其他写者同时运行</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; a waiter acquires a released lock within two round trips, without waiting for its next poll</source>
+        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
+    </message>
+    <message>
+        <source>preserve the order of waiters. If a release message is lost, waiters sleep until the lock&apos;s TTL elapses</source>
+        <translation>保证等待者的顺序。如果释放消息丢失，等待者会一直休眠到锁的 TTL 到期</translation>
+    </message>
+    <message>
+        <source>stop a client from continuing after its lock has expired (there is no fencing token), or tolerate data loss when masters restart</source>
+        <translation>阻止客户端在锁过期后继续运行（没有防护令牌），也无法应对主节点重启后丢失数据</translation>
+    </message>
+    <message>
+        <source>there are never more holders than permits, as long as all holders finish before their permits expire</source>
+        <translation>只要所有持有者都在许可过期前完成，持有者数就不会超过许可数</translation>
+    </message>
+    <message>
+        <source>tolerate a jump in the server&apos;s clock, because permit expiry depends on that clock</source>
+        <translation>应对服务器时钟跳变，因为许可的过期时间取决于该时钟</translation>
+    </message>
+    <message>
+        <source>stop a paused holder from continuing after its lock has expired, or survive the loss of the key</source>
+        <translation>阻止暂停的持有者在锁过期后继续运行，也无法应对键丢失</translation>
+    </message>
+    <message>
+        <source>one holder at a time as long as every renewal is on time</source>
+        <translation>只要每次都按时续期，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>detect that the lock expired between GET and DEL, so a client may delete the next holder&apos;s lock</source>
+        <translation>检测到锁在 GET 和 DEL 之间过期，因此客户端可能删除下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>none once the TTL has elapsed</source>
+        <translation>TTL 到期后没有任何保证</translation>
+    </message>
+    <message>
+        <source>%1 requires the proxy; enable it before starting the run</source>
+        <translation>%1 需要代理；请在运行开始前启用代理</translation>
     </message>
 </context>
 <context>
@@ -19991,10 +19991,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>无法确定原因。</translation>
     </message>
     <message>
-        <source>The server refused the lock, but the client continued.</source>
-        <translation>服务器拒绝授予锁，但客户端仍继续执行。</translation>
-    </message>
-    <message>
         <source>The client relied on a clock that had jumped.</source>
         <translation>客户端依赖的时钟发生了跳变。</translation>
     </message>
@@ -20029,10 +20025,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>新的防护令牌不大于先前发放的令牌。</translation>
     </message>
     <message>
-        <source>The server restarted without its data, or a replica that did not have the lock was promoted.</source>
-        <translation>服务器重启后丢失了数据，或没有该锁的副本被提升为主节点。</translation>
-    </message>
-    <message>
         <source>Both clients were inside the critical section at the same time.</source>
         <translation>两个客户端同时处于临界区内。</translation>
     </message>
@@ -20051,6 +20043,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The client resumed from a pause after its lease had expired.</source>
         <translation>客户端从暂停中恢复时，其租约已过期。</translation>
+    </message>
+    <message>
+        <source>The client proceeded even though the server refused the lock.</source>
+        <translation>客户端未能获取锁，却仍继续执行。</translation>
+    </message>
+    <message>
+        <source>The server restarted and lost its data, or a replica without the lock was promoted.</source>
+        <translation>服务器重启后丢失了数据，或者尚未同步该锁的副本被提升为主节点。</translation>
     </message>
 </context>
 <context>
@@ -20143,10 +20143,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已持有 %1，期间未续期。锁将在 %2 后过期。</translation>
     </message>
     <message>
-        <source>The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.</source>
-        <translation>令牌指向连接 %1（%2），该连接最后一次出现是在 %3前，现已消失。</translation>
-    </message>
-    <message>
         <source>However, the lock was renewed %1 ago, possibly from another connection.</source>
         <translation>但该锁在 %1前被续期过，可能是通过其他连接。</translation>
     </message>
@@ -20183,8 +20179,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>该锁原本每 %1 续期一次，但续期已停止。上次续期：%2前。错过的续期：%3 次。如果不再续期，该锁将会过期。</translation>
     </message>
     <message>
-        <source>Held for %1. The p99 hold time for %3 is %4 (holds observed: %2).</source>
-        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（已观察 %2 次持有）。</translation>
+        <source>Held for %1. The p99 hold time for %3 is %4 (sample size: %2).</source>
+        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（样本数：%2）。</translation>
+    </message>
+    <message>
+        <source>The token refers to connection %1 (%2), which is now gone. It was last seen %3 ago.</source>
+        <translation>令牌指向的连接 %1（%2）现已不存在，最后一次出现是在 %3前。</translation>
     </message>
 </context>
 <context>
@@ -20255,10 +20255,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         </translation>
     </message>
     <message>
-        <source>Narrow the list with the filter first.</source>
-        <translation>请先用筛选缩小列表。</translation>
-    </message>
-    <message>
         <source>%1 is not in the table.</source>
         <translation>%1 不在表中。</translation>
     </message>
@@ -20283,6 +20279,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>
             <numerusform>%Ln 个键不再被视为锁。要撤销，请选择“标记为 › 移除标记”。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Use the filter to narrow the list first.</source>
+        <translation>请先使用筛选条件缩小列表范围。</translation>
     </message>
 </context>
 <context>
@@ -20396,10 +20396,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>变化内容</translation>
     </message>
     <message>
-        <source>The value is not a token. The lock can only be released without a token check.</source>
-        <translation>该值不是令牌。只能在不检查令牌的情况下释放该锁。</translation>
-    </message>
-    <message>
         <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
         <translation>您选择该锁之后，锁已被续期。持有者或其看门狗仍在运行。</translation>
     </message>
@@ -20432,14 +20428,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>无法读取该锁，因此不会释放：%1</translation>
     </message>
     <message>
-        <source>The lock is now held by %1. It will be released regardless of the holder.</source>
-        <translation>该锁现由 %1 持有。无论持有者是谁，都会被释放。</translation>
-    </message>
-    <message>
-        <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds.</source>
-        <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
-    </message>
-    <message>
         <source>Holder:</source>
         <translation>持有者：</translation>
     </message>
@@ -20456,10 +20444,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>您选择该锁之后，该锁已设置 TTL，因此会自动过期。</translation>
     </message>
     <message>
-        <source>The holder changed after you selected the lock, and is now %1. The lock will be released only if you select the new holder.</source>
-        <translation>您选择该锁之后，持有者已变为 %1。只有选择新持有者，才会释放该锁。</translation>
-    </message>
-    <message>
         <source>Release the new holder&apos;s lock</source>
         <translation>释放新持有者的锁</translation>
     </message>
@@ -20468,12 +20452,28 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此持有者是在您选择之后获取该锁的。此次释放将作用于新持有者的锁。</translation>
     </message>
     <message>
-        <source>Unknown: the server has not confirmed this lock.</source>
-        <translation>未知：服务器尚未确认此锁。</translation>
-    </message>
-    <message>
         <source>no longer held by this holder</source>
         <translation>此持有者已不再持有该锁</translation>
+    </message>
+    <message>
+        <source>The value is not a token, so releasing this lock requires skipping the token check.</source>
+        <translation>该值不是令牌，因此释放该锁时必须跳过令牌校验。</translation>
+    </message>
+    <message>
+        <source>Unknown: this lock&apos;s state could not be confirmed with the server.</source>
+        <translation>未知：无法向服务器确认此锁的状态。</translation>
+    </message>
+    <message>
+        <source>The lock is now held by %1. The lock will be released regardless of who holds it.</source>
+        <translation>该锁现由 %1 持有。无论持有者是谁，该锁都会被释放。</translation>
+    </message>
+    <message>
+        <source>The holder changed after you selected the lock. The holder is now %1. The lock will be released only if you select the new holder.</source>
+        <translation>您选择该锁之后，持有者已变为 %1。只有选择新持有者，才会释放该锁。</translation>
+    </message>
+    <message>
+        <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds again.</source>
+        <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
     </message>
 </context>
 <context>
@@ -20539,8 +20539,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>弯引号 %1 会被当作名称的一部分；请删除该引号</translation>
     </message>
     <message>
-        <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if the name really ends with it</source>
-        <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以它结尾，请写作 \%1</translation>
+        <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if that character belongs in the name</source>
+        <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以该字符结尾，请写作 \%1</translation>
     </message>
 </context>
 <context>
@@ -20612,8 +20612,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>跳转到时间</translation>
     </message>
     <message>
-        <source>No recorded hold matches the filter.</source>
-        <translation>没有符合筛选条件的持有记录。</translation>
+        <source>No recorded locks match the filter.</source>
+        <translation>没有符合筛选条件的锁记录。</translation>
     </message>
 </context>
 <context>
@@ -20895,10 +20895,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 毫秒</translation>
     </message>
     <message>
-        <source>Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).</source>
-        <translation>请在一步之内比较并删除：使用 Lua 脚本、DELEX IFEQ（Redis 8.4）或 DELIFEQ（Valkey 9）。</translation>
-    </message>
-    <message>
         <source>Acquire the lock with one command: SET key token NX PX milliseconds.</source>
         <translation>请用一条命令获取锁：SET key token NX PX milliseconds。</translation>
     </message>
@@ -20923,10 +20919,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>环路已持续至少 %1。</translation>
     </message>
     <message>
-        <source>These addresses may be shared by several threads, so the cycle does not prove a deadlock. Take thread dumps of the clients to confirm it.</source>
-        <translation>这些地址可能由多个线程共用，因此环路不能证明存在死锁。请获取客户端的线程转储来确认。</translation>
-    </message>
-    <message>
         <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
         <translation>多个客户端争用 %1。尝试失败次数：%2。获取次数：%3。仍在等待的客户端数：%4。</translation>
     </message>
@@ -20945,10 +20937,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 deleted %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
         <translation>%1 删除了由 %3 获取的锁 %2。应用可能是有意移交此锁，作业队列通常会这样做。</translation>
-    </message>
-    <message>
-        <source>%1 tried to renew or release %2 after its TTL had expired (up to %3 late).</source>
-        <translation>%1 在 %2 的 TTL 过期后才尝试续期或释放（最多晚了 %3）。</translation>
     </message>
     <message>
         <source>%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR could saturate the server&apos;s CPU.</source>
@@ -21019,14 +21007,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此结论假定每个连接只由一个线程使用。如果多个线程共用一个连接，请用线程转储确认。</translation>
     </message>
     <message>
-        <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
-        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
-    </message>
-    <message>
-        <source>Assuming that the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.</source>
-        <translation>假定持有者使用与等待者相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
-    </message>
-    <message>
         <source>%1 is already using %2% of a CPU core, and MONITOR would increase the load.</source>
         <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
     </message>
@@ -21035,28 +21015,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>等待者总数：%1</translation>
     </message>
     <message>
-        <source>%1 deleted %2 while %3 held it, without checking the token atomically.</source>
-        <translation>%1 在 %3 持有 %2 期间删除了该锁，且未以原子方式检查令牌。</translation>
-    </message>
-    <message>
         <source>%1 holds %2 and is waiting for %3.</source>
         <translation>%1 持有 %2，并等待 %3。</translation>
     </message>
     <message>
-        <source>The holder of %1 is also inactive, so this may be a deadlock in which each holder is waiting for the other&apos;s lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
-        <translation>%1 的持有者同样不活跃，因此这可能是双方互相等待对方的锁而形成的死锁。只有持有者为锁续期时，追踪才能确认这一点。请获取等待者的线程转储进行核实。</translation>
-    </message>
-    <message>
-        <source>the scan did not finish, so locks that no client accessed may be missing</source>
-        <translation>扫描未完成，因此可能遗漏没有客户端访问的锁</translation>
-    </message>
-    <message>
         <source>Blocking</source>
         <translation>阻塞</translation>
-    </message>
-    <message>
-        <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
         <source>Abandoned</source>
@@ -21117,10 +21081,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未追踪键名超过 %1 字节的锁</translation>
     </message>
     <message>
-        <source>This finding assumes that each process holds one lock and waits for the other in the same thread. Confirm the finding with thread dumps.</source>
-        <translation>此结论假定每个进程都在同一线程中持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
-    </message>
-    <message>
         <source>clients that were already blocked in BLPOP may be waiting for a lock</source>
         <translation>此前已阻塞在 BLPOP 中的客户端可能正在等待某个锁</translation>
     </message>
@@ -21129,12 +21089,52 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
     </message>
     <message>
-        <source>the capture has profiler-style times of day instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
-        <translation>捕获内容使用的是分析器显示的时刻，而不是 Unix 时间戳；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
-    </message>
-    <message>
         <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, so they were probably still working when the next client acquired it.</source>
         <translation>在其他客户端等待期间，%1 多次过期（TTL：%2）。持有者没有释放该锁，因此下一个客户端获取锁时，原持有者可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>the scan did not finish, so idle locks may be missing from the report</source>
+        <translation>扫描未完成，因此报告中可能遗漏空闲的锁</translation>
+    </message>
+    <message>
+        <source>Check the token and delete the key atomically: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).</source>
+        <translation>请以原子方式校验令牌并删除键：使用 Lua 脚本、DELEX IFEQ（Redis 8.4）或 DELIFEQ（Valkey 9）。</translation>
+    </message>
+    <message>
+        <source>Inspect or restart the holder&apos;s process. Releasing the lock would let a second worker run concurrently.</source>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
+    </message>
+    <message>
+        <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed or been suspended, or it may be working without renewing the lock.</source>
+        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
+    </message>
+    <message>
+        <source>The lock was last acquired or renewed %1 ago, assuming that the holder uses the same TTL as the waiters.</source>
+        <translation>假设持有者与等待者使用相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 is also inactive, so this may be a deadlock: each holder may be waiting for the other&apos;s lock. A trace can confirm a deadlock only if the holders renew their locks. To check, take thread dumps of the waiters.</source>
+        <translation>%1 的持有者同样不活跃，因此可能发生了死锁：双方可能都在等待对方的锁。只有持有者为锁续期时，追踪才能确认死锁。请获取等待者的线程转储进行核实。</translation>
+    </message>
+    <message>
+        <source>the capture uses times of day (as shown by profilers) instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
+        <translation>捕获内容中的时间为分析器的时分秒格式，而不是 Unix 时间戳；请用以下命令捕获：redis-cli MONITOR &gt; FILE</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 while %3 held it. The token was not checked atomically.</source>
+        <translation>%1 删除了 %3 正持有的锁 %2，且未以原子方式校验令牌。</translation>
+    </message>
+    <message>
+        <source>%1 tried to renew or release %2 after the lock had expired (up to %3 late).</source>
+        <translation>%1 在 %2 过期后才尝试续期或释放该锁（最多晚了 %3）。</translation>
+    </message>
+    <message>
+        <source>Several threads may share these addresses, so the cycle does not prove a deadlock. To confirm a deadlock, take thread dumps of the clients.</source>
+        <translation>这些地址可能由多个线程共用，因此环路不能证明存在死锁。请获取客户端的线程转储来确认。</translation>
+    </message>
+    <message>
+        <source>This finding assumes that, in each process, the same thread holds one lock and waits for the other. Confirm the finding with thread dumps.</source>
+        <translation>此结论假定在每个进程中，都是同一个线程持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
     </message>
 </context>
 <context>
@@ -21355,24 +21355,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>追踪已取消。</translation>
     </message>
     <message>
-        <source>This report is limited because the following ACL permissions are missing: %1</source>
-        <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
-    </message>
-    <message>
         <source>The server rejected MONITOR (%1). Managed services and proxies may disable this command.</source>
         <translation>服务器拒绝了 MONITOR（%1）。托管服务和代理可能会禁用此命令。</translation>
     </message>
     <message>
-        <source>The trace was stopped because Lockscope was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
+        <source>MONITOR was not started because Lockscope could not check the server&apos;s load with INFO. A trace requires the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.</source>
+        <translation>未启动 MONITOR，因为无法通过 INFO 检查服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
+    </message>
+    <message>
+        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. The report cannot show locking bugs or polling waiters.</source>
+        <translation>未运行 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST，无法显示加锁缺陷或采用轮询方式的等待者。</translation>
+    </message>
+    <message>
+        <source>The trace was stopped because Lockscope was being suspended. This prevents the server from buffering MONITOR output in the meantime.</source>
         <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
     </message>
     <message>
-        <source>MONITOR was not started because INFO could not be used to check the server&apos;s load. A trace requires the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.</source>
-        <translation>未启动 MONITOR，因为无法通过 INFO 读取服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
-    </message>
-    <message>
-        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. It cannot show locking bugs or waiters that poll.</source>
-        <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
+        <source>This report is incomplete because the following ACL permissions are missing: %1</source>
+        <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
     </message>
 </context>
 <context>
@@ -21581,10 +21581,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>该键不存在。</translation>
     </message>
     <message>
-        <source>The server did not report the size, so the value was not fetched.</source>
-        <translation>服务器未报告大小，因此未获取该值。</translation>
-    </message>
-    <message>
         <source>The value is large (%1) and was not fetched.</source>
         <translation>该值较大（%1），因此未获取。</translation>
     </message>
@@ -21599,6 +21595,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Copy the visible content or the selected elements</source>
         <translation>复制显示的部分或所选元素</translation>
+    </message>
+    <message>
+        <source>The server did not report the value&apos;s size, so the value was not fetched.</source>
+        <translation>服务器未报告该值的大小，因此未获取该值。</translation>
     </message>
 </context>
 <context>
@@ -21640,10 +21640,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>删除(&amp;D)</translation>
     </message>
     <message>
-        <source>Replaces the existing view with this name.</source>
-        <translation>将替换同名视图。</translation>
-    </message>
-    <message>
         <source>Rename the selected view (F2)</source>
         <translation>重命名所选视图（F2）</translation>
     </message>
@@ -21658,6 +21654,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>This name is reserved for a built-in view.</source>
         <translation>此名称已保留给内置视图。</translation>
+    </message>
+    <message>
+        <source>A view with this name exists and will be replaced.</source>
+        <translation>已存在同名视图，该视图将被替换。</translation>
     </message>
 </context>
 <context>
@@ -21707,16 +21707,16 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>租约过期</translation>
     </message>
     <message>
-        <source>Select a violation to show it on the lanes.</source>
-        <translation>选择一项违规以在泳道上显示。</translation>
-    </message>
-    <message>
         <source>Client %1 had deleted the lock.</source>
         <translation>客户端 %1 此前删除了该锁。</translation>
     </message>
     <message>
         <source>The violation lasted %1.</source>
         <translation>违规持续了 %1。</translation>
+    </message>
+    <message>
+        <source>Select a violation to show it in the lanes.</source>
+        <translation>选择一项违规，即可在泳道中查看。</translation>
     </message>
 </context>
 <context>
@@ -21769,18 +21769,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有等待者：键存在期间，重复的任务会被拒绝。</translation>
     </message>
     <message>
-        <source>There are no waiters: a job is skipped if its lock is held.</source>
-        <translation>没有等待者：如果锁已被持有，作业会被跳过。</translation>
-    </message>
-    <message>
-        <source>There are no waiters: a task is skipped if its lock is held.</source>
-        <translation>没有等待者：锁被持有时任务会被跳过。</translation>
-    </message>
-    <message>
-        <source>Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.</source>
-        <translation>等待者采用轮询或订阅整个注册表的方式，因此无法按锁统计。</translation>
-    </message>
-    <message>
         <source>Waiting requests poll the `lock` field and increment the `wait` field.</source>
         <translation>等待中的请求会轮询 `lock` 字段并递增 `wait` 字段。</translation>
     </message>
@@ -21805,24 +21793,36 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>等待中的请求每 6 秒轮询一次该键。</translation>
     </message>
     <message>
-        <source>There are no waiters: the scheduler offers another task.</source>
-        <translation>没有等待者：调度器会分配另一个任务。</translation>
-    </message>
-    <message>
         <source>There are no waiters: Atlantis rejects plans for this project from other pull requests.</source>
         <translation>没有等待者：Atlantis 会拒绝其他拉取请求对该项目执行 plan。</translation>
     </message>
     <message>
-        <source>There are no waiters: the run is requeued if its lock is held.</source>
+        <source>Waiters poll the key or ask the holder to rerun its task.</source>
+        <translation>等待者轮询该键，或请求持有者重新运行任务。</translation>
+    </message>
+    <message>
+        <source>Waiters cannot be counted per lock, because they either use polling or subscribe to the entire registry.</source>
+        <translation>等待者采用轮询或订阅整个注册表的方式，因此无法按锁统计。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a job is skipped if its lock is already held.</source>
+        <translation>没有等待者：如果锁已被持有，作业会被跳过。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a task is skipped if its lock is already held.</source>
+        <translation>没有等待者：如果锁已被持有，任务会被跳过。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: the run is requeued if its lock is already held.</source>
         <translation>没有等待者：如果锁已被持有，该次运行会重新入队。</translation>
     </message>
     <message>
-        <source>There are no waiters: a worker skips training if the lock is held.</source>
+        <source>There are no waiters: a worker skips training if the lock is already held.</source>
         <translation>没有等待者：如果锁已被持有，工作进程会跳过训练。</translation>
     </message>
     <message>
-        <source>Waiters poll the key or ask the holder to rerun its task.</source>
-        <translation>等待者轮询该键，或请求持有者重新运行任务。</translation>
+        <source>There are no waiters: the scheduler offers the user a different task.</source>
+        <translation>没有等待者：调度器会为用户分配其他任务。</translation>
     </message>
 </context>
 <context>
