@@ -184,7 +184,9 @@ void ScriptsTest::choosesTheDependencies()
     for (const QByteArray& script : { "run.sh --screenshot a.png"_ba, "test.sh"_ba, "test.sh -R name"_ba }) {
         const StubSystem system(traits);
         const ScriptResult result = system.run(script + option);
-        QVERIFY2(result.status == 0 && result.errors.isEmpty(), result.errors.constData());
+        const QByteArray progress
+            = script == "test.sh" ? QByteArray("test.sh: configuring build/" + preset + '\n') : QByteArray();
+        QVERIFY2(result.status == 0 && result.errors == progress, result.errors.constData());
         QCOMPARE(result.calls.contains("apt-get install"), installer == "apt-get");
         QCOMPARE(result.calls.count(" env create "), usesConda ? 1 : 0);
         QCOMPARE(result.calls.contains(QByteArray('\n' + installer + " env create ")), usesConda);

@@ -157,8 +157,8 @@ void AuditStorageTest::aFullDiskAndAReadOnlyFolderAreNamed()
         VERIFY_RESULT(AuditAppender(log.file()).appendIntents({ exampleIntent() }));
         if (isFull)
             disk.fill();
-        else if (!disk.makeReadOnly())
-            QSKIP("root can write into any folder, and may not mount one here");
+        else if (::geteuid() != 0 || !disk.makeReadOnly()) // a folder's mode does not protect the files in it
+            QSKIP("a read-only file system needs the permission to mount");
         const auto written = AuditAppender(log.file()).appendIntents({ exampleIntent() });
         QVERIFY2(isToldBy(written, isFull ? disk.fullCause() : "read-only"),
             written ? "written" : qPrintable(errorMessage(written.error())));
