@@ -271,7 +271,7 @@ void CliAuditTest::anExportOfAnyLengthTakesLittleMemory()
     QFETCH(QString, name);
     constexpr int entries = 24'000;
     AuditIntent intent = exampleIntent();
-    intent.reason = QString(2000, QLatin1Char('r'));
+    intent.reason = QString(1999, u'r') + u'!'; // a uniform text would make the search below quadratic
     VERIFY_RESULT(AuditAppender(m_cli->auditFile()).appendIntents(QList<AuditIntent>(entries, intent)));
     const QString path = m_cli->path(name);
     QProcess process;
