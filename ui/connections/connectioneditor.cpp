@@ -99,7 +99,8 @@ ConnectionEditor::ConnectionEditor(
     showPasswordRows();
     environmentChosen();
     check();
-    resize(fitToScreen(*this, editorSize));
+    const int keychainNote = secrets.isSupported() ? 0 : 3 * fontMetrics().height();
+    resize(fitToScreen(*this, editorSize + QSize(0, keychainNote)));
 }
 
 ConnectionEditor::~ConnectionEditor() = default;
