@@ -187,7 +187,7 @@ build_preset() (
     mkdir -p "$folder"
     exec 9>"$folder/.lock"
     lock_build_folder try || { say "waiting for the build that is under way in $folder" && lock_build_folder wait; }
-    if [[ ! -f $folder/build.ninja || ! $folder/.configured -nt CMakePresets.json ]]; then
+    if [[ ! -f $folder/build.ninja || CMakePresets.json -nt $folder/.configured ]]; then
         say "configuring $folder"
         cmake --preset "$name" --log-level=NOTICE || exit
         touch "$folder/.configured"

@@ -189,7 +189,7 @@ void ScriptsTest::choosesTheDependencies()
         QVERIFY2(result.status == 0 && result.errors == progress, result.errors.constData());
         QCOMPARE(result.calls.contains("apt-get install"), installer == "apt-get");
         QCOMPARE(result.calls.count(" env create "), usesConda ? 1 : 0);
-        QCOMPARE(result.calls.contains(QByteArray('\n' + installer + " env create ")), usesConda);
+        QCOMPARE(QByteArray('\n' + result.calls).contains(QByteArray('\n' + installer + " env create ")), usesConda);
         const QByteArray last = script.startsWith("run")
             ? QByteArray("started " + preset + "/app/gui/lockscope --screenshot a.png --sandbox with ")
             : QByteArray("ctest --preset " + preset);
