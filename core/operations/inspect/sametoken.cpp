@@ -24,6 +24,7 @@ public:
 
     void readPage(const QByteArray& cursor)
     {
+        ++m_awaited;
         m_connection.send({ "SCAN", cursor, "COUNT", pageKeys },
             [self = shared_from_this()](const Result<ReplyView>& reply) { self->takePage(reply); });
     }
@@ -33,8 +34,8 @@ private:
     {
         const ReplyView keys = reply ? reply->at(1) : ReplyView();
         m_seen += keys.size();
-        m_cursor = reply ? reply->at(0).toByteArray() : QByteArray("0");
-        m_awaited += 2;
+        const QByteArray cursor = reply ? reply->at(0).toByteArray() : QByteArray("0");
+        ++m_awaited;
         m_connection.send({ "PTTL", m_key }, [self = shared_from_this()](const Result<ReplyView>& ttl) {
             self->m_ttlMs = ttl ? ttl->toInteger(-2) : -2;
             self->m_ttlAt = steadyNow();
@@ -44,6 +45,9 @@ private:
             if (found.hasBytes() && found.bytes() != m_key)
                 screen(found.toByteArray());
         }
+        // Behind this page's reads, so that each page costs one round trip.
+        if (cursor != "0" && m_seen < mostSearchedKeys)
+            readPage(cursor);
         answered();
     }
     /// PTTL does not count as an access, so other keys keep their idle time and their place in the eviction order.
@@ -76,11 +80,8 @@ private:
     }
     void answered()
     {
-        if (--m_awaited > 0)
-            return;
-        if (m_cursor != "0" && m_seen < mostSearchedKeys)
-            return readPage(m_cursor);
-        m_handler(QByteArrayList(m_found.begin(), m_found.end()));
+        if (--m_awaited == 0)
+            m_handler(QByteArrayList(m_found.begin(), m_found.end()));
     }
 
     Connection& m_connection;
@@ -88,7 +89,6 @@ private:
     const QByteArray m_token;
     UniqueFunction<void(QByteArrayList)> m_handler;
     std::set<QByteArray> m_found;
-    QByteArray m_cursor;
     qint64 m_ttlMs = -2; ///< of the lock's own key, read with each page
     SteadyTime m_ttlAt {};
     qsizetype m_seen = 0;
