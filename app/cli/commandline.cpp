@@ -133,7 +133,7 @@ Status checkValues(const QCommandLineParser& parser, const Command& command, con
         const bool takesBytes = name == u"key" || name == u"mark" || name.endsWith(u"token");
         for (const QString& value : takesBytes ? QStringList() : parser.values(name)) {
             if (value.startsWith(dashDash) && known.contains(value.mid(dashDash.size())))
-                return usage(Cli::tr("--%1 requires a value, but is followed by %2").arg(name, value));
+                return usage(Cli::tr("--%1 requires a value, but the next argument is the option %2").arg(name, value));
         }
     }
     if (command.name() != u"force-release")

@@ -35,7 +35,7 @@ void addOptions(QCommandLineParser& parser)
             "specify this option once per master."),
         "URI");
     add("connection",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection (NAME or GROUP/NAME) instead of --uri."),
         "NAME");
     add("kube",
         QT_TRANSLATE_NOOP(
@@ -101,7 +101,7 @@ void addOptions(QCommandLineParser& parser)
             "lockscope::GuiOptions", "Save the window as a PNG after the first complete scan, then exit."),
         "FILE");
     parser.addPositionalArgument(QStringLiteral("uri"),
-        QCoreApplication::translate("lockscope::GuiOptions", "A server, in the same format as --uri."),
+        QCoreApplication::translate("lockscope::GuiOptions", "Server URI, in the format that --uri accepts."),
         QStringLiteral("[URI...]"));
     parser.addPositionalArgument(QStringLiteral("recording"),
         QCoreApplication::translate("lockscope::GuiOptions", "Open this recording instead of connecting to a server."),
@@ -328,7 +328,7 @@ Status readWatchOptions(GuiOptions& options, const QCommandLineParser& parser)
     if (options.enableNotifications && (*listen == ListenChoice::Tracking || *listen == ListenChoice::Poll))
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
-                "lockscope::GuiOptions", "--enable-notifications requires --listen auto or notifications"));
+                "lockscope::GuiOptions", "--enable-notifications requires --listen to be auto or notifications"));
     if (!parser.isSet(QStringLiteral("budget")))
         return {};
     bool valid = false;

@@ -87,7 +87,8 @@ QList<AlertRule> shippedAlertRules()
     waiters.wait = 1min;
     rules += waiters;
     AlertRule held = shippedRule("held-long",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has been held much longer than its TTL or than similar locks"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Alerts", "has been held much longer than its TTL, or much longer than similar locks"),
         AlertCondition::HeldLong);
     held.wait = 1min;
     rules += held;

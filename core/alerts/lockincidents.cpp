@@ -22,7 +22,7 @@ QString lostEvidence(LossCause cause)
 
 QString expiryEvidence(const ExpiryStreaks::Streak& streak, FamilyId family)
 {
-    QString why = AlertText::tr("Similar locks were released before they expired.");
+    QString why = AlertText::tr("Similar locks were released before their TTL elapsed.");
     if (streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
         why = AlertText::tr("The key looks like a %1 lock, so its holder is expected to release it explicitly.")
                   .arg(FamilyRegistry::instance().name(family));

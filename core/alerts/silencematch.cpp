@@ -86,7 +86,7 @@ QString SilencePreview::text() const
         keys += displayText(key, longestPreviewedKey);
     if (m_lockCount > m_keys.size())
         keys += QString(QChar(0x2026));
-    return AlertText::tr("Locks that currently match the silence (%1): %2")
+    return AlertText::tr("Locks that currently match the silence (%1 in total): %2")
         .arg(QString::number(m_lockCount), keys.join(QStringLiteral(", ")));
 }
 

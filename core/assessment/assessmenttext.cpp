@@ -50,7 +50,7 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     if (verdict.lastSign != unknownTime)
         return AssessmentText::tr("Unknown: the holder was last active %1 ago.").arg(evidenceAgeText(verdict.quietFor));
     if (doubts && doubts->link == HolderLink::Connected) {
-        return AssessmentText::tr("Probably still connected: %1. No renewal was observed.")
+        return AssessmentText::tr("Probably still connected (client: %1). No renewal was observed.")
             .arg(displayText(doubts->identity, widestClientName));
     }
     return AssessmentText::tr("Unknown: no renewal was observed.");
@@ -212,8 +212,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (!evidence)
         return texts;
     if (verdict.isAgeInferred && verdict.problem) {
-        texts += AssessmentText::tr(
-            "The lock's age is an estimate that assumes the holder requested the same TTL as the other clients (%1).")
+        texts += AssessmentText::tr("The lock's age is estimated on the assumption that the holder requested the same "
+                                    "TTL as the other clients (%1).")
                      .arg(durationText(evidence->lease));
     }
     if (evidence->isExtendedByOthers)

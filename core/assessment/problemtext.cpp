@@ -61,7 +61,7 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
     const size_t batches = (locks.size() + batchSize - 1) / batchSize;
     for (size_t i = 0; i < std::min(batches, mostSuggestedBatches); ++i) {
         const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
-        steps.append({ i == 0 ? text : ProblemText::tr("Release batch %1 of %2.").arg(i + 1).arg(batches),
+        steps.append({ i == 0 ? text : ProblemText::tr("Then release batch %1 of %2.").arg(i + 1).arg(batches),
             releaseCommand(batch, problem, target) });
     }
     if (batches > mostSuggestedBatches)
@@ -108,8 +108,9 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     const QString name = holderName(*lock);
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
-        return name.isEmpty() ? ProblemText::tr("A single process, identified only by its tokens. %1").arg(liveness)
-                              : ProblemText::tr("A single process: %1. %2").arg(name, liveness);
+        return name.isEmpty()
+            ? ProblemText::tr("Held by a single process, identified only by its tokens. %1").arg(liveness)
+            : ProblemText::tr("Held by a single process: %1. %2").arg(name, liveness);
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);

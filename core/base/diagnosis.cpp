@@ -109,8 +109,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying only adds load. From a connection that is already open, disconnect idle clients or raise the "
-            "client limit"),
+            "retrying only adds load. Use an existing connection to disconnect idle clients or raise the client limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -213,7 +212,7 @@ constexpr Loss losses[] = {
     { " EVAL EVALSHA SCRIPT LOAD ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "renewing locks requires scripts, as does releasing most types of lock. Bypass the proxy and connect to "
+            "scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to "
             "the server directly") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),

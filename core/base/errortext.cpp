@@ -181,8 +181,8 @@ QString hintOfKind(ErrorKind kind)
             "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
     case ErrorKind::Permission:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for "
-            "observers and operators"));
+            "ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions needed "
+            "to view and to release locks"));
     case ErrorKind::Timeout:
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server may be blocked or stopped; try a longer --timeout"));
@@ -193,7 +193,7 @@ QString hintOfKind(ErrorKind kind)
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "check that the host and port point to a Redis server"));
     case ErrorKind::Server:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the key and the server's state"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the state of the key and the server"));
     case ErrorKind::ReadOnly:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "nothing was sent; to allow writes, run the command without --read-only"));
@@ -214,8 +214,8 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "locks can still be released, but acquiring a lock requires free memory"));
     case ErrorKind::NotSupported:
-        return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "this operation requires a different server, file, program or setting"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "this operation is not supported with the current server, file, program or settings"));
     case ErrorKind::NotHeld:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:

@@ -189,9 +189,10 @@ void ImportedEntryReader::readTls()
         m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope will "
                                                  "verify the certificate unless you turn verification off."));
     if (!m_textsOfFiles.isEmpty())
-        m_result.notes.append(ConnectionText::tr("The exported file has these items embedded in it: %1. Save each item "
-                                                 "to its own file, and select that file in the connection settings.")
-                                  .arg(m_textsOfFiles.join(QStringLiteral(", "))));
+        m_result.notes.append(
+            ConnectionText::tr("The following items are embedded in the exported file: %1. Save each item to its own "
+                               "file, and select that file in the connection settings.")
+                .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
         m_spec.tls.keyFile.clear();

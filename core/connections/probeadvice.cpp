@@ -39,8 +39,8 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
                                   "only if its fingerprint matches the one provided by your administrator.")
             .arg(sshCommand(spec));
     if (error.kind == ErrorKind::Ssh)
-        return ConnectionText::tr("%1 must be able to connect without prompting. Add your key to the SSH agent "
-                                  "(ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.")
+        return ConnectionText::tr("The command %1 must be able to connect without prompting. Add your key to the SSH "
+                                  "agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.")
             .arg(sshCommand(spec));
     return ConnectionText::tr(
         "Run %1 in a terminal. If it succeeds, the problem is between the SSH host and the Redis server. Check that "
@@ -140,8 +140,8 @@ QString refusedCommand(const Error& error)
 QString grantAdvice(const ConnectionSpec& spec, const QStringList& commands)
 {
     const QString user = spec.user.isEmpty() ? QStringLiteral("default") : spec.user;
-    return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and "
-                              "operators need, see docs/access-rights.md.")
+    return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. For the permissions needed to view and "
+                              "modify locks, see docs/access-rights.md.")
         .arg(displayText(user.toUtf8(), longestWord), commands.join(QLatin1StringView(" +")));
 }
 
@@ -151,7 +151,7 @@ QString standInAdvice(ProbePart part)
     case ProbePart::QuorumMaster:
         return ConnectionText::tr("A majority of the masters must be reachable before a lock can be acquired.");
     case ProbePart::Sentinel:
-        return ConnectionText::tr("Another Sentinel can be used instead.");
+        return ConnectionText::tr("Another Sentinel can be used in place of this one.");
     case ProbePart::ClusterNode:
         return ConnectionText::tr("Lockscope can get the cluster layout from other nodes. If this node was removed "
                                   "permanently, delete its address from the list.");

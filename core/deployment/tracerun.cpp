@@ -266,8 +266,8 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail = tr("The trace was stopped because Lockscope was being suspended. This prevents the server from "
-                          "buffering MONITOR output in the meantime.");
+        m_stopDetail = tr("Lockscope stopped the trace before being suspended, so that the server would not keep "
+                          "buffering MONITOR output.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
         m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.

@@ -201,8 +201,9 @@ void addActing(Capabilities& list, const NodeAnswers& node)
             "the audit log omits the Redis user, and missing permissions are detected only when a command fails"));
     const Words dry = dryRun(node, setCommand(node));
     list.add("acl_dryrun", QStringLiteral("ACL DRYRUN"),
-        dry.isEmpty() ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the user is unknown") }
-                      : tried(node, dry),
+        dry.isEmpty()
+            ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the current Redis user is unknown") }
+            : tried(node, dry),
         DoctorText::tr("missing permissions are detected only when a command fails, so Lockscope cannot disable "
                        "unavailable actions in advance"));
 }

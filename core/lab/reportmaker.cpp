@@ -304,11 +304,11 @@ void ReportMaker::cutLanes(StressReport& report) const
 void ReportMaker::addAdapterNotes(StressReport& report) const
 {
     for (const QString& error : std::as_const(m_threads.front()->stats().adapterErrors))
-        report.notes.append(StressText::tr("The adapter reported an error in %1").arg(error));
+        report.notes.append(StressText::tr("The adapter reported an error during %1").arg(error));
     if (report.oracle.lateGrants > 0)
         report.notes.append(
-            StressText::tr("%1 of %2 sections were not checked, because the lock may already have expired when the "
-                           "adapter reported the acquisition. Use a longer TTL or fewer clients.")
+            StressText::tr("%1 of %2 critical sections were not checked, because the lock may have expired before the "
+                           "adapter reported acquiring it. Use a longer TTL or fewer clients.")
                 .arg(report.oracle.lateGrants)
                 .arg(report.counters.sections));
     if (report.verdict() == StressVerdict::Held && report.counters.refused == 0)

@@ -57,8 +57,8 @@ QString ageDoubtText(AgeDoubt doubt)
         return QCoreApplication::translate(
             "lockscope::LockAge", "a key that is written during a background save keeps its old idle time");
     case AgeDoubt::FormerLfu:
-        return QCoreApplication::translate(
-            "lockscope::LockAge", "the idle time may be left over from an LFU eviction policy");
+        return QCoreApplication::translate("lockscope::LockAge",
+            "the idle time may be inaccurate because the server previously used an LFU eviction policy");
     case AgeDoubt::Unchecked:
         return QCoreApplication::translate("lockscope::LockAge", "the idle time could not be verified on this server");
     case AgeDoubt::Rewritten:

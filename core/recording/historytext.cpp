@@ -58,7 +58,7 @@ QString holdEndText(const LockHistory& history, const HeldInterval& held)
 {
     if (held.ended == HoldEnd::Forced && held.act != 0) {
         const AuditEntry& act = history.acts[held.act];
-        return RecordingText::tr("force-released by %1, \"%2\"")
+        return RecordingText::tr("force-released by %1: \"%2\"")
             .arg(displayText(act.osUser.toUtf8(), longestReason), displayText(act.reason.toUtf8(), longestReason));
     }
     const bool isLoss = held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
@@ -91,14 +91,15 @@ QString holderText(const HistoryHolder& holder)
 
 QString overlapText(const LockHistory& history, const HoldOverlap& overlap)
 {
-    return RecordingText::tr("overlapping holders %1: %2, then %3")
+    return RecordingText::tr("holders overlapped %1: first %2, then %3")
         .arg(stretchText(overlap.fromMs, overlap.untilMs), holderText(history.holderOf(overlap.first)),
             holderText(history.holderOf(overlap.second)));
 }
 
 QString takeoverText(const RecordedTakeover& takeover)
 {
-    return RecordingText::tr("%1 took over from %2 at %3").arg(takeover.to, takeover.from, wallTimeText(takeover.atMs));
+    return RecordingText::tr("%1 replaced %2 as master at %3")
+        .arg(takeover.to, takeover.from, wallTimeText(takeover.atMs));
 }
 
 QString filterText(const RecordedFilter& filter)
@@ -152,17 +153,17 @@ QString gapText(const RecordedGap& gap)
     const QString when = gapTimeText(gap);
     switch (gap.reason) {
     case GapReason::NotRecorded:
-        return RecordingText::tr("unknown: no recorder was running %1").arg(when);
+        return RecordingText::tr("unknown: no recorder was running (%1)").arg(when);
     case GapReason::LinkLost:
-        return RecordingText::tr("unknown: changes could not be received from the server %1").arg(when);
+        return RecordingText::tr("unknown: changes could not be received from the server (%1)").arg(when);
     case GapReason::Storage:
-        return RecordingText::tr("unknown: the recording could not be written %1").arg(when);
+        return RecordingText::tr("unknown: the recording could not be written (%1)").arg(when);
     case GapReason::TooMany:
-        return RecordingText::tr("briefly held locks may not be listed: the event buffer overflowed %1").arg(when);
+        return RecordingText::tr("briefly held locks may not be listed: the event buffer overflowed (%1)").arg(when);
     case GapReason::Damaged:
         break;
     }
-    return RecordingText::tr("unknown: the data recorded %1 is corrupt").arg(when);
+    return RecordingText::tr("unknown: the recorded data is corrupt (%1)").arg(when);
 }
 
 } // namespace lockscope

@@ -25,11 +25,12 @@ Coverage limitsOf(const LockHistory& history)
                               "recorder used polling") });
     if (history.unreadableKeys > 0)
         coverage.add({ BlindSpot::Kind::UnreadableKeys,
-            RecordingText::tr("some locks may not be listed: the recorder lacked permission to read some keys: %1")
+            RecordingText::tr(
+                "some locks may not be listed because the recorder lacked permission to read some keys: %1")
                 .arg(history.unreadableKeys) });
     if (history.unreadHolds > 0)
         coverage.add({ BlindSpot::Kind::NotChecked,
-            RecordingText::tr("times a lock disappeared before its holder could be identified: at least %1")
+            RecordingText::tr("locks that disappeared before their holder could be identified: at least %1")
                 .arg(history.unreadHolds),
             false });
     for (const BlindSpot& spot : history.serverSpots)

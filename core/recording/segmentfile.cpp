@@ -187,7 +187,7 @@ Result<std::unique_ptr<SegmentWriter>> SegmentWriter::open(
 
 tl::unexpected<Error> SegmentWriter::fault(const QString& cause) const
 {
-    return fail(ErrorKind::Storage, RecordingText::tr("the recording %1: %2").arg(m_path, cause));
+    return fail(ErrorKind::Storage, RecordingText::tr("recording file %1: %2").arg(m_path, cause));
 }
 
 Status SegmentWriter::openFile()

@@ -77,8 +77,7 @@ Status CommandGate::armUntil(SteadyTime until)
         return fail(ErrorKind::ReadOnly);
     if (m_environment != Environment::Production)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate(
-                "lockscope::Redis", "you need to enable writes only for production connections"));
+            QCoreApplication::translate("lockscope::Redis", "only production connections require enabling writes"));
     m_armedUntil.store(until.time_since_epoch().count(), std::memory_order_relaxed);
     return {};
 }

@@ -219,7 +219,10 @@ void writeLockFields(
     writeWhere(json, record.key, record.database, common.nodeName(record.node));
     writeNature(json, record.family, record.confidence, typeName(record.type), record.mode);
     writeHolderToken(json, isPast, record.hasToken, record.token);
-    const auto left = record.hasDeadline() ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt;
+    // Initialized either way: GCC 12 wrongly warns when the inlined writer receives an empty optional.
+    std::optional<qint64> left = record.hasDeadline() ? record.remaining(now.steady).count() : 0;
+    if (!record.hasDeadline())
+        left.reset();
     const auto passed = std::chrono::duration_cast<Milliseconds>(now.steady - record.verifiedAt);
     writeHolders(json, listedHolders(record), holderCountOf(record), left, passed.count(), isPast);
     if (isPast && !past->holder.tokenPrefix.isEmpty())

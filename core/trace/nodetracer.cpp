@@ -186,7 +186,7 @@ void NodeTracer::tick()
                "output.")
                 .arg(m_load.node, durationText(longestTraceStall)));
     } else if (!m_round->answeredAt && steadyNow() - m_round->sentAt > m_baseLatency + longestTraceStall) {
-        stop(TraceStop::Latency, tr("%1 did not reply for %2.").arg(m_load.node, durationText(longestTraceStall)));
+        stop(TraceStop::Latency, tr("%1 did not reply within %2.").arg(m_load.node, durationText(longestTraceStall)));
     } else if (m_round->answeredAt) {
         // The stream is behind, which is when the buffer grows.
         watchMemory();

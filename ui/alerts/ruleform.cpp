@@ -35,7 +35,7 @@ constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Missed renewals reach"), 2 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Blocked waiters reach"), 10 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A fencing token decreases"), -1 },
-    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The server loses an active lock"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The server loses a lock that is in use"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The number of locks is above"), 100 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The number of locks is below"), 1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock has no TTL"), -1 },

@@ -30,7 +30,7 @@ QString fingerprints(const AuditEntry& entry)
 QString oldValueText(const AuditEntry& entry)
 {
     const QString ttl = entry.ttlMs >= 0
-        ? AuditDetails::tr("%1 remaining at the time of the action").arg(durationText(Milliseconds(entry.ttlMs)))
+        ? AuditDetails::tr("TTL was %1 at the time of the action").arg(durationText(Milliseconds(entry.ttlMs)))
         : entry.ttlMs == -1 ? AuditDetails::tr("no TTL")
                             : QString();
     QStringList parts;

@@ -364,7 +364,7 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
         return m_message->showError(verdict.error());
     if (verdict->whole)
         return m_message->showMessage(Tone::Positive,
-            tr("The chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
+            tr("The hash chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
             verdict->rows == 0
                 ? QString()
                 : tr(
@@ -373,7 +373,8 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
                       .arg(verdict->rows)
                       .arg(QString::fromLatin1(verdict->head)));
     m_message->showMessage(Tone::Danger,
-        verdict->badRow > 0 ? tr("The chain is broken at row %1.").arg(verdict->badRow) : tr("The chain is broken."),
+        verdict->badRow > 0 ? tr("The hash chain is broken at row %1.").arg(verdict->badRow)
+                            : tr("The hash chain is broken."),
         tr("Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.",
             nullptr, pluralCount(verdict->rows))
             .arg(verdict->fault)

@@ -60,8 +60,8 @@ QString votesReason(const LockRecord& record)
         return tooFew;
     return tooFew + QLatin1Char(' ')
         + QCoreApplication::translate("lockscope::LockText",
-            "Other masters report a different holder. The vote is split, and no client can acquire the lock until some "
-            "of the keys expire or are released.");
+            "Other masters report a different holder. No holder has a majority, and no client can acquire the lock "
+            "until some of the keys expire or are released.");
 }
 
 } // namespace

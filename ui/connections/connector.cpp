@@ -150,7 +150,7 @@ void Connector::remember(const QList<ConnectionSpec>& masters)
     // Who trusts the mark would write to production without it.
     if (!kept && m_choice.environment != Environment::Unspecified)
         m_notice.showMessage(Tone::Danger,
-            tr("The %1 setting could not be saved for this server and will be lost on restart.")
+            tr("The environment setting (%1) could not be saved for this server and will be lost on restart.")
                 .arg(QString(environmentName(m_choice.environment))),
             kept.error().detail);
 }

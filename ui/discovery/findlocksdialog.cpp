@@ -168,7 +168,8 @@ void FindLocksDialog::addProposal(const PatternProposal& proposal)
     for (int column = 0; column < proposalColumnCount; ++column)
         item->setToolTip(column, plainTip(tr("For example:\n%1").arg(examples.join(QLatin1Char('\n')))));
     item->setData(PatternColumn, Qt::AccessibleTextRole,
-        tr("%1, %2, %3 locks seen, confidence %4", nullptr, item->text(CountColumn) == QLatin1StringView("1") ? 1 : 2)
+        tr("%1: library %2, %3 locks seen, confidence %4", nullptr,
+            item->text(CountColumn) == QLatin1StringView("1") ? 1 : 2)
             .arg(item->text(PatternColumn), item->text(ProposedFamilyColumn), item->text(CountColumn), percent));
     m_list->addTopLevelItem(item);
 }

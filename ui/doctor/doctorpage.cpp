@@ -117,7 +117,7 @@ QWidget* DoctorPage::buildFilters()
         toggle->setChecked(true);
         toggle->setIcon(themedIcon(severityIcon(Severity(i))));
         toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        toggle->setToolTip(tr("Show or hide: %1").arg(severityTitle(Severity(i))));
+        toggle->setToolTip(tr("Show or hide findings in this category: %1").arg(severityTitle(Severity(i))));
         connect(toggle, &QToolButton::toggled, this, &DoctorPage::applyFilters);
         m_toggles[size_t(i)] = toggle;
         layout->addWidget(toggle);
@@ -311,7 +311,7 @@ void DoctorPage::updateState()
     const QString checkedAt = wallTimeText(m_report->takenAtMs);
     m_verdict->setText(m_isOutdated
             ? tr("Outdated: a server has been disconnected or replaced since the checks ran at %1.").arg(checkedAt)
-            : tr("%1. Checked at %2.").arg(countsText(*m_report), checkedAt));
+            : tr("Results: %1. Checked at %2.").arg(countsText(*m_report), checkedAt));
 }
 
 void DoctorPage::showEvent(QShowEvent* event)

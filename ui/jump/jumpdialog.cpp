@@ -282,7 +282,7 @@ void JumpDialog::addLocks(const QString& typed)
         return;
     for (size_t i = 0; i < std::min(m_found.holders.size(), shownOwners); ++i) {
         const FoundHolder holder = m_found.holders[i];
-        add({ holder.owner.left(longestJumpText), tr("%Ln locks with this holder", nullptr, int(holder.locks)), {},
+        add({ holder.owner.left(longestJumpText), tr("holds %Ln locks", nullptr, int(holder.locks)), {},
             themedIcon(QStringLiteral("holder")), true, [this, holder] { Q_EMIT ownerChosen(holder.owner, false); } });
     }
     if (m_found.holders.size() > shownOwners)

@@ -173,7 +173,7 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         QString text = tr("Renewed at %1.").arg(clockText(m_picture.beats[i], m_clock));
         if (i > 0)
             text += QLatin1Char(' ')
-                + tr("%1 after the previous renewal.")
+                + tr("The previous renewal was %1 earlier.")
                       .arg(spanText(millisecondsBetween(m_picture.beats[i - 1], m_picture.beats[i])));
         return text;
     }

@@ -329,7 +329,7 @@ QString ValueViewer::sizeText() const
         : m_page->isReadable() ? tr("%1, elements: %2").arg(type, locale.toString(m_page->size))
                                : type;
     if (m_page->memoryBytes >= 0)
-        text += QStringLiteral(", ") + tr("%1 of server memory").arg(bytesText(m_page->memoryBytes));
+        text += QStringLiteral(", ") + tr("memory usage %1").arg(bytesText(m_page->memoryBytes));
     text += QStringLiteral(", ")
         + (m_page->ttlMs < 0 ? tr("no TTL") : tr("TTL %1").arg(durationText(Milliseconds(m_page->ttlMs))));
     return text;

@@ -104,12 +104,13 @@ void AcquireDialog::build(const Start& start)
 void AcquireDialog::buildForm(const Start& start)
 {
     const int masters = m_locks->masters();
-    auto* explanation = new QLabel(masters > 1 ? tr("Acquires a Redlock on %1 independent masters. A majority must "
-                                                    "grant the lock in time. The lock expires after the TTL.")
-                                                     .arg(masters)
-                                               : tr("Runs SET key token NX PX ttl with a new random token. The lock is "
-                                                    "acquired only if it is free, and expires after the TTL."),
-        this);
+    auto* explanation
+        = new QLabel(masters > 1 ? tr("Acquires a Redlock on %1 independent masters. A majority must grant the lock "
+                                      "before the TTL elapses. The lock expires after the TTL.")
+                                       .arg(masters)
+                                 : tr("Runs SET key token NX PX ttl with a new random token. The lock is "
+                                      "acquired only if it is free, and expires after the TTL."),
+            this);
     explanation->setWordWrap(true);
     m_fence->setToolTip(tr("A fencing token is a number that increases each time the lock is acquired. The protected "
                            "resource can use it to reject writes from a previous holder."));
@@ -229,8 +230,8 @@ void AcquireDialog::showProgress()
     }
     m_progress->setRange(0, int(std::min<qint64>(wait.count(), std::numeric_limits<int>::max())));
     m_progress->setValue(int(std::min<qint64>(passed.count(), m_progress->maximum())));
-    m_waited->setText(
-        tr("Another client holds the lock. Waited %1 of at most %2.").arg(durationText(passed), durationText(wait)));
+    m_waited->setText(tr("Another client holds the lock. Time waited: %1 of at most %2.")
+                          .arg(durationText(passed), durationText(wait)));
 }
 
 // What has just appeared must not squeeze the rest.

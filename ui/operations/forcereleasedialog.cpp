@@ -158,7 +158,7 @@ QWidget* ForceReleaseDialog::buildOmissions(const Coverage& coverage)
         return strip;
     if (coverage.has(BlindSpot::Kind::UnknownAges))
         lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
-    strip->showMessage(Tone::Warning, tr("The selection is incomplete."), lines.join(QLatin1Char('\n')));
+    strip->showMessage(Tone::Warning, tr("Some matching locks may not be selected."), lines.join(QLatin1Char('\n')));
     return strip;
 }
 

@@ -64,7 +64,7 @@ QString stateText(const ReleaseCandidate& candidate, bool isStale)
                               : ReleaseList::tr("has a new holder"));
     }
     if (candidate.result->next && candidate.result->next->kind == NextHolder::Kind::Other)
-        text += ReleaseList::tr(", next holder after %1")
+        text += ReleaseList::tr(", reacquired %1 later")
                     .arg(durationText(Milliseconds(candidate.result->next->afterMs)));
     return text;
 }

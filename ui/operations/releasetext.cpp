@@ -132,7 +132,8 @@ QString releaseResultText(const ForceReleaseResult& result)
         return QCoreApplication::translate(
             "lockscope::ReleaseReview", "Released. The row disappears when the server confirms the change.");
     case ReleaseOutcome::AlreadyGone:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "Already gone; nothing was deleted.");
+        return QCoreApplication::translate(
+            "lockscope::ReleaseReview", "The lock was already gone; nothing was deleted.");
     case ReleaseOutcome::HolderChanged:
         if (result.error)
             return QCoreApplication::translate("lockscope::ReleaseReview", "Not released: %1.")

@@ -276,7 +276,7 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
         changes.append(tr("A TTL was set after you selected the lock, so the lock will expire automatically."));
     if (same && isRenewed(candidate) && !m_isUnconfirmed)
-        changes.append(tr("The lock was renewed after you selected it. The holder or its watchdog is alive."));
+        changes.append(tr("The lock was renewed after you selected it, so the holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
     m_difference->setVisible(!changes.isEmpty());
 }
@@ -328,8 +328,8 @@ void TargetCard::showLook()
         }
         m_badge->setState(
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
-        m_note->setText(m_candidate.adopted ? tr("This holder acquired the lock after you made your selection. The "
-                                                 "release will apply to the new holder's lock.")
+        m_note->setText(m_candidate.adopted      ? tr("This holder acquired the lock after you selected it. If you "
+                                                           "continue, the new holder's lock will be released.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;

@@ -239,7 +239,7 @@ void ProblemPanel::showStatusLine(qsizetype shownProblems)
         && (report.wasTraced ? std::ranges::any_of(report.problems, needsTrace) : isDoubtful);
     QString summary = diagnosisSummary(report);
     if (report.otherSuspects > 0)
-        summary += u' ' + tr("Other possibly stuck locks: %L1 (Ctrl+4).").arg(report.otherSuspects);
+        summary += u' ' + tr("Other possibly stuck locks: %L1. Press Ctrl+4 to see them.").arg(report.otherSuspects);
     if (offersTrace && !report.problems.empty())
         m_summary->setText(tr("A trace takes up to 45 s and identifies holders and waiters, but slows the server."));
     else if (report.coverage.isComplete() || limits.isEmpty())

@@ -174,7 +174,7 @@ QString budgetText(const WatchStatus& status)
 {
     if (status.budgetKeysPerSecond <= 0)
         return ServerText::tr("currently unlimited");
-    return ServerText::tr("verification: %1 keys/s and %2/s")
+    return ServerText::tr("verify up to %1 keys/s and %2/s")
         .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
 }
 

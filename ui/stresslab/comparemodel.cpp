@@ -60,7 +60,7 @@ QString loadText(const StressConfig& config)
     const auto ms = [](Milliseconds time) { return lengthText(time.count() * 1'000'000); };
     QStringList parts { CompareModel::tr("%Ln clients", nullptr, config.clients),
         CompareModel::tr("%Ln keys", nullptr, config.keys), CompareModel::tr("TTL %1").arg(ms(config.ttl)),
-        CompareModel::tr("hold time %1 to %2").arg(ms(config.hold.least), ms(config.hold.most)) };
+        CompareModel::tr("hold time: %1 to %2").arg(ms(config.hold.least), ms(config.hold.most)) };
     if (config.rate > 0)
         parts.append(CompareModel::tr("%1 sections/s scheduled").arg(countText(config.rate)));
     if (!config.faults.isEmpty())

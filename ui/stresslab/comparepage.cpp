@@ -130,8 +130,8 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
-                     "chart to them."));
+    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to show only "
+                     "those rows in the chart."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
     auto* layout = labparts::section(box, tr("Comparison results and this session's runs"));
@@ -226,7 +226,7 @@ void ComparePage::stop()
 void ComparePage::showStep()
 {
     m_message->showMessage(Tone::Info,
-        tr("Run %1 of %2: %3")
+        tr("Running test %1 of %2: %3")
             .arg(m_comparison->runsDone() + 1)
             .arg(m_comparison->runsPlanned())
             .arg(QString::fromLatin1(m_comparison->currentStrategy())));

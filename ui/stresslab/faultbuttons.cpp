@@ -56,7 +56,7 @@ void FaultButtons::setRun(const StressConfig& config, bool isRunning)
         fault.name = choice.name;
         QString refusal;
         if (!isRunning)
-            refusal = tr("Available during a run");
+            refusal = tr("Available only during a run");
         else if (choice.needsSandbox && !config.isSandbox())
             refusal = tr("This fault disrupts the server and is available only in a sandbox");
         else if (const Status allowed = checkFault(config, fault); !allowed)

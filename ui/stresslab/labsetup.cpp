@@ -165,7 +165,7 @@ QFormLayout* LabSetup::makeForm()
 /// What a first run needs: all else has a value that fits.
 QWidget* LabSetup::buildLoad()
 {
-    m_ending->setAccessibleName(tr("Unit of the run length"));
+    m_ending->setAccessibleName(tr("Run length unit (seconds or sections)"));
     m_ending->addItem(tr("seconds"), int(Ending::Time));
     m_ending->addItem(tr("sections"), int(Ending::Sections));
     auto* section = new QWidget;

@@ -98,7 +98,7 @@ QString verdictSentence(const StressReport& report)
         if (!report.faultsNotInjected.isEmpty())
             return LabVerdict::tr("No violations occurred, but some of the requested faults were not injected.");
         return LabVerdict::tr(
-            "%1 passed: no violations in %2 sections.", nullptr, pluralCount(report.counters.sections))
+            "%1 passed: no violations in %2 critical sections.", nullptr, pluralCount(report.counters.sections))
             .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,
                 countText(double(report.counters.sections - report.oracle.lateGrants)));
     case StressVerdict::Violated:

@@ -144,11 +144,11 @@ void LanesView::wireAxis()
 // What a screen reader says of the picture.
 void LanesView::updateDescription()
 {
-    QString text = tr("%Ln clients, %1 to %2", nullptr, int(m_lanes.clients().size()))
+    QString text = tr("%Ln clients, from %1 to %2", nullptr, int(m_lanes.clients().size()))
                        .arg(runTimeText(m_axis.from()), runTimeText(m_axis.until()));
     if (m_lanes.marked())
         text += QStringLiteral("; ")
-            + tr("%1 at %2, clients %3 and %4")
+            + tr("%1 at %2, involving clients %3 and %4")
                   .arg(violationTitle(m_lanes.marked()->kind), runTimeText(m_lanes.marked()->from))
                   .arg(m_lanes.marked()->first.client)
                   .arg(m_lanes.marked()->second.client);
@@ -164,7 +164,7 @@ QString LanesView::textAt(const QPoint& at) const
         return {};
     const qint32 client = m_lanes.clients()[*lane];
     const qint64 time = m_axis.frame().timeAt(at.x());
-    QString text = tr("Client %1 at %2").arg(client).arg(runTimeText(time));
+    QString text = tr("Client %1 at time %2").arg(client).arg(runTimeText(time));
     m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
         if (span.client == client && span.from <= time && span.until >= time)
             text += QLatin1Char('\n')

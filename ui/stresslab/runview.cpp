@@ -320,7 +320,7 @@ void RunView::showError(const Error& error)
     m_isOver = true;
     m_buttons->setRun({}, false);
     if (error.kind == ErrorKind::Cancelled)
-        m_verdict->showMessage(Tone::Neutral, tr("Stopped before the load started."));
+        m_verdict->showMessage(Tone::Neutral, tr("The run was stopped before any load was generated."));
     else if (error.kind == ErrorKind::Adapter) // the detail continues with the adapter's standard error
         m_verdict->showMessage(Tone::Danger, tr("The adapter failed: %1").arg(error.detail.section(u'\n', 0, 0)),
             error.detail.section(u'\n', 1).trimmed());
@@ -362,7 +362,7 @@ void RunView::showVerdict(const StressReport& report)
     if (report.keysLeft == 0)
         details.append(tr("No keys were left behind."));
     for (const LockHabit& habit : report.habits)
-        details.append(tr("Bad habit: %1 %2").arg(habit.evidence, habit.fix));
+        details.append(tr("Anti-pattern: %1 %2").arg(habit.evidence, habit.fix));
     details.append(report.notes);
     const StressVerdict verdict = report.verdict();
     if (verdict == StressVerdict::Held)

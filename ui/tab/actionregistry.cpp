@@ -67,7 +67,8 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Allow this tab to write to production for up to 10 minutes") },
     { ActionId::ShowAudit, Group::Connection, "showAudit",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Audit log…"), "audit", "Ctrl+Shift+A",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show operator actions with their reasons and outcomes") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::ActionRegistry", "Show the actions performed on locks, with their reasons and outcomes") },
     { ActionId::Preferences, Group::Connection, "preferences",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Preferences…"), "preferences", "Ctrl+,",
         QT_TRANSLATE_NOOP(
@@ -94,7 +95,7 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::ExportIncident, Group::Lock, "exportIncident",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Export incident…"), "", "Ctrl+Alt+E",
         QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Save the problems, holders, timeline and operator actions in one file") },
+            "lockscope::ActionRegistry", "Save the problems, holders, timeline and audit log entries in one file") },
     { ActionId::Look, Group::Lock, "look", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Re&load lock"), "refresh",
         "Ctrl+R", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Reload the selected lock from the server") },
     { ActionId::Why, Group::Lock, "why", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Why this state?"), "help",

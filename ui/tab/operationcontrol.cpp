@@ -73,8 +73,8 @@ void OperationControl::wireReleases()
         });
     connect(m_forceRelease, &ForceReleaseController::failedUnattended, this,
         [this](const Error& error, const QString& locks) {
-            m_context.notice.showMessage(
-                Tone::Danger, tr("Force-release of %1: %2").arg(locks, errorMessage(error)), errorHint(error));
+            m_context.notice.showMessage(Tone::Danger,
+                tr("Problem while force-releasing %1: %2").arg(locks, errorMessage(error)), errorHint(error));
         });
 }
 

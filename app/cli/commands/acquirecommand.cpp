@@ -72,8 +72,8 @@ public:
         : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
             Cli::tr("acquire a lock, or hold one while a command runs"),
             { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
-                  Cli::tr(
-                      "run one backup at a time; the lock is renewed until the command exits, and is then released") },
+                  Cli::tr("prevent concurrent backups; the lock is renewed while the command runs and released when it "
+                          "exits") },
                 { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
                     Cli::tr("keep the lock after lockscope-cli exits, and save the token to a file for the extend and "
                             "release commands") } } })

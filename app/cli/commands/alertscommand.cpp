@@ -94,7 +94,7 @@ AlertsCommand::AlertsCommand()
     add({ "until", "WHEN", Cli::tr("with --rehearse: end time"), moment(m_until) });
     add({ "for", "TIME", Cli::tr("duration of the silence (in seconds if no unit is given); 0 removes the silence"),
         duration(m_for, { Milliseconds(1000) }) });
-    add({ "dry-run", "", Cli::tr("with silence: show the matching locks, but do not create the silence"),
+    add({ "dry-run", "", Cli::tr("show the locks that a silence would match, without creating the silence"),
         flag(invocation().dryRun) });
     add(reasonOption(invocation()));
 }

@@ -83,7 +83,7 @@ void AskCommand::tell(Session& session, const AskReport& report, std::optional<b
         if (hasLetGo)
             session.writeLine(*hasLetGo
                     ? Cli::tr("The holder has released the lock.")
-                    : Cli::tr("The holder has not released the lock after %1.").arg(durationText(*m_wait)));
+                    : Cli::tr("The holder has not released the lock within %1.").arg(durationText(*m_wait)));
         return;
     }
     JsonWriter json;

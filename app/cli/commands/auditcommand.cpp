@@ -47,7 +47,7 @@ QString remarks(const AuditEntry& entry)
     if (entry.restoredBy > 0)
         parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
     if (entry.aftermath && entry.aftermath->afterMs >= 0)
-        parts += Cli::tr("(acquired by %1 after %2)")
+        parts += Cli::tr("(acquired %2 later by %1)")
                      .arg(entry.aftermath->nextFingerprint, durationText(Milliseconds(entry.aftermath->afterMs)));
     else if (entry.aftermath)
         parts += Cli::tr("(no client acquired the lock within %1)")
@@ -150,15 +150,15 @@ AuditCommand::AuditCommand()
     add({ "since", "WHEN", Cli::tr("start time, such as 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z"),
         moment(m_query.sinceMs) });
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_query.untilMs) });
-    add({ "key", "GLOB", Cli::tr("only keys that match this pattern"), bytes(m_key) });
-    add({ "user", "NAME", Cli::tr("only actions by this account or Redis user"), text(m_query.user) });
+    add({ "key", "GLOB", Cli::tr("list only entries whose key matches this pattern"), bytes(m_key) });
+    add({ "user", "NAME", Cli::tr("list only actions performed by this account or Redis user"), text(m_query.user) });
     add({ "action", "NAME", Cli::tr("list only these actions, such as force_release, restore or write_armed"),
         loggedWord(actionWords(), m_query.action) });
     add({ "outcome", "NAME",
         Cli::tr("list only these outcomes, such as released or outcome_unknown; use unfinished for entries with no "
                 "recorded outcome"),
         loggedWord(outcomeWords(), m_query.outcome) });
-    add({ "limit", "N", Cli::tr("only the newest N entries"), number(m_query.limit, 1) });
+    add({ "limit", "N", Cli::tr("list only the newest N entries"), number(m_query.limit, 1) });
     add({ "verify", "", Cli::tr("verify the hash chain; exit with code 1 if the chain is broken"), flag(m_verify) });
     add({ "export", "FILE", Cli::tr("export the entries to FILE.csv or FILE.json"),
         [this](const QString& file) -> Status {

@@ -99,7 +99,7 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
     const Coverage& coverage = selection.coverage();
     for (const BlindSpot& spot : coverage.blindSpots()) {
         if (spot.couldChangeAnswer)
-            session.complain(Cli::tr("the selection is incomplete: %1").arg(spot.message));
+            session.complain(Cli::tr("some matching locks may not be selected: %1").arg(spot.message));
         else if (spot.kind == BlindSpot::Kind::SampledKeys)
             session.note(Cli::tr("%1 (use --deep to read these keys)").arg(spot.message));
         else
@@ -109,10 +109,10 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
         session.note(Cli::tr(
             "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
     if (selection.usesIdleTime() && session.invocation().dryRun)
-        session.note(Cli::tr("the real run may skip locks whose age this dry run determined from their idle time. If "
-                             "that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time "
-                             "on servers older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9). It also does so "
-                             "if the user lacks the +client|no-touch permission."));
+        session.note(Cli::tr("this dry run estimated some lock ages from idle time, so the real run may skip those "
+                             "locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its "
+                             "idle time if the user lacks the +client|no-touch permission or the server is older than "
+                             "Redis 7.2 (for clusters, Redis 8.4 or Valkey 9)."));
 }
 
 /// Replaces each typed key with the key that it shows.
@@ -273,8 +273,8 @@ Status ForceReleaseCommand::checkAct() const
     if (!needsTtl(m_act) && m_ttl)
         return usage(Cli::tr("--act %1 does not accept --ttl").arg(name));
     if (handsBack && (m_expectTokens.isEmpty() || !m_newToken || m_newToken->isEmpty()))
-        return usage(Cli::tr(
-            "--act hand-back requires --expect-token (the operator's token) and --new-token (the token to restore)"));
+        return usage(Cli::tr("--act hand-back requires --expect-token (the token used to take over the lock) and "
+                             "--new-token (the token to restore)"));
     if (!handsBack && m_newToken)
         return usage(Cli::tr("--new-token requires --act hand-back"));
     if (m_act != LockAct::KillConnection && m_client != 0)

@@ -102,7 +102,7 @@ void tellOverlaps(Session& session, const LockHistory& history)
             + overlapText(history, overlap));
     }
     if (told < history.overlaps.size())
-        session.note(Cli::tr("%1 more overlapping holds", nullptr, pluralCount(history.overlaps.size() - told))
+        session.note(Cli::tr("%1 more holder overlaps", nullptr, pluralCount(history.overlaps.size() - told))
                          .arg(history.overlaps.size() - told));
 }
 
@@ -139,7 +139,7 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
     }
     if (history.intervals.empty() && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
         return session.note(
-            Cli::tr("no locks were recorded as held from %1 to %2")
+            Cli::tr("the recording shows no locks held between %1 and %2")
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
     if (history.intervals.empty())
         session.note(Cli::tr("no matching locks were held in the recorded period"));
@@ -173,7 +173,7 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("show who held each lock, when, and how each hold ended"),
+        Cli::tr("show who held each lock, when, and whether it was released or expired"),
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),

@@ -82,7 +82,7 @@ ListCommand::ListCommand()
         { { QStringLiteral("lockscope-cli list --filter 'ttl<5m' --sort -held"),
               Cli::tr("list locks that expire within five minutes, oldest first") },
             { QStringLiteral("lockscope-cli list --stuck --duration 30s"),
-                Cli::tr("list possibly stuck locks after watching for 30 seconds") } } })
+                Cli::tr("watch for 30 seconds, then list possibly stuck locks") } } })
 {
     add(tableOptions(m_choice));
     add({ "stuck", "",
@@ -107,9 +107,10 @@ QString ListCommand::moreHelp() const
 {
     return u'\n'
         + hangingLines({},
-            Cli::tr("PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is "
-                    "fitted to the terminal width unless you add -o wide. Truncated keys and tokens (marked with …) "
-                    "can be passed to other commands. To see the full values, use show KEY or --json."),
+            Cli::tr(
+                "Passing PATTERN is equivalent to using --match PATTERN. Terminal output lists possibly stuck locks "
+                "first and is truncated to fit the terminal width unless you add -o wide. You can pass truncated keys "
+                "and tokens (marked with …) to other commands. To see the full values, use show KEY or --json."),
             0, 80);
 }
 
@@ -184,7 +185,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
     const bool isSampled = snapshot.status.sampledOut > 0;
     QStringList parts { summary(snapshot, locks) + scanSourceText(snapshot.status), serverText(snapshot.status) };
     if (isSampled && !snapshot.locks.empty())
-        parts.insert(1, Cli::tr("skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
+        parts.insert(1, Cli::tr("keys skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
     session.note(parts.join(QStringLiteral(" - ")));
     if (m_stuck && !isWatched())
         session.note(
@@ -268,7 +269,7 @@ Result<int> ListCommand::run(Session& session)
     };
     if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
-            Cli::tr("keys shown with … are truncated. To see a full key, run show KEY with the truncated key"));
+            Cli::tr("keys that contain … are truncated. To see a full key, pass the truncated key to show KEY"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -48,10 +48,10 @@ private:
 RecordCommand::RecordCommand()
     : Command({ "record", CommandGroup::Past, Argument::None, "", Cli::tr("record lock events for later analysis"),
         { { QStringLiteral("lockscope-cli record"),
-              Cli::tr("record until stopped; the history command and the Lockscope window can read the file while "
-                      "recording continues") },
+              Cli::tr("record events until stopped; the history command and the Lockscope window can read the file "
+                      "while recording continues") },
             { QStringLiteral("lockscope-cli record --out night.lockrec --duration 8h"),
-                Cli::tr("record overnight to a separate file") },
+                Cli::tr("record events overnight to a separate file") },
             { QStringLiteral("lockscope-cli record --alerts"),
                 Cli::tr("also evaluate alert rules and run the hooks in alerts.conf") },
             { QStringLiteral("lockscope-cli record --metrics 9717"),
@@ -85,7 +85,7 @@ RecordCommand::RecordCommand()
             return {};
         } });
     add({ "wait-for-port", "",
-        Cli::tr("with --metrics: if the port is in use, keep recording and retry the port instead of exiting"),
+        Cli::tr("if the --metrics port is in use, keep recording and retry the port instead of exiting"),
         flag(m_waitsForPort) });
     add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));

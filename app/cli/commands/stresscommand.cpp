@@ -183,7 +183,7 @@ QString Stress::text(const StressReport& report) const
             pluralCount(report.oracle.staleWritesBlocked))
                     .arg(report.oracle.staleWritesBlocked);
     for (const LockHabit& habit : report.habits)
-        text += Cli::tr("bad habit (%1): %2\n  fix: %3\n")
+        text += Cli::tr("anti-pattern (%1): %2\n  fix: %3\n")
                     .arg(QString::fromLatin1(habit.kind), habit.evidence, habit.fix);
     for (const QString& fault : report.faultsNotInjected)
         text += Cli::tr("NOT INJECTED: %1\n").arg(fault);
@@ -348,7 +348,8 @@ void StressCommand::addLocks()
     for (const StressChoice& choice : stressStrategies())
         strategies += QString::fromLatin1(choice.name);
     add({ "strategy", "NAME", Cli::tr("locking strategy (default: set-nx)"), oneWord(strategies, m_strategy) });
-    add({ "compare", "NAME,...", Cli::tr("run several strategies in turn under the same load and compare them"),
+    add({ "compare", "NAME,...",
+        Cli::tr("run several strategies one after another under the same load and compare them"),
         [this](const QString& typed) -> Status {
             for (const QString& name : typed.split(QLatin1Char(','), Qt::SkipEmptyParts))
                 m_compared.append(name.trimmed().toUtf8());
@@ -362,9 +363,9 @@ void StressCommand::addLocks()
     add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
     add({ "readers", "PERCENT",
-        Cli::tr("with the read-write strategy: percentage of critical sections that are read-only (default: 80)"),
+        Cli::tr("percentage of read-only critical sections for the read-write strategy (default: 80)"),
         number(m_config.readers) });
-    add({ "permits", "N", Cli::tr("with the semaphore strategy: number of concurrent holders (default: 3)"),
+    add({ "permits", "N", Cli::tr("number of concurrent holders for the semaphore strategy (default: 3)"),
         number(m_config.permits) });
 }
 
@@ -381,7 +382,7 @@ void StressCommand::addReports()
             "write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)"),
         text(m_config.historyFile) });
     add({ "expect", "VERDICT",
-        Cli::tr("expected verdict: held (no violations) or violated (default: held); exit with a nonzero code if the "
+        Cli::tr("expected verdict: held (no violations; the default) or violated; exit with a nonzero code if the "
                 "actual verdict differs"),
         oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
     add({ "record", "FILE", Cli::tr("save the run's critical sections as a recording; to open it, run lockscope FILE"),

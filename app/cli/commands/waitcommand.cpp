@@ -109,7 +109,7 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         session.note(Cli::tr("%1: free after %2").arg(displayText(seen.key), durationText(waited())));
     } else {
         session.complain(
-            Cli::tr("%1: still held by %3 after %2")
+            Cli::tr("%1: still held by %3 after a wait of %2")
                 .arg(displayText(seen.key), durationText(waited()),
                     seen.hasToken ? displayText(signatureOf(withoutFence(seen.token))) : QStringLiteral("-")));
     }

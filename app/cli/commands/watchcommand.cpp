@@ -66,7 +66,7 @@ QString listenNote(const WatchStatus& status)
         return Cli::tr("the server sends no keyspace events, and this user is not permitted to enable them: %1")
             .arg(result);
     if (status.readOnly)
-        return Cli::tr("the server sends no keyspace events, and they cannot be enabled with --read-only set: %1")
+        return Cli::tr("the server sends no keyspace events, and --read-only prevents Lockscope from enabling them: %1")
             .arg(result);
     return Cli::tr("the server sends no keyspace events: %1 (use --enable-notifications to enable them)").arg(result);
 }

@@ -34,7 +34,7 @@ constexpr ClientOptionHelp clientOptionTable[] = {
     { "--sni", "HOST", QT_TRANSLATE_NOOP("lockscope::Cli", "server name for TLS") },
     { "--insecure", "", QT_TRANSLATE_NOOP("lockscope::Cli", "do not verify the server's certificate") },
     { "-o", "json|wide",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "output format: json, or wide to ignore the terminal width") },
+        QT_TRANSLATE_NOOP("lockscope::Cli", "output format: json, or wide (a table that ignores the terminal width)") },
 };
 
 /// One option as it was typed, under the name that the table or Lockscope has for it.

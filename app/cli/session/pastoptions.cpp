@@ -10,7 +10,7 @@ namespace lockscope::cli {
 
 Option recordingOption(QString& file)
 {
-    return { "in", "FILE", Cli::tr("recording to read (default: the connection's recording)"), text(file) };
+    return { "in", "FILE", Cli::tr("recording file to read (default: the connection's recording)"), text(file) };
 }
 
 Result<Recording> openRecording(Session& session, const QString& file)

@@ -62,7 +62,7 @@ struct KeyHelp {
 
 constexpr std::array keyHelps {
     KeyHelp { "j k",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)") },
+        QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (or use the arrows, PgUp, PgDn, Home, End or mouse)") },
     KeyHelp { "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show the lock's details and the effect of releasing it") },
     KeyHelp { "x", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock"), KeyHelp::Where::Present },
     KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect all locks that match the filter"),

@@ -403,9 +403,9 @@ int LockPage::drawBottom(Terminal& terminal)
     else if (const QByteArray done = results(); !done.isEmpty() && !m_batches)
         lines = wrapped(QString::fromUtf8(done.trimmed()).replace(QLatin1Char('\n'), QLatin1Char(' ')), width);
     else if (m_release && m_release->step() == LockRelease::Step::Checking)
-        lines += Cli::tr("Checking the lock again before sending…");
+        lines += Cli::tr("Rechecking the lock before the release…");
     else if (isSending())
-        lines += Cli::tr("Sent. Waiting for the server…");
+        lines += Cli::tr("Request sent. Waiting for the server…");
     else if (!m_message.isEmpty())
         lines = wrapped(m_message, width);
     const int first = height - 1 - int(lines.size());

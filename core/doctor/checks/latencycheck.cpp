@@ -145,7 +145,7 @@ private:
             Finding& finding = findings.add(Severity::Info, DoctorText::tr("Slow scripts are not logged"),
                 QStringLiteral("slowlog-log-slower-than ") + serverText(*threshold));
             finding.why = DoctorText::tr("A running script blocks all other commands, including lock operations.");
-            finding.mend = DoctorText::tr("Log commands that take longer than 10 ms.");
+            finding.mend = DoctorText::tr("Configure the slow log to record commands that take longer than 10 ms.");
             finding.commands = { QStringLiteral("CONFIG SET slowlog-log-slower-than 10000") };
             return;
         }
@@ -155,12 +155,13 @@ private:
                                                : Severity::Ok,
             slow.scripts > 0 ? DoctorText::tr("The slow log contains scripts")
                              : DoctorText::tr("The slow log contains no scripts"),
-            slow.scripts > 0 ? DoctorText::tr(
-                "%1 of the %2 most recent entries; the slowest took %3 ms", nullptr, pluralCount(slow.entries))
-                                   .arg(slow.scripts)
-                                   .arg(slow.entries)
-                                   .arg(QString::number(double(slow.worstUs) / 1000, 'f', 1))
-                             : DoctorText::tr("%1 entries", nullptr, pluralCount(slow.entries)).arg(slow.entries));
+            slow.scripts > 0
+                ? DoctorText::tr("scripts account for %1 of the %2 most recent entries; the slowest took %3 ms",
+                    nullptr, pluralCount(slow.entries))
+                      .arg(slow.scripts)
+                      .arg(slow.entries)
+                      .arg(QString::number(double(slow.worstUs) / 1000, 'f', 1))
+                : DoctorText::tr("%1 entries", nullptr, pluralCount(slow.entries)).arg(slow.entries));
         if (slow.scripts == 0)
             return;
         finding.why = DoctorText::tr("A running script blocks all other commands, including lock operations.");
@@ -198,7 +199,7 @@ private:
             return judgeSilence(node.setting("latency-monitor-threshold"), findings);
         Finding& finding = findings.add(worst > longStallMs ? Severity::Warning : Severity::Info,
             DoctorText::tr("The server has experienced stalls"),
-            DoctorText::tr("LATENCY LATEST: up to %1 ms (%2)").arg(worst).arg(serverText(worstEvent)));
+            DoctorText::tr("LATENCY LATEST: up to %1 ms (event: %2)").arg(worst).arg(serverText(worstEvent)));
         finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, and "
                                      "locks expire while still in use.");
         finding.mend

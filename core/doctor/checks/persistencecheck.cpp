@@ -66,7 +66,7 @@ private:
             finding.why = DoctorText::tr(
                 "The operating system decides when to flush data to disk, usually within 30 seconds. If a lock is "
                 "lost, another client can acquire it while the original holder is still running.");
-            finding.mend = DoctorText::tr("Sync to disk every second.");
+            finding.mend = DoctorText::tr("Configure the server to sync to disk every second.");
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
         }

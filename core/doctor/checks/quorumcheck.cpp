@@ -85,7 +85,7 @@ private:
                 continue;
             Finding& finding = findings.add(Severity::Serious,
                 DoctorText::tr("Two of the master addresses point to the same server"),
-                DoctorText::tr("same run_id on %1").arg(names.join(QStringLiteral(", "))));
+                DoctorText::tr("these addresses report the same run_id: %1").arg(names.join(QStringLiteral(", "))));
             finding.why
                 = DoctorText::tr("One server is counted twice, so a lock can be acquired without a true majority.");
             finding.mend = DoctorText::tr("List each independent server only once.");
@@ -107,9 +107,9 @@ private:
         for (auto host = byHost.cbegin(); host != byHost.cend(); ++host) {
             if (host.value() <= int(all.nodes.size()) / 2)
                 continue;
-            Finding& finding
-                = findings.add(Severity::Warning, DoctorText::tr("A majority of the masters run on one machine"),
-                    DoctorText::tr("%1 of %2 on %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
+            Finding& finding = findings.add(Severity::Warning,
+                DoctorText::tr("A majority of the masters run on one machine"),
+                DoctorText::tr("%1 of %2 masters run on %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
             finding.why = DoctorText::tr("These masters run on one machine, which is a single point of failure. If it "
                                          "restarts, a majority of the masters lose their locks at once.");
             finding.mend = DoctorText::tr("Run the masters on machines in separate failure domains.");

@@ -155,7 +155,7 @@ private:
         QStringList late;
         for (const Replica& replica : replicas) {
             if (replica.isLate())
-                late.append(DoctorText::tr("%1: %2, lagging by %3 s and %4")
+                late.append(DoctorText::tr("%1: %2, replication lag %3 s, %4 behind")
                                 .arg(replica.address,
                                     replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"))
                                 .arg(replica.lagSeconds)

@@ -86,7 +86,7 @@ private:
         }
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("This user lacks the permissions needed to watch locks"),
-                DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
+                DoctorText::tr("user %1 lacks these permissions: %2").arg(who, missing.join(QLatin1Char(' '))));
         finding.why = DoctorText::tr("Without these permissions, Lockscope may miss locks, holders or release events.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
@@ -96,7 +96,7 @@ private:
         if (missing.isEmpty())
             return;
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user lacks optional read permissions"),
-            DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
+            DoctorText::tr("user %1 lacks these permissions: %2").arg(who, missing.join(QLatin1Char(' '))));
         finding.why
             = DoctorText::tr("Without client|no-touch, reading a key resets its idle time. Without object|refcount, "
                              "Lockscope cannot determine the age of a lock whose value is a small integer.");
@@ -112,7 +112,8 @@ private:
         }
         QStringList evidence;
         if (!missing.rights.isEmpty())
-            evidence += DoctorText::tr("user %1 lacks %2").arg(who, missing.rights.join(QLatin1Char(' ')));
+            evidence += DoctorText::tr("user %1 lacks these permissions: %2")
+                            .arg(who, missing.rights.join(QLatin1Char(' ')));
         if (!missing.absent.isEmpty())
             evidence += DoctorText::tr("the server does not support %1").arg(missing.absent.join(QStringLiteral(", ")));
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user cannot acquire or release locks"),
@@ -124,7 +125,8 @@ private:
                                           "file), and restrict access with ACLs instead.");
             return;
         }
-        finding.mend = DoctorText::tr("Grant the missing permissions to operators only.");
+        finding.mend
+            = DoctorText::tr("Grant the missing permissions only to users who need to acquire or release locks.");
         finding.commands = { grant(who, missing.rights) };
     }
     static void tooPowerful(const QString& who, FindingList& findings)
@@ -133,8 +135,8 @@ private:
             DoctorText::tr("This user has more permissions than lock operations require"),
             DoctorText::tr("user %1 can run FLUSHALL").arg(who));
         finding.why = DoctorText::tr("Anyone who makes a mistake or steals the password could delete every lock.");
-        finding.mend
-            = DoctorText::tr("Use a dedicated user with observer or operator permissions. See docs/access-rights.md.");
+        finding.mend = DoctorText::tr("Use a dedicated user that can only watch locks (observer) or also manage them "
+                                      "(operator). See docs/access-rights.md.");
     }
 };
 

@@ -47,7 +47,7 @@ private:
                            : DoctorText::tr("Some Sentinels cannot reach the others"),
             (bad + good).join(QStringLiteral("; ")));
         finding.why = DoctorText::tr("If the master fails now, no replica will be promoted. No lock can then be "
-                                     "acquired or released until an operator intervenes.");
+                                     "acquired or released without manual intervention.");
         finding.mend = DoctorText::tr("Bring the missing Sentinels back online. The reachable Sentinels must form a "
                                       "majority of all known Sentinels and meet the configured quorum. To remove "
                                       "decommissioned Sentinels, reset each remaining Sentinel in turn.");

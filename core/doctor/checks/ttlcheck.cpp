@@ -73,7 +73,7 @@ private:
         const Coverage coverage = coverageOf(sample);
         const QString evidence = locks == 0
             ? sampleText(sample)
-            : DoctorText::tr("%1 locks in %2", nullptr, pluralCount(locks)).arg(locks).arg(sampleText(sample));
+            : DoctorText::tr("found %1 locks in %2", nullptr, pluralCount(locks)).arg(locks).arg(sampleText(sample));
         if (coverage.isComplete() && !coverage.has(BlindSpot::Kind::SampledKeys)) {
             findings.add(locks == 0 ? Severity::Info : Severity::Ok,
                 locks == 0 ? DoctorText::tr("No locks were found") : DoctorText::tr("All detected locks have a TTL"),
@@ -91,7 +91,7 @@ private:
         FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Locks without a TTL"),
-            DoctorText::tr("%1 of %2 locks (%3), found in %4", nullptr, pluralCount(locks))
+            DoctorText::tr("%1 of %2 locks have no TTL (%3); checked %4", nullptr, pluralCount(locks))
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));

@@ -39,7 +39,8 @@ public:
             return;
         }
         judgeFaults(node,
-            DoctorText::tr("%1 (list dated %2)").arg(shown, QLatin1StringView(knownVulnerabilities().asOf)),
+            DoctorText::tr("%1 (vulnerability list as of %2)")
+                .arg(shown, QLatin1StringView(knownVulnerabilities().asOf)),
             vulnerabilitiesOf(server.flavour, *version), findings);
     }
 

@@ -24,7 +24,7 @@ constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "In a declared family, a lock can be modified only if it stores its token in a string key. Other locks can be "
     "released but not modified.");
 constexpr const char* declaredNoHolder
-    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder was found at the declared location in the key");
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no holder in the place that the declaration specifies");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long to be a token");

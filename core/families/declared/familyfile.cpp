@@ -114,7 +114,8 @@ void Parser::beginSection(QByteArrayView line)
                 .arg(QString::fromLatin1(name))
                 .arg(same->line));
     if (isFamily && m_contents.families.size() == maximumDeclaredFamilies)
-        return addFault(m_line, FamilyFileText::tr("more than %1 families").arg(maximumDeclaredFamilies));
+        return addFault(
+            m_line, FamilyFileText::tr("the file declares more than %1 families").arg(maximumDeclaredFamilies));
     m_skipping = false;
     m_section = std::make_unique<FamilySection>(
         isFamily ? FamilySection::Kind::Family : FamilySection::Kind::Owner, name, m_line, m_fileName);

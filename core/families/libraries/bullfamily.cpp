@@ -19,7 +19,7 @@ constexpr const char* workerRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the wo
 constexpr const char* bullJobRole = QT_TRANSLATE_NOOP("lockscope::Roles", "job");
 constexpr const char* bullStalledRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that may have stalled");
 constexpr const char* bullInQueue
-    = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue, not for this lock.");
+    = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue rather than on this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the job's lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job "
     "by the second check. If the worker is still running, the job runs twice.");

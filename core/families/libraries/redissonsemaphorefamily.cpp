@@ -15,7 +15,7 @@ constexpr const char* semaphoreName = QT_TRANSLATE_NOOP(
 constexpr const char* sayingSemaphore
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in a key with a semaphore-like name");
 constexpr const char* namedNumber = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL");
+    "the key was specified by the user and looks like a semaphore: it stores a number and has no TTL");
 
 // Nobody's permit is known, so what is compared is the number of free ones that was shown.
 constexpr const char* redissonSemaphoreReleaseBody = R"(local free = redis.call('GETRANGE', KEYS[1], 0, 1024)

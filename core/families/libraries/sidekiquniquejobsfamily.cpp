@@ -62,8 +62,7 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "If you took over this lock, the gem would remove it. Every 600 s, the gem removes locks that have no matching "
-    "job.");
+    "This lock cannot be taken over: every 600 s, the gem removes locks that have no matching job.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)

@@ -61,7 +61,7 @@ void AdapterHabits::addTo(StressReport& report)
             report.habits.append({ kind, finding.evidence, finding.fix });
     }
     if (m_wasInterrupted)
-        report.notes.append(StressText::tr("The check for bad habits stopped when a server went down."));
+        report.notes.append(StressText::tr("The anti-pattern check stopped because a server went down."));
 }
 
 } // namespace lockscope

@@ -94,7 +94,7 @@ std::unique_ptr<Fault> makeKillMasterFault()
     FaultFacts facts;
     facts.name = "kill-master";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "kills a server with SIGKILL, then restarts it without its data (default: for=1s)");
+        "lockscope::Stress", "kills a server with SIGKILL, then restarts it with no data (default: for=1s)");
     facts.needsSandbox = true;
     facts.usualLength = 1s;
     facts.parameters = { { "node", false } };
@@ -105,7 +105,7 @@ std::unique_ptr<Fault> makeRestartEmptyFault()
 {
     FaultFacts facts;
     facts.name = "restart-empty";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "restarts a server immediately, without its data");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "restarts a server immediately, discarding its data");
     facts.needsSandbox = true;
     facts.isInstant = true;
     facts.parameters = { { "node", false } };

@@ -107,8 +107,7 @@ StressVerdict StressReport::verdict() const
 
 QString StressReport::stallText() const
 {
-    return StressText::tr(
-        "The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.",
+    return StressText::tr("The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.",
         nullptr, pluralCount(stalledKeys))
         .arg(durationText(Milliseconds(longestStall / 1'000'000)));
 }

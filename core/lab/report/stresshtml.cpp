@@ -71,7 +71,7 @@ QString figures(const StressReport& report)
     const StressCounters& c = report.counters;
     QString html = QStringLiteral("<table>\n");
     html += pair(StressText::tr("Sections"),
-        StressText::tr("%1, %2 per second").arg(c.sections).arg(report.sectionsPerSecond(), 0, 'f', 0));
+        StressText::tr("%1 (%2 per second)").arg(c.sections).arg(report.sectionsPerSecond(), 0, 'f', 0));
     html += pair(StressText::tr("Attempts"),
         StressText::tr("%1 (%2 refused, %3 timed out)").arg(c.attempts).arg(c.refused).arg(c.timeouts));
     html += pair(StressText::tr("Leases"),
@@ -116,7 +116,7 @@ QString latencyTable(const StressReport& report)
             html += cell(summary.count > 0 ? milliseconds(value) : QStringLiteral("-"), true);
         html += QStringLiteral("</tr>\n");
     };
-    row(StressText::tr("total wait for a lock"), report.wait);
+    row(StressText::tr("total lock wait time"), report.wait);
     row(StressText::tr("successful attempt"), report.acquire);
     row(StressText::tr("release"), report.release);
     row(StressText::tr("handover to a waiter"), report.handover);
@@ -199,7 +199,7 @@ QString scenario(const StressReport& report)
     if (!report.adapterName.isEmpty())
         html += pair(StressText::tr("Library"), report.adapterName);
     html += pair(StressText::tr("Load"),
-        StressText::tr("%1, %2, TTL %3 ms, hold %4 to %5 ms")
+        StressText::tr("%1, %2, TTL %3 ms, held %4 to %5 ms")
             .arg(StressText::tr("%1 clients", nullptr, pluralCount(config.clients)).arg(config.clients))
             .arg(StressText::tr("%1 keys", nullptr, pluralCount(config.keys)).arg(config.keys))
             .arg(config.ttl.count())

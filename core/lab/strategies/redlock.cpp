@@ -108,7 +108,7 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock on a majority of independent masters (specify --uri once per master)");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within "
+        "one holder at a time even if a minority of masters fail, as long as clock drift and pauses stay within "
         "bounds");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "stop a client from continuing after its lock has expired (there is no fencing token), or tolerate data loss "

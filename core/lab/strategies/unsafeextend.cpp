@@ -30,7 +30,7 @@ std::unique_ptr<Strategy> makeUnsafeExtendStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-extend";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "renews the lock with PEXPIRE without checking the token, and sends one late renewal after the release");
+        "renews the lock with PEXPIRE without checking the token, and sends one more renewal after releasing it");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as every renewal is on time");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "detect that the lock has a new holder: the old holder extends the new holder's lease and keeps working");

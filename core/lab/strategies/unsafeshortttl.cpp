@@ -10,7 +10,7 @@ std::unique_ptr<Strategy> makeUnsafeShortTtlStrategy()
     facts.name = "unsafe-short-ttl";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "works like set-nx, but the lock is never renewed and expires before the work finishes");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "none once the TTL has elapsed");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "none after the lock expires");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "protect work that continues after the lock expires, because the next holder can then enter the critical "
         "section");

@@ -31,7 +31,7 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing faster than Lockscope's rate limit allows it to read them. Short-lived locks may be "
+            "Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be "
             "missed unless they have a lock-like name. Select these locks with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")

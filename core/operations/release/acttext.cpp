@@ -310,7 +310,7 @@ QString nodeForecastText(const NodeForecast& forecast)
     case ReleaseOutcome::Released:
         return ImpactText::tr("%1 (to be released)").arg(look);
     case ReleaseOutcome::Done:
-        return ImpactText::tr("%1 (to be changed)").arg(look);
+        return ImpactText::tr("%1 (will be changed)").arg(look);
     case ReleaseOutcome::AlreadyGone:
         return look;
     case ReleaseOutcome::Refused:
@@ -338,7 +338,7 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
     QStringList rules;
     for (const QString& right : missing)
         rules += QLatin1Char('\'') + right + QLatin1Char('\'');
-    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)")
+    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)")
         .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
             rules.join(QLatin1Char(' ')));
 }

@@ -285,7 +285,7 @@ std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
         return {};
     return makeError(ErrorKind::NotSupported,
         QCoreApplication::translate("lockscope::Restore",
-            "this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning")
+            "this release cannot be undone: %1. To proceed, release this lock individually and acknowledge the warning")
             .arg(restoreObstacle(m_request.targets.at(index).family, state)));
 }
 

@@ -70,7 +70,7 @@ bool isSameHold(const HoldGuard& guard, const LockInspection& lock, const QByteA
 Error retakenError()
 {
     return makeError(ErrorKind::Taken,
-        OperationText::tr("since you selected the lock, it has been reacquired or renewed with the same token"));
+        OperationText::tr("the lock was reacquired or renewed with the same token after you selected it"));
 }
 
 struct HoldGuards::Watch {
@@ -196,8 +196,8 @@ void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
                 handler(guardResult(target, ReleaseOutcome::Refused,
                     makeError(ErrorKind::Usage,
                         OperationText::tr(
-                            "the age of the lock is unproven: its token may have been reused, and the key could not be "
-                            "watched (WATCH). Release the lock without an age condition"))));
+                            "the age of the lock cannot be verified: its token may have been reused, and the key could "
+                            "not be watched (WATCH). Release the lock without an age condition"))));
             else
                 handler(std::nullopt);
         });

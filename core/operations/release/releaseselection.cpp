@@ -45,8 +45,8 @@ QString firstKeysText(const QByteArrayList& keys)
 BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
 {
     return { BlindSpot::Kind::NotChecked,
-        SelectionText::tr(
-            "these locks have too many holders to read in full; holders that were not read are not released: %1")
+        SelectionText::tr("these locks have too many holders to read in full, and any holders that were not read are "
+                          "not released: %1")
             .arg(firstKeysText(keys)) };
 }
 
@@ -253,8 +253,8 @@ void ReleaseSelection::noteOmissions()
         skipped[one.skipReason].append(one.lock.key);
     for (auto reason = skipped.cbegin(); reason != skipped.cend(); ++reason)
         m_coverage.add({ BlindSpot::Kind::UnknownAges,
-            SelectionText::tr(
-                "%n locks were skipped because their age is unproven (%1): %2", nullptr, pluralCount(reason->size()))
+            SelectionText::tr("%n locks were skipped because their age could not be verified (%1): %2", nullptr,
+                pluralCount(reason->size()))
                 .arg(reason.key(), firstKeysText(*reason)) });
     if (!m_unknownAges.isEmpty())
         m_coverage.add({ BlindSpot::Kind::UnknownAges,
@@ -293,8 +293,8 @@ ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const
         const Selected& one = locks.at(i);
         if (!one.skipReason.isEmpty())
             review.skip(i,
-                SelectionText::tr("The age of this lock is unproven: %1. To release it anyway, remove the age "
-                                  "condition from the filter.")
+                SelectionText::tr("The age of this lock could not be verified: %1. To release it anyway, remove the "
+                                  "age condition from the filter.")
                     .arg(one.skipReason));
         else if (!m_rules.filter.ageThresholds().isEmpty())
             review.bindToAge(i);

@@ -116,9 +116,9 @@ void RestoreTask::onCompared(bool isOurs)
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
-            RestoreText::tr("the lock may never have existed on the server at %1, which has been replaced or restarted "
-                            "since entry %2 was written (its run_id and replication ID have changed). To restore the "
-                            "lock anyway, allow restoring on another server (--on-other-server)")
+            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
+                            "and replication ID have changed), so the lock may never have existed there. To restore "
+                            "the lock anyway, allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
     const Error mismatch = makeError(ErrorKind::Usage,

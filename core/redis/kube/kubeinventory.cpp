@@ -84,7 +84,7 @@ Result<KubeInventory> parseKubeInventory(const QByteArray& json)
 {
     const QJsonValue list = QJsonDocument::fromJson(json).object().value(u"items");
     if (!list.isArray())
-        return fail(ErrorKind::Kube, RedisText::tr("kubectl did not print a list of pods"));
+        return fail(ErrorKind::Kube, RedisText::tr("kubectl did not return a list of pods"));
     KubeInventory inventory;
     const QJsonArray items = list.toArray();
     for (const QJsonValue& item : items) {

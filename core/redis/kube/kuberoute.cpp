@@ -143,7 +143,7 @@ Result<KubePort> KubeRouter::defaultPort(const QList<KubePort>& ports) const
         return ports.value(0, { {}, usualRedisPort, {} });
     return fail(ErrorKind::Kube,
         RedisText::tr(
-            "%1 has several ports, and none is named as a Redis port. Specify the port in a URI, such as redis://%2:%3")
+            "%1 has several ports, and no port name indicates Redis. Specify the port in a URI, such as redis://%2:%3")
             .arg(m_target.resource(), m_host, QString::number(ports.first().number)));
 }
 

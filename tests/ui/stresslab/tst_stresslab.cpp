@@ -214,7 +214,7 @@ void StressLabTest::aSoundStrategyHolds()
 {
     Lab lab;
     lab.strategy("set-nx");
-    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.named<QComboBox>("Run length unit (seconds or sections)")->setCurrentIndex(1);
     lab.set("Stop after", 300);
     QSignalSpy ended(&lab.window, &StressLabWindow::runEnded);
     QVERIFY(lab.begin());
@@ -536,7 +536,7 @@ void StressLabTest::lanesStandStillAndZoom()
 void StressLabTest::strategiesAreCompared()
 {
     Lab lab;
-    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.named<QComboBox>("Run length unit (seconds or sections)")->setCurrentIndex(1);
     lab.set("Stop after", 40);
     QSignalSpy ended(&lab.window, &StressLabWindow::runEnded);
     QVERIFY(lab.begin());
@@ -622,7 +622,7 @@ void StressLabTest::screens()
     lab.set("Minimum hold time", 5000);
     save("invalid");
     lab.set("Minimum hold time", 5);
-    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.named<QComboBox>("Run length unit (seconds or sections)")->setCurrentIndex(1);
     lab.set("Stop after", 60);
     lab.window.findChild<FaultEditor*>()->setFaults({});
     ComparePage* page = lab.window.comparison();
