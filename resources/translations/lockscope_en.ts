@@ -156,13 +156,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The chain is intact: %Ln entries.</source>
-        <translation>
-            <numerusform>The chain is intact: %Ln entry.</numerusform>
-            <numerusform>The chain is intact: %Ln entries.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
         <translation>
             <numerusform>The log has %1 row. To detect truncation later, keep a copy of the last hash in a safe place: %2</numerusform>
@@ -181,6 +174,13 @@
         <translation>
             <numerusform>Exported %Ln entry.</numerusform>
             <numerusform>Exported %Ln entries.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The hash chain is intact: %Ln entries.</source>
+        <translation>
+            <numerusform>The hash chain is intact: %Ln entry.</numerusform>
+            <numerusform>The hash chain is intact: %Ln entries.</numerusform>
         </translation>
     </message>
 </context>
@@ -337,13 +337,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 more overlapping holds</source>
-        <translation>
-            <numerusform>%1 more overlapping hold</numerusform>
-            <numerusform>%1 more overlapping holds</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 locks at %2</source>
         <translation>
             <numerusform>%1 lock at %2</numerusform>
@@ -459,6 +452,13 @@
         <translation>
             <numerusform>Waiters are unknown for %1 of %2 lock because most libraries do not record waiters in Redis. Use the trace command to find them.</numerusform>
             <numerusform>Waiters are unknown for %1 of %2 locks because most libraries do not record waiters in Redis. Use the trace command to find them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more holder overlaps</source>
+        <translation>
+            <numerusform>%1 more holder overlap</numerusform>
+            <numerusform>%1 more holder overlaps</numerusform>
         </translation>
     </message>
 </context>
@@ -671,13 +671,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
-        <translation>
-            <numerusform>%1 of the %2 most recent entry; the slowest took %3 ms</numerusform>
-            <numerusform>%1 of the %2 most recent entries; the slowest took %3 ms</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 entries</source>
         <translation>
             <numerusform>%1 entry</numerusform>
@@ -692,20 +685,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 locks in %2</source>
-        <translation>
-            <numerusform>%1 lock in %2</numerusform>
-            <numerusform>%1 locks in %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 locks (%3), found in %4</source>
-        <translation>
-            <numerusform>%1 of %2 lock (%3), found in %4</numerusform>
-            <numerusform>%1 of %2 locks (%3), found in %4</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys; %1</source>
         <translation>
             <numerusform>%n key; %1</numerusform>
@@ -717,6 +696,27 @@
         <translation>
             <numerusform>%1 replica, asynchronous replication</numerusform>
             <numerusform>%1 replicas, asynchronous replication</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scripts account for %1 of the %2 most recent entries; the slowest took %3 ms</source>
+        <translation>
+            <numerusform>scripts account for %1 of the %2 most recent entry; the slowest took %3 ms</numerusform>
+            <numerusform>scripts account for %1 of the %2 most recent entries; the slowest took %3 ms</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>found %1 locks in %2</source>
+        <translation>
+            <numerusform>found %1 lock in %2</numerusform>
+            <numerusform>found %1 locks in %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 locks have no TTL (%3); checked %4</source>
+        <translation>
+            <numerusform>%1 of %2 lock has no TTL (%3); checked %4</numerusform>
+            <numerusform>%1 of %2 locks have no TTL (%3); checked %4</numerusform>
         </translation>
     </message>
 </context>
@@ -799,10 +799,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1, %2, %3 locks seen, confidence %4</source>
+        <source>%1: library %2, %3 locks seen, confidence %4</source>
         <translation>
-            <numerusform>%1, %2, %3 lock seen, confidence %4</numerusform>
-            <numerusform>%1, %2, %3 locks seen, confidence %4</numerusform>
+            <numerusform>%1: library %2, %3 lock seen, confidence %4</numerusform>
+            <numerusform>%1: library %2, %3 locks seen, confidence %4</numerusform>
         </translation>
     </message>
 </context>
@@ -935,10 +935,10 @@
 <context>
     <name>lockscope::JumpDialog</name>
     <message numerus="yes">
-        <source>%Ln locks with this holder</source>
+        <source>holds %Ln locks</source>
         <translation>
-            <numerusform>%Ln lock with this holder</numerusform>
-            <numerusform>%Ln locks with this holder</numerusform>
+            <numerusform>holds %Ln lock</numerusform>
+            <numerusform>holds %Ln locks</numerusform>
         </translation>
     </message>
 </context>
@@ -972,27 +972,27 @@
 <context>
     <name>lockscope::LabVerdict</name>
     <message numerus="yes">
-        <source>%1 passed: no violations in %2 sections.</source>
+        <source>%1 passed: no violations in %2 critical sections.</source>
         <translation>
-            <numerusform>%1 passed: no violations in %2 section.</numerusform>
-            <numerusform>%1 passed: no violations in %2 sections.</numerusform>
+            <numerusform>%1 passed: no violations in %2 critical section.</numerusform>
+            <numerusform>%1 passed: no violations in %2 critical sections.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::LanesView</name>
     <message numerus="yes">
-        <source>%Ln clients, %1 to %2</source>
-        <translation>
-            <numerusform>%Ln client, %1 to %2</numerusform>
-            <numerusform>%Ln clients, %1 to %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %2 clients</source>
         <translation>
             <numerusform>%1 of %2 client</numerusform>
             <numerusform>%1 of %2 clients</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln clients, from %1 to %2</source>
+        <translation>
+            <numerusform>%Ln client, from %1 to %2</numerusform>
+            <numerusform>%Ln clients, from %1 to %2</numerusform>
         </translation>
     </message>
 </context>
@@ -1058,17 +1058,17 @@
 <context>
     <name>lockscope::ReleaseSelection</name>
     <message numerus="yes">
-        <source>%n locks were skipped because their age is unproven (%1): %2</source>
-        <translation>
-            <numerusform>%n lock was skipped because its age is unproven (%1): %2</numerusform>
-            <numerusform>%n locks were skipped because their age is unproven (%1): %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more locks have an unknown age and may also match: %1</source>
         <translation>
             <numerusform>%n more lock has an unknown age and may also match: %1</numerusform>
             <numerusform>%n more locks have an unknown age and may also match: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks were skipped because their age could not be verified (%1): %2</source>
+        <translation>
+            <numerusform>%n lock was skipped because its age could not be verified (%1): %2</numerusform>
+            <numerusform>%n locks were skipped because their age could not be verified (%1): %2</numerusform>
         </translation>
     </message>
 </context>
@@ -1216,10 +1216,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</source>
+        <source>The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.</source>
         <translation>
-            <numerusform>The run stopped making progress: clients waited up to %1 for %n lock that was never acquired again.</numerusform>
-            <numerusform>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</numerusform>
+            <numerusform>The run stalled: %n lock was never acquired again, and clients waited up to %1 for it.</numerusform>
+            <numerusform>The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.</numerusform>
         </translation>
     </message>
 </context>
@@ -1295,10 +1295,10 @@
 <context>
     <name>lockscope::Timeline</name>
     <message numerus="yes">
-        <source>up to %Ln waiting</source>
+        <source>up to %Ln waiters</source>
         <translation>
-            <numerusform>up to %Ln waiting</numerusform>
-            <numerusform>up to %Ln waiting</numerusform>
+            <numerusform>up to %Ln waiter</numerusform>
+            <numerusform>up to %Ln waiters</numerusform>
         </translation>
     </message>
 </context>

@@ -276,10 +276,6 @@
         <translation>请检查服务器是否正在运行、是否监听此地址和端口，以及是否被防火墙拦截。</translation>
     </message>
     <message>
-        <source>Another Sentinel can be used instead.</source>
-        <translation>可以改用其他 Sentinel。</translation>
-    </message>
-    <message>
         <source>Check the host name. If the name resolves only on another machine, connect through SSH.</source>
         <translation>请检查主机名。如果该名称只能在另一台机器上解析，请通过 SSH 连接。</translation>
     </message>
@@ -344,10 +340,6 @@
         <translation>请检查路径是否正确、服务器是否正在运行，以及您是否有该套接字的读写权限。</translation>
     </message>
     <message>
-        <source>To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and operators need, see docs/access-rights.md.</source>
-        <translation>要授予该权限，请运行 ACL SETUSER %1 +%2。观察者和操作员所需的权限见 docs/access-rights.md。</translation>
-    </message>
-    <message>
         <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
         <translation>原连接不验证证书。Lockscope 会验证证书，除非您关闭验证。</translation>
     </message>
@@ -378,10 +370,6 @@
     <message>
         <source>line %1 is invalid or uses unsupported YAML syntax</source>
         <translation>第 %1 行无效，或使用了不支持的 YAML 语法</translation>
-    </message>
-    <message>
-        <source>%1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
-        <translation>%1 必须无需交互即可连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
     </message>
     <message>
         <source>Check that this port uses TLS. The server may also require a client certificate and key, or may have rejected the certificate that you provided.</source>
@@ -476,10 +464,6 @@
         <translation>无法读取服务器配置</translation>
     </message>
     <message>
-        <source>The exported file has these items embedded in it: %1. Save each item to its own file, and select that file in the connection settings.</source>
-        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择这些文件。</translation>
-    </message>
-    <message>
         <source>a field contains an unexpected value, such as a username in the host field</source>
         <translation>某个字段的值不符合预期，例如主机字段中含有用户名</translation>
     </message>
@@ -539,6 +523,22 @@
         <source>the file does not contain a list of connections</source>
         <translation>该文件的内容不是连接列表</translation>
     </message>
+    <message>
+        <source>The following items are embedded in the exported file: %1. Save each item to its own file, and select that file in the connection settings.</source>
+        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择这些文件。</translation>
+    </message>
+    <message>
+        <source>The command %1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
+        <translation>命令 %1 必须无需交互即可连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
+    </message>
+    <message>
+        <source>To grant the permission, run ACL SETUSER %1 +%2. For the permissions needed to view and modify locks, see docs/access-rights.md.</source>
+        <translation>要授予该权限，请运行 ACL SETUSER %1 +%2。查看和修改锁所需的权限见 docs/access-rights.md。</translation>
+    </message>
+    <message>
+        <source>Another Sentinel can be used in place of this one.</source>
+        <translation>可以用其他 Sentinel 代替此 Sentinel。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AcquireDialog</name>
@@ -591,10 +591,6 @@
         <translation>已获取的锁</translation>
     </message>
     <message>
-        <source>Acquires a Redlock on %1 independent masters. A majority must grant the lock in time. The lock expires after the TTL.</source>
-        <translation>在 %1 个独立的主节点上获取 Redlock。必须及时在过半数的主节点上加锁成功。锁会在 TTL 结束后过期。</translation>
-    </message>
-    <message>
         <source>Runs SET key token NX PX ttl with a new random token. The lock is acquired only if it is free, and expires after the TTL.</source>
         <translation>使用新的随机令牌运行 SET key token NX PX ttl。只有锁空闲时才能获取，锁会在 TTL 结束后过期。</translation>
     </message>
@@ -611,10 +607,6 @@
         <translation>正在等待服务器…</translation>
     </message>
     <message>
-        <source>Another client holds the lock. Waited %1 of at most %2.</source>
-        <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
-    </message>
-    <message>
         <source>Issue a &amp;fencing token</source>
         <translation>发放防护令牌(&amp;F)</translation>
     </message>
@@ -629,6 +621,14 @@
     <message>
         <source>The wait was canceled. The lock was not acquired.</source>
         <translation>已取消等待，未获取锁。</translation>
+    </message>
+    <message>
+        <source>Acquires a Redlock on %1 independent masters. A majority must grant the lock before the TTL elapses. The lock expires after the TTL.</source>
+        <translation>在 %1 个独立的主节点上获取 Redlock。必须在 TTL 耗尽前在过半数的主节点上加锁成功。锁会在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>Another client holds the lock. Time waited: %1 of at most %2.</source>
+        <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
     </message>
 </context>
 <context>
@@ -678,7 +678,7 @@
         <translation>操作(&amp;H)：</translation>
     </message>
     <message>
-        <source>Releases the lock the same way its library would, regardless of the current token.</source>
+        <source>Releases the lock the same way the lock library would, regardless of the current token.</source>
         <translation>按锁库自身的方式释放锁，不检查当前令牌。</translation>
     </message>
 </context>
@@ -907,10 +907,6 @@
     <message>
         <source>Read every candidate key instead of sampling large groups</source>
         <translation>读取所有候选键，不再对大型分组抽样</translation>
-    </message>
-    <message>
-        <source>Show operator actions with their reasons and outcomes</source>
-        <translation>显示运维操作及其原因和结果</translation>
     </message>
     <message>
         <source>Acquire a lock manually</source>
@@ -1189,10 +1185,6 @@
         <translation>导出事故报告(&amp;E)…</translation>
     </message>
     <message>
-        <source>Save the problems, holders, timeline and operator actions in one file</source>
-        <translation>将问题、持有者、时间线和操作记录保存到一个文件</translation>
-    </message>
-    <message>
         <source>Configure the language, theme, recording, server load and safety limit</source>
         <translation>设置语言、主题、录制、服务器负载和安全上限</translation>
     </message>
@@ -1271,6 +1263,14 @@
     <message>
         <source>Show who held each lock, for how long, and how the lock was released or lost</source>
         <translation>显示每个锁的历次持有者、持有时长，以及锁是如何释放或丢失的</translation>
+    </message>
+    <message>
+        <source>Show the actions performed on locks, with their reasons and outcomes</source>
+        <translation>显示对锁执行的操作及其原因和结果</translation>
+    </message>
+    <message>
+        <source>Save the problems, holders, timeline and audit log entries in one file</source>
+        <translation>将问题、持有者、时间线和审计日志条目保存到一个文件</translation>
     </message>
 </context>
 <context>
@@ -2109,10 +2109,6 @@
         <translation>等待者：%1。</translation>
     </message>
     <message>
-        <source>Locks that currently match the silence (%1): %2</source>
-        <translation>当前匹配此静默规则的锁（%1 个）：%2</translation>
-    </message>
-    <message>
         <source>repeatedly expires without being released</source>
         <translation>多次未经释放即过期</translation>
     </message>
@@ -2179,10 +2175,6 @@
     <message>
         <source>The silence applies to all alerts from rule %1.</source>
         <translation>此静默规则适用于告警规则 %1 的所有告警。</translation>
-    </message>
-    <message>
-        <source>Similar locks were released before they expired.</source>
-        <translation>同类的锁曾在过期前被释放。</translation>
     </message>
     <message numerus="yes">
         <source>%1, and %n more locks are affected</source>
@@ -2251,10 +2243,6 @@
         <translation>的防护令牌小于此前发放的令牌</translation>
     </message>
     <message>
-        <source>has been held much longer than its TTL or than similar locks</source>
-        <translation>的持有时间远超同类锁或其 TTL</translation>
-    </message>
-    <message>
         <source>is part of a deadlock detected by a trace</source>
         <translation>处于死锁中（由追踪发现）</translation>
     </message>
@@ -2293,6 +2281,18 @@
     <message>
         <source>Alerts cannot fire for locks that Lockscope cannot read.</source>
         <translation>Lockscope 无法读取的锁不会触发告警。</translation>
+    </message>
+    <message>
+        <source>has been held much longer than its TTL, or much longer than similar locks</source>
+        <translation>的持有时间远超同类锁或其 TTL</translation>
+    </message>
+    <message>
+        <source>Similar locks were released before their TTL elapsed.</source>
+        <translation>同类的锁曾在过期前被释放。</translation>
+    </message>
+    <message>
+        <source>Locks that currently match the silence (%1 in total): %2</source>
+        <translation>当前匹配此静默规则的锁（共 %1 个）：%2</translation>
     </message>
 </context>
 <context>
@@ -2544,10 +2544,6 @@
         <translation>未知：持有者最后一次活动在 %1 前。</translation>
     </message>
     <message>
-        <source>Probably still connected: %1. No renewal was observed.</source>
-        <translation>可能仍处于连接状态：%1。未观察到续期。</translation>
-    </message>
-    <message>
         <source>Unknown: no renewal was observed.</source>
         <translation>未知：未观察到续期。</translation>
     </message>
@@ -2664,10 +2660,6 @@
     <message>
         <source>Only the first %1 possibly stuck locks were assessed</source>
         <translation>仅评估了前 %1 个可能卡住的锁</translation>
-    </message>
-    <message>
-        <source>Release batch %1 of %2.</source>
-        <translation>释放第 %1 批（共 %2 批）。</translation>
     </message>
     <message>
         <source>Run diagnose again for the remaining locks.</source>
@@ -2818,10 +2810,6 @@
         </translation>
     </message>
     <message>
-        <source>A single process: %1. %2</source>
-        <translation>同一个进程：%1。%2</translation>
-    </message>
-    <message>
         <source>Token %1 (client unknown). %2</source>
         <translation>令牌 %1（客户端未知）。%2</translation>
     </message>
@@ -2868,10 +2856,6 @@
         <translation>很可能有客户端在等待：它们持续访问该键，但锁没有变化。</translation>
     </message>
     <message>
-        <source>The lock&apos;s age is an estimate that assumes the holder requested the same TTL as the other clients (%1).</source>
-        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
-    </message>
-    <message>
         <source>Failed attempts to acquire the lock appear to extend its TTL, so the lock will not expire.</source>
         <translation>获取锁失败的尝试似乎也会延长其 TTL，因此该锁不会过期。</translation>
     </message>
@@ -2892,10 +2876,6 @@
         <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
-        <source>A single process, identified only by its tokens. %1</source>
-        <translation>同一个进程，仅能通过令牌识别。%1</translation>
-    </message>
-    <message>
         <source>To break the cycle, restart one of these clients or release one of the locks.</source>
         <translation>请重启其中一个客户端或释放其中一个锁，以解除循环等待。</translation>
     </message>
@@ -2906,6 +2886,26 @@
     <message>
         <source>Clients waited for a lock that was never released, but the observation was too short to tell whether the lock is stuck</source>
         <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
+    </message>
+    <message>
+        <source>Probably still connected (client: %1). No renewal was observed.</source>
+        <translation>可能仍处于连接状态（客户端：%1）。未观察到续期。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s age is estimated on the assumption that the holder requested the same TTL as the other clients (%1).</source>
+        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>Then release batch %1 of %2.</source>
+        <translation>然后释放第 %1 批（共 %2 批）。</translation>
+    </message>
+    <message>
+        <source>Held by a single process, identified only by its tokens. %1</source>
+        <translation>由同一个进程持有，该进程仅能通过令牌识别。%1</translation>
+    </message>
+    <message>
+        <source>Held by a single process: %1. %2</source>
+        <translation>由同一个进程持有：%1。%2</translation>
     </message>
 </context>
 <context>
@@ -3095,12 +3095,12 @@
         <translation>已恢复。与原锁一样，没有 TTL。</translation>
     </message>
     <message>
-        <source>This holder&apos;s lock cannot be restored: it was acquired again after the release.</source>
-        <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
-    </message>
-    <message>
         <source>Already restored (see entry %1)</source>
         <translation>已恢复（见条目 %1）</translation>
+    </message>
+    <message>
+        <source>This holder&apos;s lock cannot be restored: the lock has been acquired again since it was released.</source>
+        <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
 </context>
 <context>
@@ -3214,12 +3214,12 @@
         <translation>锁库：</translation>
     </message>
     <message>
-        <source>%1 remaining at the time of the action</source>
-        <translation>操作时剩余 %1</translation>
-    </message>
-    <message>
         <source>Fingerprint:</source>
         <translation>指纹：</translation>
+    </message>
+    <message>
+        <source>TTL was %1 at the time of the action</source>
+        <translation>操作时 TTL 剩余 %1</translation>
     </message>
 </context>
 <context>
@@ -3334,14 +3334,6 @@
         <translation>正在检查每个条目…</translation>
     </message>
     <message>
-        <source>The chain is broken at row %1.</source>
-        <translation>哈希链在第 %1 行断裂。</translation>
-    </message>
-    <message>
-        <source>The chain is broken.</source>
-        <translation>哈希链已断裂。</translation>
-    </message>
-    <message>
         <source>Export the audit log</source>
         <translation>导出审计日志</translation>
     </message>
@@ -3360,12 +3352,6 @@
     <message>
         <source>No entries match the filters.</source>
         <translation>没有符合筛选条件的条目。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The chain is intact: %Ln entries.</source>
-        <translation>
-            <numerusform>哈希链完整：%Ln 个条目。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
@@ -3434,6 +3420,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>已导出 %Ln 个条目。</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>The hash chain is intact: %Ln entries.</source>
+        <translation>
+            <numerusform>哈希链完整：%Ln 个条目。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hash chain is broken at row %1.</source>
+        <translation>哈希链在第 %1 行断裂。</translation>
+    </message>
+    <message>
+        <source>The hash chain is broken.</source>
+        <translation>哈希链已断裂。</translation>
     </message>
 </context>
 <context>
@@ -4576,18 +4576,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>结束时间</translation>
     </message>
     <message>
-        <source>only keys that match this pattern</source>
-        <translation>仅显示匹配此模式的键</translation>
-    </message>
-    <message>
-        <source>only actions by this account or Redis user</source>
-        <translation>仅显示此账户或 Redis 用户的操作</translation>
-    </message>
-    <message>
-        <source>only the newest N entries</source>
-        <translation>仅显示最新的 N 个条目</translation>
-    </message>
-    <message>
         <source>export the entries to FILE.csv or FILE.json</source>
         <translation>将条目导出到 FILE.csv 或 FILE.json</translation>
     </message>
@@ -4790,10 +4778,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>--act %1 不接受 --ttl</translation>
     </message>
     <message>
-        <source>--act hand-back requires --expect-token (the operator&apos;s token) and --new-token (the token to restore)</source>
-        <translation>--act hand-back 需要 --expect-token（操作员的令牌）和 --new-token（要恢复的令牌）</translation>
-    </message>
-    <message>
         <source>--new-token requires --act hand-back</source>
         <translation>--new-token 需要 --act hand-back</translation>
     </message>
@@ -4889,12 +4873,6 @@ are recorded here before any command is sent to the server.</source>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 more overlapping holds</source>
-        <translation>
-            <numerusform>另有 %1 条时间重叠的持锁记录</numerusform>
-        </translation>
-    </message>
     <message>
         <source>start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z</source>
         <translation>开始时间，例如 03:12、2h、7d 或 2026-03-01T12:00:00Z</translation>
@@ -4948,10 +4926,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>列出将在五分钟内过期的锁，持有时间最长的排在最前</translation>
     </message>
     <message>
-        <source>list possibly stuck locks after watching for 30 seconds</source>
-        <translation>监视 30 秒后列出可能卡住的锁</translation>
-    </message>
-    <message>
         <source>--at and --duration cannot be used together</source>
         <translation>--at 和 --duration 不能同时使用</translation>
     </message>
@@ -4998,10 +4972,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>&apos;%1&apos; is unknown; did you mean %2? Valid values: %3</source>
         <translation>无法识别“%1”；您是否想输入 %2？有效值：%3</translation>
-    </message>
-    <message>
-        <source>recording to read (default: the connection&apos;s recording)</source>
-        <translation>要读取的录制文件（默认：该连接的录制文件）</translation>
     </message>
     <message>
         <source>record lock events for later analysis</source>
@@ -5166,10 +5136,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>等待服务器的时长（默认：5s）</translation>
     </message>
     <message>
-        <source>how much load a scan may put on the server (default: auto)</source>
-        <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
-    </message>
-    <message>
         <source>print only results and errors</source>
         <translation>仅输出结果和错误</translation>
     </message>
@@ -5325,10 +5291,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>locking strategy (default: set-nx)</source>
         <translation>加锁策略（默认：set-nx）</translation>
-    </message>
-    <message>
-        <source>run several strategies in turn under the same load and compare them</source>
-        <translation>在同样的负载下轮流运行几种策略并加以比较</translation>
     </message>
     <message>
         <source>expected at least two strategies: A,B</source>
@@ -5625,14 +5587,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该锁在这一时刻未被持有</translation>
     </message>
     <message>
-        <source>Checking the lock again before sending…</source>
-        <translation>发送前正在再次检查锁…</translation>
-    </message>
-    <message>
-        <source>Sent. Waiting for the server…</source>
-        <translation>已发送，正在等待服务器…</translation>
-    </message>
-    <message>
         <source>u restore</source>
         <translation>u 恢复</translation>
     </message>
@@ -5653,10 +5607,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>不完整：此服务器上有 %1，其他服务器上可能还有；已扫描 %2 个键，用时 %3</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>record overnight to a separate file</source>
-        <translation>通宵录制，并保存到单独的文件</translation>
     </message>
     <message>
         <source>record the first N bytes (typically 8) of each token so that you can search for the token in application logs</source>
@@ -5699,10 +5649,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 被用作锁，但扫描无法识别。要将此键加入锁列表，请运行：%2</translation>
     </message>
     <message>
-        <source>%1: still held by %3 after %2</source>
-        <translation>%1：%2 后仍被 %3 持有</translation>
-    </message>
-    <message>
         <source>print events for one minute, then save the locks that are still held</source>
         <translation>持续输出事件一分钟，然后保存仍被持有的锁</translation>
     </message>
@@ -5733,10 +5679,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>exit with code 1 if the same holder still has the lock</source>
         <translation>如果锁仍由同一持有者持有，则退出码为 1</translation>
-    </message>
-    <message>
-        <source>(acquired by %1 after %2)</source>
-        <translation>（%2 后被 %1 获取）</translation>
     </message>
     <message>
         <source>(no client acquired the lock within %1)</source>
@@ -6005,10 +5947,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>只有在录制时使用了 --token-prefix 选项，--holder 才能匹配部分令牌</translation>
     </message>
     <message>
-        <source>show who held each lock, when, and how each hold ended</source>
-        <translation>显示锁的历任持有者、持有时间及每次持有的结束方式</translation>
-    </message>
-    <message>
         <source>show the history of one lock since 03:00</source>
         <translation>显示某个锁自 03:00 以来的历史</translation>
     </message>
@@ -6039,10 +5977,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>there is no recording for this server yet (%2). To create one, run %1, or open the server in the Lockscope window</source>
         <translation>此服务器还没有录制文件（%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
-    </message>
-    <message>
-        <source>record until stopped; the history command and the Lockscope window can read the file while recording continues</source>
-        <translation>持续录制，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
     </message>
     <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
@@ -6179,14 +6113,6 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>bad habit (%1): %2
-  fix: %3
-</source>
-        <translation>不良用法（%1）：%2
-  修复方法：%3
-</translation>
-    </message>
-    <message>
         <source>NOT TESTED: no critical section was checked
 </source>
         <translation>未测试：没有检查任何临界区
@@ -6219,10 +6145,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>delay between attempts for clients that poll (default: 50ms..250ms)</source>
         <translation>轮询客户端的重试间隔（默认：50ms..250ms）</translation>
-    </message>
-    <message>
-        <source>with the semaphore strategy: number of concurrent holders (default: 3)</source>
-        <translation>用于 semaphore 策略：并发持有者数（默认：3）</translation>
     </message>
     <message>
         <source>run the trace when the load is lower, or use --force to accept the risk</source>
@@ -6327,10 +6249,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>显示此锁的持有者和等待者</translation>
     </message>
     <message>
-        <source>with --metrics: if the port is in use, keep recording and retry the port instead of exiting</source>
-        <translation>与 --metrics 配合使用：端口被占用时继续录制并重试该端口，而不是退出</translation>
-    </message>
-    <message>
         <source>test your own lock code: each client runs the COMMAND given after --</source>
         <translation>测试自己的加锁代码：每个客户端运行 -- 之后的 COMMAND</translation>
     </message>
@@ -6349,12 +6267,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Left/Right move 10 s</source>
         <translation>左/右 移动 10 秒</translation>
-    </message>
-    <message>
-        <source>NOT INJECTED in at least one run of %1: %2
-</source>
-        <translation>%1 至少有一次运行未注入故障：%2
-</translation>
     </message>
     <message>
         <source>NOT INJECTED: %1
@@ -6389,10 +6301,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the alert rules are not being evaluated</source>
         <translation>当前未在评估告警规则</translation>
-    </message>
-    <message>
-        <source>move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)</source>
-        <translation>下移或上移（也可用方向键、PgUp、PgDn、Home、End 和鼠标）</translation>
     </message>
     <message>
         <source>show the lock&apos;s details and the effect of releasing it</source>
@@ -6607,10 +6515,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>使用 --deep 可读取所有键</translation>
     </message>
     <message>
-        <source>the selection is incomplete: %1</source>
-        <translation>选中的锁不完整：%1</translation>
-    </message>
-    <message>
         <source>to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN</source>
         <translation>如仍要释放被跳过的锁，请添加 --unproven-age，或逐个指定 KEY 和 --expect-token TOKEN</translation>
     </message>
@@ -6772,10 +6676,6 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>--%1 requires a value, but is followed by %2</source>
-        <translation>--%1 需要一个值，但其后是 %2</translation>
-    </message>
-    <message>
         <source>--match requires a pattern; use &apos;*&apos; to select all locks</source>
         <translation>--match 需要一个模式；使用 &apos;*&apos; 可选择所有锁</translation>
     </message>
@@ -6828,10 +6728,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>模式必须匹配整个键。要匹配键的一部分，请使用 &apos;*%1*&apos;</translation>
     </message>
     <message>
-        <source>skipped by sampling: %1 (see --deep)</source>
-        <translation>因抽样而跳过：%1（参见 --deep）</translation>
-    </message>
-    <message>
         <source>a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing</source>
         <translation>单次快照无法反映续期情况。添加 --duration 30s 可先监视续期，再列出锁</translation>
     </message>
@@ -6846,10 +6742,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>client certificate; use --key to specify its private key</source>
         <translation>客户端证书；使用 --key 指定其私钥</translation>
-    </message>
-    <message>
-        <source>output format: json, or wide to ignore the terminal width</source>
-        <translation>输出格式：json，或 wide（不受终端宽度限制）</translation>
     </message>
     <message>
         <source>expected a database number; for a Kubernetes namespace, use --kube NAMESPACE/TARGET</source>
@@ -6903,10 +6795,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未获取该锁：续期和释放都需要 Lua 脚本，但当前不允许执行脚本</translation>
     </message>
     <message>
-        <source>run one backup at a time; the lock is renewed until the command exits, and is then released</source>
-        <translation>同一时间只运行一个备份任务；命令运行期间自动为锁续期，命令退出后释放锁</translation>
-    </message>
-    <message>
         <source>how long to wait if the lock is already held (default: 0)</source>
         <translation>锁已被占用时的等待时长（默认：0）</translation>
     </message>
@@ -6919,20 +6807,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>通过此钩子发送一条测试告警，随后发送告警恢复通知</translation>
     </message>
     <message>
-        <source>with silence: show the matching locks, but do not create the silence</source>
-        <translation>与 silence 配合使用：显示匹配的锁，但不创建静默</translation>
-    </message>
-    <message>
         <source>no recorder is running. An open Lockscope window is evaluating the alert rules, but the window does not run hooks</source>
         <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
     </message>
     <message>
         <source>No alerts are firing, but the rules could be evaluated for only some of the locks on %1.</source>
         <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
-    </message>
-    <message>
-        <source>The holder has not released the lock after %1.</source>
-        <translation>已等待 %1，持有者仍未释放锁。</translation>
     </message>
     <message>
         <source>list only these actions, such as force_release, restore or write_armed</source>
@@ -6975,14 +6855,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>列出支持的锁库，并校验自定义的锁库定义</translation>
     </message>
     <message>
-        <source>mark a key: lock (is a lock), none (is not a lock) or forget (removes the mark); --db selects the database</source>
-        <translation>标记键：lock（是锁）、none（不是锁）或 forget（清除标记）；用 --db 选择数据库</translation>
-    </message>
-    <message>
-        <source>the real run may skip locks whose age this dry run determined from their idle time. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time on servers older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9). It also does so if the user lacks the +client|no-touch permission.</source>
-        <translation>本次试运行根据空闲时间推算了锁的持有时长，实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。原因是在以下情况下，读取键会重置其空闲时间：服务器版本低于 Redis 7.2（集群为 Redis 8.4 或 Valkey 9），或用户缺少 +client|no-touch 权限。</translation>
-    </message>
-    <message>
         <source>preview a release: show its effect, the holder and the holder&apos;s recent activity</source>
         <translation>预览释放操作：显示其影响、持有者及持有者的近期活动</translation>
     </message>
@@ -7009,10 +6881,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>nothing was done, because your input did not match the confirmation text</source>
         <translation>输入的内容与确认文本不符，未执行任何操作</translation>
-    </message>
-    <message>
-        <source>no locks were recorded as held from %1 to %2</source>
-        <translation>%1 至 %2 期间没有持锁记录</translation>
     </message>
     <message>
         <source>no matching locks were held in the recorded period</source>
@@ -7045,14 +6913,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>list the locks that were held at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z (read from the recording)</source>
         <translation>根据录制文件，列出过去某一时刻被持有的锁；时间格式如 03:12、2h 或 2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is fitted to the terminal width unless you add -o wide. Truncated keys and tokens (marked with …) can be passed to other commands. To see the full values, use show KEY or --json.</source>
-        <translation>PATTERN 等同于 --match。在终端中，可能卡住的锁排在最前面，表格会适应终端宽度（添加 -o wide 时除外）。被截断的键和令牌（带有 …）可直接传给其他命令。要查看完整的值，请使用 show KEY 或 --json。</translation>
-    </message>
-    <message>
-        <source>keys shown with … are truncated. To see a full key, run show KEY with the truncated key</source>
-        <translation>带有 … 的键已被截断。要查看完整的键，请用截断的键运行 show KEY</translation>
     </message>
     <message>
         <source>record events from two saved connections in one process</source>
@@ -7089,16 +6949,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>每秒发起的临界区执行次数，不受延迟影响</translation>
     </message>
     <message>
-        <source>with the read-write strategy: percentage of critical sections that are read-only (default: 80)</source>
-        <translation>用于 read-write 策略：只读临界区的百分比（默认：80）</translation>
-    </message>
-    <message>
         <source>write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)</source>
         <translation>将所有操作写入文件，每行一个 JSON 对象（文件名以 .edn 结尾时使用 Jepsen 格式）</translation>
-    </message>
-    <message>
-        <source>expected verdict: held (no violations) or violated (default: held); exit with a nonzero code if the actual verdict differs</source>
-        <translation>预期结论：held（无违规）或 violated（默认：held）；实际结论不符时以非零退出码退出</translation>
     </message>
     <message>
         <source>save the run&apos;s critical sections as a recording; to open it, run lockscope FILE</source>
@@ -7123,10 +6975,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. If any events arrive, Lockscope will start using them. For now: %1</source>
         <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。一旦收到事件，Lockscope 就会改用事件通知。目前：%1</translation>
-    </message>
-    <message>
-        <source>the server sends no keyspace events, and they cannot be enabled with --read-only set: %1</source>
-        <translation>服务器未发送键空间事件，且使用 --read-only 时无法启用这些事件：%1</translation>
     </message>
     <message numerus="yes">
         <source>%1 was reloaded: %2 lock families declared</source>
@@ -7219,6 +7067,156 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the lock is not held: only %1 of %2 masters agree, so there is no quorum</source>
         <translation>该锁未被持有：%2 个主节点中只有 %1 个一致，未达到法定多数</translation>
+    </message>
+    <message>
+        <source>--%1 requires a value, but the next argument is the option %2</source>
+        <translation>--%1 需要一个值，但下一个参数是选项 %2</translation>
+    </message>
+    <message>
+        <source>prevent concurrent backups; the lock is renewed while the command runs and released when it exits</source>
+        <translation>防止备份任务并发运行；命令运行期间自动为锁续期，命令退出后释放锁</translation>
+    </message>
+    <message>
+        <source>show the locks that a silence would match, without creating the silence</source>
+        <translation>显示静默将匹配的锁，但不创建静默</translation>
+    </message>
+    <message>
+        <source>The holder has not released the lock within %1.</source>
+        <translation>已等待 %1，持有者仍未释放锁。</translation>
+    </message>
+    <message>
+        <source>(acquired %2 later by %1)</source>
+        <translation>（%2 后被 %1 获取）</translation>
+    </message>
+    <message>
+        <source>list only entries whose key matches this pattern</source>
+        <translation>仅列出键与此模式匹配的条目</translation>
+    </message>
+    <message>
+        <source>list only actions performed by this account or Redis user</source>
+        <translation>仅列出此账户或 Redis 用户执行的操作</translation>
+    </message>
+    <message>
+        <source>list only the newest N entries</source>
+        <translation>仅列出最新的 N 个条目</translation>
+    </message>
+    <message>
+        <source>NOT INJECTED in at least one run of strategy %1: %2
+</source>
+        <translation>%1 策略至少有一次运行未注入故障：%2</translation>
+    </message>
+    <message>
+        <source>mark a key as a lock (lock) or not a lock (none), or remove the mark (forget); --db selects the database</source>
+        <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
+    </message>
+    <message>
+        <source>some matching locks may not be selected: %1</source>
+        <translation>部分匹配的锁可能未被选中：%1</translation>
+    </message>
+    <message>
+        <source>this dry run estimated some lock ages from idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time if the user lacks the +client|no-touch permission or the server is older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9).</source>
+        <translation>本次试运行根据空闲时间推算了部分锁的持有时长，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。在以下情况下，读取键会重置其空闲时间：用户缺少 +client|no-touch 权限，或服务器版本低于 Redis 7.2（集群为 Redis 8.4 或 Valkey 9）。</translation>
+    </message>
+    <message>
+        <source>--act hand-back requires --expect-token (the token used to take over the lock) and --new-token (the token to restore)</source>
+        <translation>--act hand-back 需要 --expect-token（接管锁时使用的令牌）和 --new-token（要恢复的令牌）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more holder overlaps</source>
+        <translation>
+            <numerusform>另有 %1 处持有者的持锁时间重叠</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the recording shows no locks held between %1 and %2</source>
+        <translation>%1 至 %2 期间没有持锁记录</translation>
+    </message>
+    <message>
+        <source>show who held each lock, when, and whether it was released or expired</source>
+        <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
+    </message>
+    <message>
+        <source>watch for 30 seconds, then list possibly stuck locks</source>
+        <translation>监视 30 秒后列出可能卡住的锁</translation>
+    </message>
+    <message>
+        <source>Passing PATTERN is equivalent to using --match PATTERN. Terminal output lists possibly stuck locks first and is truncated to fit the terminal width unless you add -o wide. You can pass truncated keys and tokens (marked with …) to other commands. To see the full values, use show KEY or --json.</source>
+        <translation>指定 PATTERN 等同于使用 --match PATTERN。输出到终端时，可能卡住的锁排在最前面，内容会按终端宽度截断（添加 -o wide 时除外）。被截断的键和令牌（带有 …）可直接传给其他命令。要查看完整的值，请使用 show KEY 或 --json。</translation>
+    </message>
+    <message>
+        <source>keys skipped by sampling: %1 (see --deep)</source>
+        <translation>因抽样而跳过的键：%1（参见 --deep）</translation>
+    </message>
+    <message>
+        <source>keys that contain … are truncated. To see a full key, pass the truncated key to show KEY</source>
+        <translation>带有 … 的键已被截断。要查看完整的键，请将截断的键传给 show KEY</translation>
+    </message>
+    <message>
+        <source>record events until stopped; the history command and the Lockscope window can read the file while recording continues</source>
+        <translation>持续录制事件，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
+    </message>
+    <message>
+        <source>record events overnight to a separate file</source>
+        <translation>通宵录制事件，并保存到单独的文件</translation>
+    </message>
+    <message>
+        <source>if the --metrics port is in use, keep recording and retry the port instead of exiting</source>
+        <translation>--metrics 端口被占用时继续录制并重试该端口，而不是退出</translation>
+    </message>
+    <message>
+        <source>anti-pattern (%1): %2
+  fix: %3
+</source>
+        <translation>反模式（%1）：%2
+  修复方法：%3</translation>
+    </message>
+    <message>
+        <source>run several strategies one after another under the same load and compare them</source>
+        <translation>在同样的负载下轮流运行几种策略并加以比较</translation>
+    </message>
+    <message>
+        <source>percentage of read-only critical sections for the read-write strategy (default: 80)</source>
+        <translation>read-write 策略中只读临界区的百分比（默认：80）</translation>
+    </message>
+    <message>
+        <source>number of concurrent holders for the semaphore strategy (default: 3)</source>
+        <translation>semaphore 策略的并发持有者数（默认：3）</translation>
+    </message>
+    <message>
+        <source>expected verdict: held (no violations; the default) or violated; exit with a nonzero code if the actual verdict differs</source>
+        <translation>预期结论：held（无违规，默认值）或 violated；实际结论不符时以非零退出码退出</translation>
+    </message>
+    <message>
+        <source>%1: still held by %3 after a wait of %2</source>
+        <translation>%1：等待 %2 后仍被 %3 持有</translation>
+    </message>
+    <message>
+        <source>the server sends no keyspace events, and --read-only prevents Lockscope from enabling them: %1</source>
+        <translation>服务器未发送键空间事件，且使用 --read-only 时无法启用这些事件：%1</translation>
+    </message>
+    <message>
+        <source>output format: json, or wide (a table that ignores the terminal width)</source>
+        <translation>输出格式：json 或 wide（不受终端宽度限制的表格）</translation>
+    </message>
+    <message>
+        <source>recording file to read (default: the connection&apos;s recording)</source>
+        <translation>要读取的录制文件（默认：该连接的录制文件）</translation>
+    </message>
+    <message>
+        <source>limit on the server load caused by scans (default: auto)</source>
+        <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
+    </message>
+    <message>
+        <source>move down or up (or use the arrows, PgUp, PgDn, Home, End or mouse)</source>
+        <translation>下移或上移（也可用方向键、PgUp、PgDn、Home、End 和鼠标）</translation>
+    </message>
+    <message>
+        <source>Rechecking the lock before the release…</source>
+        <translation>释放前正在再次检查锁…</translation>
+    </message>
+    <message>
+        <source>Request sent. Waiting for the server…</source>
+        <translation>请求已发送，正在等待服务器…</translation>
     </message>
 </context>
 <context>
@@ -7327,10 +7325,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>来源</translation>
     </message>
     <message>
-        <source>hold time %1 to %2</source>
-        <translation>持有时长 %1 至 %2</translation>
-    </message>
-    <message>
         <source>not tested</source>
         <translation>未测试</translation>
     </message>
@@ -7341,6 +7335,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>stalled</source>
         <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>hold time: %1 to %2</source>
+        <translation>持有时长：%1 至 %2</translation>
     </message>
 </context>
 <context>
@@ -7374,10 +7372,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%Ln 次运行</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Run %1 of %2: %3</source>
-        <translation>第 %1 次运行（共 %2 次）：%3</translation>
     </message>
     <message>
         <source>Export the comparison</source>
@@ -7432,12 +7426,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>所有策略使用相同的负载和故障设置。各策略交替运行，使机器负载的波动对各策略的影响一致。单服务器策略只使用一个主节点。</translation>
     </message>
     <message>
-        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the chart to them.</source>
+        <source>Comparison results and this session&apos;s runs</source>
+        <translation>比较结果与本次会话的运行记录</translation>
+    </message>
+    <message>
+        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to show only those rows in the chart.</source>
         <translation>均值及 95% 置信区间（t 分布）。选中若干行后，图表只显示这些行。</translation>
     </message>
     <message>
-        <source>Comparison results and this session&apos;s runs</source>
-        <translation>比较结果与本次会话的运行记录</translation>
+        <source>Running test %1 of %2: %3</source>
+        <translation>正在进行第 %1 次运行（共 %2 次）：%3</translation>
     </message>
 </context>
 <context>
@@ -8373,10 +8371,6 @@ are recorded here before any command is sent to the server.</source>
 <context>
     <name>lockscope::Connector</name>
     <message>
-        <source>The %1 setting could not be saved for this server and will be lost on restart.</source>
-        <translation>无法为此服务器保存 %1 设置，Lockscope 重启后该设置将丢失。</translation>
-    </message>
-    <message>
         <source>The password for this connection could not be retrieved.</source>
         <translation>无法获取此连接的密码。</translation>
     </message>
@@ -8403,6 +8397,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The locks that you acquired in this tab are no longer being renewed and will expire.</source>
         <translation>您在此标签页中获取的锁已停止续期，将会过期。</translation>
+    </message>
+    <message>
+        <source>The environment setting (%1) could not be saved for this server and will be lost on restart.</source>
+        <translation>无法为此服务器保存环境设置（%1），Lockscope 重启后该设置将丢失。</translation>
     </message>
 </context>
 <context>
@@ -8589,12 +8587,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 个独立主节点：%2</translation>
     </message>
     <message>
-        <source>%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)</source>
-        <translation>%1：%2；将改用 %3 继续（在 URI 中添加 follow=no 可保持使用原服务器）</translation>
-    </message>
-    <message>
         <source>the sandbox requires redis-server (Debian: apt install redis-server)</source>
         <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
+    </message>
+    <message>
+        <source>%1: %2; connecting to %3 instead (add follow=no to the URI to stay on the original server)</source>
+        <translation>%1：%2；将改为连接 %3（在 URI 中添加 follow=no 可保持使用原服务器）</translation>
     </message>
 </context>
 <context>
@@ -8902,10 +8900,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>集群中没有节点负责此键的槽位</translation>
     </message>
     <message>
-        <source>retrying only adds load. From a connection that is already open, disconnect idle clients or raise the client limit</source>
-        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
-    </message>
-    <message>
         <source>the connection was closed before the first reply was received</source>
         <translation>尚未收到任何响应，连接就已关闭</translation>
     </message>
@@ -8922,12 +8916,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>如需写入，请先停止正在使用该文件的程序</translation>
     </message>
     <message>
-        <source>renewing locks requires scripts, as does releasing most types of lock. Bypass the proxy and connect to the server directly</source>
-        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
-    </message>
-    <message>
         <source>see INFO replication for its address</source>
         <translation>地址见 INFO replication 的输出</translation>
+    </message>
+    <message>
+        <source>retrying only adds load. Use an existing connection to disconnect idle clients or raise the client limit</source>
+        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
+    </message>
+    <message>
+        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
+        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
     </message>
 </context>
 <context>
@@ -8943,10 +8941,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>could not be checked: %1: %2</source>
         <translation>无法检查：%1：%2</translation>
-    </message>
-    <message>
-        <source>pubsub: hard %1, soft %2 for %3 s</source>
-        <translation>pubsub：硬限制 %1，软限制 %2 持续 %3 秒</translation>
     </message>
     <message>
         <source>none</source>
@@ -9009,10 +9003,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%1 条</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>LATENCY LATEST: up to %1 ms (%2)</source>
-        <translation>LATENCY LATEST：最长 %1 毫秒（%2）</translation>
     </message>
     <message>
         <source>%1 has a known defect</source>
@@ -9098,12 +9088,6 @@ are recorded here before any command is sent to the server.</source>
         <source>Locks without a TTL</source>
         <translation>没有 TTL 的锁</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 locks in %2</source>
-        <translation>
-            <numerusform>%2 中有 %1 个锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The Sentinels can agree on a failover</source>
         <translation>各 Sentinel 能够就故障转移达成一致</translation>
@@ -9163,10 +9147,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the audit log omits the Redis user, and missing permissions are detected only when a command fails</source>
         <translation>审计日志不会记录 Redis 用户，且只有在命令失败时才能发现缺少权限</translation>
-    </message>
-    <message>
-        <source>the user is unknown</source>
-        <translation>用户未知</translation>
     </message>
     <message>
         <source>This setting could not be verified and may be unsafe.</source>
@@ -9345,10 +9325,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在运行的脚本会阻塞所有其他命令，包括锁操作。</translation>
     </message>
     <message>
-        <source>Log commands that take longer than 10 ms.</source>
-        <translation>请记录耗时超过 10 毫秒的命令。</translation>
-    </message>
-    <message>
         <source>The slow log contains scripts</source>
         <translation>慢日志中有脚本</translation>
     </message>
@@ -9403,10 +9379,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Persistence of locks</source>
         <translation>锁的持久化</translation>
-    </message>
-    <message>
-        <source>Sync to disk every second.</source>
-        <translation>请配置为每秒刷盘一次。</translation>
     </message>
     <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
@@ -9501,10 +9473,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>用户 %1，已通过 ACL DRYRUN 检查</translation>
     </message>
     <message>
-        <source>user %1 lacks %2</source>
-        <translation>用户 %1 缺少 %2</translation>
-    </message>
-    <message>
         <source>Grant the missing permissions.</source>
         <translation>请授予缺少的权限。</translation>
     </message>
@@ -9533,16 +9501,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>请恢复原来的命令名称（配置文件中的 rename-command），改用 ACL 限制访问。</translation>
     </message>
     <message>
-        <source>Grant the missing permissions to operators only.</source>
-        <translation>请仅向操作员授予缺少的权限。</translation>
-    </message>
-    <message>
         <source>user %1 can run FLUSHALL</source>
         <translation>用户 %1 可以运行 FLUSHALL</translation>
-    </message>
-    <message>
-        <source>Use a dedicated user with observer or operator permissions. See docs/access-rights.md.</source>
-        <translation>请使用具有观察者或操作员权限的专用用户。参见 docs/access-rights.md。</translation>
     </message>
     <message>
         <source>Script time limit</source>
@@ -9593,10 +9553,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Check the vendor&apos;s security advisories.</source>
         <translation>请查看厂商的安全公告。</translation>
-    </message>
-    <message>
-        <source>%1 (list dated %2)</source>
-        <translation>%1（漏洞清单截至 %2）</translation>
     </message>
     <message>
         <source>No known vulnerability affects this version</source>
@@ -9662,12 +9618,6 @@ are recorded here before any command is sent to the server.</source>
         <source>This user has more permissions than lock operations require</source>
         <translation>此用户的权限超出了锁操作所需</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %2 locks (%3), found in %4</source>
-        <translation>
-            <numerusform>%2 个锁中有 %1 个（%3），检查范围：%4</numerusform>
-        </translation>
-    </message>
     <message>
         <source>changes are detected with CLIENT TRACKING, so releases and expirations are inferred</source>
         <translation>通过 CLIENT TRACKING 检测变更，因此锁是被释放还是过期只能靠推断</translation>
@@ -9695,10 +9645,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Synchronize both clocks with NTP, and configure NTP to adjust them gradually (slew) rather than in steps.</source>
         <translation>请用 NTP 同步两台机器的时钟，并配置为平滑调整（slew）而非跳变。</translation>
-    </message>
-    <message>
-        <source>%1 is ahead of %4 by %2 ms ± %3 ms</source>
-        <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
     </message>
     <message>
         <source>Synchronize all servers with NTP, and configure NTP to adjust the clocks gradually (slew) rather than in steps.</source>
@@ -9827,12 +9773,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>ACL GETUSER default shows the nopass flag</source>
         <translation>ACL GETUSER default 的输出包含 nopass 标志</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
-        <translation>
-            <numerusform>最近 %2 条记录中有 %1 条，最慢的一条耗时 %3 毫秒</numerusform>
-        </translation>
     </message>
     <message>
         <source>Enable monitoring of stalls longer than 100 ms.</source>
@@ -10041,16 +9981,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
     </message>
     <message>
-        <source>same run_id on %1</source>
-        <translation>%1 的 run_id 相同</translation>
-    </message>
-    <message>
         <source>List each independent server only once.</source>
         <translation>每台独立的服务器只能指定一次。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 on %3</source>
-        <translation>%2 个主节点中有 %1 个位于 %3</translation>
     </message>
     <message>
         <source>These masters run on one machine, which is a single point of failure. If it restarts, a majority of the masters lose their locks at once.</source>
@@ -10091,10 +10023,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，只有在有副本连接时才能获取或释放锁。</translation>
     </message>
     <message>
-        <source>%1: %2, lagging by %3 s and %4</source>
-        <translation>%1：%2，延迟 %3 秒，数据落后 %4</translation>
-    </message>
-    <message>
         <source>If a lagging replica is promoted, any lock acquisitions and releases that have not yet been replicated are lost.</source>
         <translation>如果滞后的副本被提升为主节点，尚未复制的锁获取和释放操作都会丢失。</translation>
     </message>
@@ -10117,10 +10045,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Set the time limit to five seconds (the default) or less.</source>
         <translation>请将时限设为 5 秒（默认值）或更短。</translation>
-    </message>
-    <message>
-        <source>If the master fails now, no replica will be promoted. No lock can then be acquired or released until an operator intervenes.</source>
-        <translation>如果主节点此时发生故障，不会有副本被提升为主节点。在人工介入之前，将无法获取或释放任何锁。</translation>
     </message>
     <message>
         <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset each remaining Sentinel in turn.</source>
@@ -10150,6 +10074,80 @@ are recorded here before any command is sent to the server.</source>
         <source>the reply is larger than %1 kB</source>
         <translation>响应超过 %1 kB</translation>
     </message>
+    <message>
+        <source>the current Redis user is unknown</source>
+        <translation>当前 Redis 用户未知</translation>
+    </message>
+    <message>
+        <source>pubsub: hard limit %1, soft limit %2 for %3 s</source>
+        <translation>pubsub：硬限制 %1，软限制 %2 持续 %3 秒</translation>
+    </message>
+    <message>
+        <source>the clock on %1 is %2 ms ± %3 ms ahead of the clock on %4</source>
+        <translation>%1 的时钟比 %4 快 %2 毫秒 ± %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Configure the slow log to record commands that take longer than 10 ms.</source>
+        <translation>请配置慢日志，记录耗时超过 10 毫秒的命令。</translation>
+    </message>
+    <message numerus="yes">
+        <source>scripts account for %1 of the %2 most recent entries; the slowest took %3 ms</source>
+        <translation>
+            <numerusform>最近 %2 条记录中有 %1 条是脚本，最慢的一条耗时 %3 毫秒</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>LATENCY LATEST: up to %1 ms (event: %2)</source>
+        <translation>LATENCY LATEST：最长 %1 毫秒（事件：%2）</translation>
+    </message>
+    <message>
+        <source>Configure the server to sync to disk every second.</source>
+        <translation>请将服务器配置为每秒刷盘一次。</translation>
+    </message>
+    <message>
+        <source>these addresses report the same run_id: %1</source>
+        <translation>以下地址的 run_id 相同：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters run on %3</source>
+        <translation>%2 个主节点中有 %1 个位于 %3</translation>
+    </message>
+    <message>
+        <source>%1: %2, replication lag %3 s, %4 behind</source>
+        <translation>%1：%2，延迟 %3 秒，数据落后 %4</translation>
+    </message>
+    <message>
+        <source>user %1 lacks these permissions: %2</source>
+        <translation>用户 %1 缺少以下权限：%2</translation>
+    </message>
+    <message>
+        <source>Grant the missing permissions only to users who need to acquire or release locks.</source>
+        <translation>请仅向需要获取或释放锁的用户授予缺少的权限。</translation>
+    </message>
+    <message>
+        <source>Use a dedicated user that can only watch locks (observer) or also manage them (operator). See docs/access-rights.md.</source>
+        <translation>请使用专用用户，使其只能监视锁（observer），或还可操作锁（operator）。参见 docs/access-rights.md。</translation>
+    </message>
+    <message>
+        <source>If the master fails now, no replica will be promoted. No lock can then be acquired or released without manual intervention.</source>
+        <translation>如果主节点此时发生故障，不会有副本被提升为主节点。在人工介入之前，将无法获取或释放任何锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>found %1 locks in %2</source>
+        <translation>
+            <numerusform>发现 %1 个锁，检查范围：%2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 locks have no TTL (%3); checked %4</source>
+        <translation>
+            <numerusform>%2 个锁中有 %1 个没有 TTL（%3）；检查范围：%4</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (vulnerability list as of %2)</source>
+        <translation>%1（漏洞清单截至 %2）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DoctorPage</name>
@@ -10172,10 +10170,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>&amp;Export…</source>
         <translation>导出(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Show or hide: %1</source>
-        <translation>显示或隐藏：%1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -10222,10 +10216,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请连接到服务器以运行检查。</translation>
     </message>
     <message>
-        <source>%1. Checked at %2.</source>
-        <translation>%1。检查时间：%2。</translation>
-    </message>
-    <message>
         <source>Checking the server and its keys…</source>
         <translation>正在检查服务器及其键…</translation>
     </message>
@@ -10240,6 +10230,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Outdated: a server has been disconnected or replaced since the checks ran at %1.</source>
         <translation>结果已过时：上次检查（%1）之后，有服务器断开连接或被替换。</translation>
+    </message>
+    <message>
+        <source>Show or hide findings in this category: %1</source>
+        <translation>显示或隐藏此类检查结果：%1</translation>
+    </message>
+    <message>
+        <source>Results: %1. Checked at %2.</source>
+        <translation>结果：%1。检查时间：%2。</translation>
     </message>
 </context>
 <context>
@@ -10736,16 +10734,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>请通过 URI、$REDISCLI_AUTH 或 --password-file 提供用户名和密码</translation>
     </message>
     <message>
-        <source>ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for observers and operators</source>
-        <translation>请向管理员申请缺少的 ACL 权限；docs/access-rights.md 列出了观察者和操作员所需的权限</translation>
-    </message>
-    <message>
         <source>nothing was changed; try again when the connection is restored</source>
         <translation>未做任何更改；请在连接恢复后重试</translation>
-    </message>
-    <message>
-        <source>check the key and the server&apos;s state</source>
-        <translation>请检查该键和服务器的状态</translation>
     </message>
     <message>
         <source>wait until the server has loaded its data or reconnected to its master</source>
@@ -10786,10 +10776,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>locks can still be released, but acquiring a lock requires free memory</source>
         <translation>仍可释放锁，但获取锁需要空闲内存</translation>
-    </message>
-    <message>
-        <source>this operation requires a different server, file, program or setting</source>
-        <translation>此操作需要改用其他服务器、文件、程序或设置</translation>
     </message>
     <message>
         <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
@@ -10886,6 +10872,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this server is not part of a cluster. For a single master, use redis://HOST:PORT. For Sentinel, use redis-sentinel://HOST,HOST?master=NAME. For Redlock, specify one URI per master</source>
         <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
+    </message>
+    <message>
+        <source>ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions needed to view and to release locks</source>
+        <translation>请向管理员申请缺少的 ACL 权限；docs/access-rights.md 列出了查看和释放锁所需的权限</translation>
+    </message>
+    <message>
+        <source>check the state of the key and the server</source>
+        <translation>请检查该键和服务器的状态</translation>
+    </message>
+    <message>
+        <source>this operation is not supported with the current server, file, program or settings</source>
+        <translation>当前的服务器、文件、程序或设置不支持此操作</translation>
     </message>
 </context>
 <context>
@@ -11053,10 +11051,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>此行超过 8192 字节</translation>
     </message>
     <message>
-        <source>more than %1 families</source>
-        <translation>锁库数量超过 %1 个</translation>
-    </message>
-    <message>
         <source>declared in %1, line %2</source>
         <translation>在 %1 第 %2 行声明</translation>
     </message>
@@ -11197,10 +11191,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>模式的长度必须为 1 到 1024 个字符</translation>
     </message>
     <message>
-        <source>no holder was found at the declared location in the key</source>
-        <translation>在该键的声明位置未找到持有者</translation>
-    </message>
-    <message>
         <source>the value is too long to be a token</source>
         <translation>值太长，不可能是令牌</translation>
     </message>
@@ -11213,12 +11203,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>值必须是不超过 500 字节的有效 UTF-8 文本</translation>
     </message>
     <message>
-        <source>this name must not refer to the lock&apos;s own key</source>
-        <translation>此名称不能指向锁自身的键</translation>
-    </message>
-    <message>
         <source>too many different family names have been declared since startup; restart Lockscope</source>
         <translation>Lockscope 启动以来声明的锁库名称过多；请重启 Lockscope</translation>
+    </message>
+    <message>
+        <source>the key has no holder in the place that the declaration specifies</source>
+        <translation>在该键中声明所指定的位置未找到持有者</translation>
+    </message>
+    <message>
+        <source>the file declares more than %1 families</source>
+        <translation>文件中声明的锁库超过 %1 个</translation>
+    </message>
+    <message>
+        <source>this name must not resolve to the lock key itself</source>
+        <translation>此名称不能解析为锁键本身</translation>
     </message>
 </context>
 <context>
@@ -11312,10 +11310,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>锁库</translation>
     </message>
     <message>
-        <source>is part of another library&apos;s lock</source>
-        <translation>属于另一锁库的锁</translation>
-    </message>
-    <message>
         <source>Showing matches for the last valid version of your declarations:</source>
         <translation>上一版有效声明的匹配结果：</translation>
     </message>
@@ -11326,6 +11320,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No keys match these families: %1</source>
         <translation>以下锁库没有匹配的键：%1</translation>
+    </message>
+    <message>
+        <source>belongs to another library&apos;s lock</source>
+        <translation>属于另一锁库的锁</translation>
     </message>
 </context>
 <context>
@@ -11339,16 +11337,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>注入故障：</translation>
     </message>
     <message>
-        <source>Available during a run</source>
-        <translation>运行期间可用</translation>
-    </message>
-    <message>
         <source>This fault disrupts the server and is available only in a sandbox</source>
         <translation>此故障会干扰服务器，只能在沙箱中使用</translation>
     </message>
     <message>
         <source>Select “Allow manual network faults” before you start the run</source>
         <translation>请在开始运行前选中“允许手动注入网络故障”</translation>
+    </message>
+    <message>
+        <source>Available only during a run</source>
+        <translation>仅在运行期间可用</translation>
     </message>
 </context>
 <context>
@@ -11516,10 +11514,6 @@ are recorded here before any command is sent to the server.</source>
 <context>
     <name>lockscope::FilterRemarks</name>
     <message>
-        <source>%1 means seconds. For minutes, use %1m.</source>
-        <translation>%1 表示秒。要表示分钟，请使用 %1m。</translation>
-    </message>
-    <message>
         <source>&apos;%1:&apos; is not a filter field. Did you mean &apos;%2:&apos;? To search for this text, enclose it in double quotes.</source>
         <translation>“%1:”不是筛选字段。您是否想输入“%2:”？要搜索该文本，请用双引号将其括起来。</translation>
     </message>
@@ -11528,8 +11522,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态筛选，请使用 state:%1</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, add a trailing colon, as in stuck:</source>
-        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请在末尾加上冒号，即 stuck:</translation>
+        <source>%1 without a unit means seconds. For minutes, use %1m.</source>
+        <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, type stuck: (with the colon)</source>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请输入 stuck:（含冒号）</translation>
     </message>
 </context>
 <context>
@@ -11641,12 +11639,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>例如：
 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, %2, %3 locks seen, confidence %4</source>
-        <translation>
-            <numerusform>%1，%2，发现 %3 个锁，置信度 %4</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Search a&amp;gain</source>
         <translation>重新搜索(&amp;L)</translation>
@@ -11686,6 +11678,12 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Some keys were not read.</source>
         <translation>部分键未读取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: library %2, %3 locks seen, confidence %4</source>
+        <translation>
+            <numerusform>%1：锁库 %2，发现 %3 个锁，置信度 %4</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11927,10 +11925,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
     </message>
     <message>
-        <source>The selection is incomplete.</source>
-        <translation>部分匹配的锁可能未被选中。</translation>
-    </message>
-    <message>
         <source>The safety limit is one lock per action until you fix this setting: %1</source>
         <translation>修正以下设置之前，安全上限为每次操作 1 个锁：%1</translation>
     </message>
@@ -11941,6 +11935,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Acknowledge the warning above first</source>
         <translation>请先确认上方的警告</translation>
+    </message>
+    <message>
+        <source>Some matching locks may not be selected.</source>
+        <translation>部分匹配的锁可能未被选中。</translation>
     </message>
 </context>
 <context>
@@ -12159,10 +12157,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>从此文件的第一行读取密码。</translation>
     </message>
     <message>
-        <source>Use a saved connection instead of --uri: NAME or GROUP/NAME.</source>
-        <translation>使用已保存的连接代替 --uri：NAME 或 GROUP/NAME。</translation>
-    </message>
-    <message>
         <source>Databases, such as 0,3-5 or all (default: from the URI).</source>
         <translation>数据库，例如 0,3-5 或 all（默认：取自 URI）。</translation>
     </message>
@@ -12183,10 +12177,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>在首次完整扫描后将窗口保存为 PNG，然后退出。</translation>
     </message>
     <message>
-        <source>A server, in the same format as --uri.</source>
-        <translation>服务器，格式与 --uri 相同。</translation>
-    </message>
-    <message>
         <source>--connection cannot be used with --uri or --sandbox</source>
         <translation>--connection 不能与 --uri 或 --sandbox 同时使用</translation>
     </message>
@@ -12201,10 +12191,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>--listen must be auto, notifications, tracking or poll</source>
         <translation>--listen 只能是 auto、notifications、tracking 或 poll</translation>
-    </message>
-    <message>
-        <source>--enable-notifications requires --listen auto or notifications</source>
-        <translation>--enable-notifications 需要 --listen auto 或 notifications</translation>
     </message>
     <message>
         <source>--environment (or $LOCKSCOPE_ENVIRONMENT) must be production, staging or development</source>
@@ -12321,6 +12307,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>--budget must be between 1 and %1 keys per second</source>
         <translation>--budget 必须介于 1 和 %1 之间（单位：键/秒）</translation>
+    </message>
+    <message>
+        <source>Use a saved connection (NAME or GROUP/NAME) instead of --uri.</source>
+        <translation>使用已保存的连接（NAME 或 GROUP/NAME）代替 --uri。</translation>
+    </message>
+    <message>
+        <source>Server URI, in the format that --uri accepts.</source>
+        <translation>服务器 URI，格式与 --uri 相同。</translation>
+    </message>
+    <message>
+        <source>--enable-notifications requires --listen to be auto or notifications</source>
+        <translation>--enable-notifications 要求 --listen 为 auto 或 notifications</translation>
     </message>
 </context>
 <context>
@@ -12984,10 +12982,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>非令牌值</translation>
     </message>
     <message>
-        <source>%1 (to be changed)</source>
-        <translation>%1（将被更改）</translation>
-    </message>
-    <message>
         <source>%1 (unreachable)</source>
         <translation>%1（无法访问）</translation>
     </message>
@@ -13002,10 +12996,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The next holder is unknown because the lock could not be read.</source>
         <translation>无法读取锁，因此下一个持有者未知。</translation>
-    </message>
-    <message>
-        <source>This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)</source>
-        <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>
         <source>Acquired by %2 after %1</source>
@@ -13062,6 +13052,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. The keys will be left unchanged, and waiters will not be notified.</source>
         <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。这些键将保持不变，等待者也不会收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 (will be changed)</source>
+        <translation>%1（将被更改）</translation>
+    </message>
+    <message>
+        <source>This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)</source>
+        <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
 </context>
 <context>
@@ -13337,15 +13335,15 @@ are recorded here before any command is sent to the server.</source>
         <comment>a tab</comment>
         <translation>%1后</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln locks with this holder</source>
-        <translation>
-            <numerusform>此持有者持有 %Ln 个锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>look up this exact key once connected</source>
         <translation>连接后精确查找此键</translation>
+    </message>
+    <message numerus="yes">
+        <source>holds %Ln locks</source>
+        <translation>
+            <numerusform>持有 %Ln 个锁</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13493,12 +13491,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>客户端崩溃或未收到响应而遗留的锁</translation>
     </message>
     <message>
-        <source>Shows the latest one-second values while a run is in progress, and overall values after it ends</source>
-        <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
-    </message>
-    <message>
         <source>Jain&apos;s fairness index, based on the number of critical sections per client; 1 means that all clients had an equal share</source>
         <translation>Jain 公平性指数（按各客户端的临界区数量计算）；1 表示所有客户端的份额相同</translation>
+    </message>
+    <message>
+        <source>Shows values for the last second during a run, and values for the whole run after it ends</source>
+        <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
     </message>
 </context>
 <context>
@@ -13686,10 +13684,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>加载用于演示此策略的示例场景</translation>
     </message>
     <message>
-        <source>Unit of the run length</source>
-        <translation>运行时长或次数的单位</translation>
-    </message>
-    <message>
         <source>Stop after:</source>
         <translation>停止条件：</translation>
     </message>
@@ -13757,6 +13751,10 @@ are recorded here before any command is sent to the server.</source>
         <source>enter a positive integer as the seed, or leave the field empty for a random seed</source>
         <translation>请输入正整数作为种子，或留空以使用随机种子</translation>
     </message>
+    <message>
+        <source>Run length unit (seconds or sections)</source>
+        <translation>运行长度的单位（秒或临界区数）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LabVerdict</name>
@@ -13779,12 +13777,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
         <translation>两个客户端获得了同一个锁。请确认代码检查了加锁命令的响应，并且只有持有者才能释放锁。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 passed: no violations in %2 sections.</source>
-        <translation>
-            <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
-        </translation>
     </message>
     <message>
         <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
@@ -13834,6 +13826,12 @@ are recorded here before any command is sent to the server.</source>
         <source>No violations occurred, but some of the requested faults were not injected.</source>
         <translation>未发生违规，但部分指定的故障未注入。</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 passed: no violations in %2 critical sections.</source>
+        <translation>
+            <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Labels</name>
@@ -13844,16 +13842,6 @@ are recorded here before any command is sent to the server.</source>
 </context>
 <context>
     <name>lockscope::LanesView</name>
-    <message numerus="yes">
-        <source>%Ln clients, %1 to %2</source>
-        <translation>
-            <numerusform>%Ln 个客户端，%1 至 %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 at %2, clients %3 and %4</source>
-        <translation>%1（%2），客户端 %3 和 %4</translation>
-    </message>
     <message>
         <source>waited</source>
         <translation>等待</translation>
@@ -13865,10 +13853,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>was dead</source>
         <translation>已死亡</translation>
-    </message>
-    <message>
-        <source>Client %1 at %2</source>
-        <translation>客户端 %1，%2</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -13923,6 +13907,20 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>During a run, each client has a lane that shows when the client is waiting for a lock or holding one.</source>
         <translation>运行期间，每个客户端都有一条泳道，显示该客户端何时在等待锁或持有锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln clients, from %1 to %2</source>
+        <translation>
+            <numerusform>%Ln 个客户端，从 %1 到 %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 at %2, involving clients %3 and %4</source>
+        <translation>%1（%2），涉及客户端 %3 和 %4</translation>
+    </message>
+    <message>
+        <source>Client %1 at time %2</source>
+        <translation>客户端 %1，时间 %2</translation>
     </message>
 </context>
 <context>
@@ -14022,12 +14020,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>在两次读取之间获取并释放的锁可能被漏掉。</translation>
     </message>
     <message>
-        <source>Keys are changing faster than Lockscope&apos;s rate limit allows it to read them. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
-        <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
-    </message>
-    <message>
         <source>briefly held locks may be missed</source>
         <translation>可能漏掉短暂持有的锁</translation>
+    </message>
+    <message>
+        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
+        <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
     </message>
 </context>
 <context>
@@ -14076,10 +14074,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>在后台保存期间写入的键会保留旧的空闲时间</translation>
     </message>
     <message>
-        <source>the idle time may be left over from an LFU eviction policy</source>
-        <translation>该空闲时间可能是 LFU 淘汰策略遗留的</translation>
-    </message>
-    <message>
         <source>the idle time could not be verified on this server</source>
         <translation>无法在此服务器上验证空闲时间</translation>
     </message>
@@ -14090,6 +14084,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>before Redis 7.2, a key created by a script may report an outdated idle time</source>
         <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
+    </message>
+    <message>
+        <source>the idle time may be inaccurate because the server previously used an LFU eviction policy</source>
+        <translation>服务器此前使用过 LFU 淘汰策略，因此空闲时间可能不准确</translation>
     </message>
 </context>
 <context>
@@ -14410,8 +14408,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>无法根据令牌确定持有者。</translation>
     </message>
     <message>
-        <source>This client no longer holds the lock. The lock has since been acquired again (%1). Select the new row to see the current holder.</source>
-        <translation>此客户端已不再持有该锁。该锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
+        <source>This client no longer holds the lock. The lock was acquired again at %1. Select the new row to see the current holder.</source>
+        <translation>此客户端已不再持有该锁。该锁于 %1 被再次获取。选择新的一行可查看当前持有者。</translation>
     </message>
 </context>
 <context>
@@ -14625,12 +14623,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
     </message>
     <message>
-        <source>The audit log could not be read, so the note does not include operator actions.</source>
-        <translation>无法读取审计日志，因此故障记录不包含人工操作。</translation>
-    </message>
-    <message>
         <source>You cannot link to a sandbox, because the sandbox stops when its tab closes.</source>
         <translation>无法链接到沙箱，因为沙箱会随标签页关闭而停止。</translation>
+    </message>
+    <message>
+        <source>The audit log could not be read, so the note does not include manual actions.</source>
+        <translation>无法读取审计日志，因此故障记录不包含人工操作。</translation>
     </message>
 </context>
 <context>
@@ -14802,10 +14800,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
     </message>
     <message>
-        <source>Other masters report a different holder. The vote is split, and no client can acquire the lock until some of the keys expire or are released.</source>
-        <translation>其他主节点报告了不同的持有者。各节点意见不一致，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
-    </message>
-    <message>
         <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
         <translation>该键没有 TTL，永不过期。如果持有者已终止，锁将一直保留，直到被删除。</translation>
     </message>
@@ -14886,6 +14880,10 @@ are recorded here before any command is sent to the server.</source>
         <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, open the row&apos;s menu and choose Mark as › A lock.</source>
         <translation>这是根据键的名称和值推断的。要确认该键是锁，请打开该行的菜单并选择“标记为 › 锁”。</translation>
     </message>
+    <message>
+        <source>Other masters report a different holder. No holder has a majority, and no client can acquire the lock until some of the keys expire or are released.</source>
+        <translation>其他主节点报告了不同的持有者。没有持有者获得多数，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LocksPage</name>
@@ -14949,10 +14947,6 @@ are recorded here before any command is sent to the server.</source>
 <context>
     <name>lockscope::NodeTracer</name>
     <message>
-        <source>%1 did not reply for %2.</source>
-        <translation>%1 已有 %2 未响应。</translation>
-    </message>
-    <message>
         <source>The latency of %1 rose to %2.</source>
         <translation>%1 的延迟升至 %2。</translation>
     </message>
@@ -14987,6 +14981,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>cluster slots moved during the trace, so results may be incomplete for locks in those slots</source>
         <translation>追踪期间集群槽位发生了迁移，这些槽位中的锁的结果可能不完整</translation>
+    </message>
+    <message>
+        <source>%1 did not reply within %2.</source>
+        <translation>%1 在 %2 内未响应。</translation>
     </message>
 </context>
 <context>
@@ -15052,10 +15050,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>强制释放：%1</translation>
     </message>
     <message>
-        <source>Force-release of %1: %2</source>
-        <translation>强制释放 %1：%2</translation>
-    </message>
-    <message>
         <source>Select a lock first</source>
         <translation>请先选择一个锁</translation>
     </message>
@@ -15078,6 +15072,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Force-release is not available.</source>
         <translation>当前无法强制释放。</translation>
+    </message>
+    <message>
+        <source>Problem while force-releasing %1: %2</source>
+        <translation>强制释放 %1 时出现问题：%2</translation>
     </message>
 </context>
 <context>
@@ -15231,10 +15229,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>令牌包含该客户端的名称或地址</translation>
     </message>
     <message>
-        <source>the age of the lock is unproven: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
-        <translation>锁的持有时长未经证实：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
-    </message>
-    <message>
         <source>; if the request did succeed, the lock&apos;s token is %1</source>
         <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
     </message>
@@ -15275,10 +15269,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会按锁库的方式更新辅助键</translation>
     </message>
     <message>
-        <source>this key is not a lock: its value, %1, is a counter, judging by its name or related keys. Deleting or changing the key would affect the clients that depend on it</source>
-        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
-    </message>
-    <message>
         <source>to take over a lock, use a token that differs from the current holder&apos;s</source>
         <translation>要接管锁，请使用与当前持有者的令牌不同的令牌</translation>
     </message>
@@ -15291,8 +15281,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>确认此操作的主节点正在进行故障转移，因此新主节点上的锁可能仍未改变</translation>
     </message>
     <message>
-        <source>since you selected the lock, it has been reacquired or renewed with the same token</source>
+        <source>this key is not a lock: its name or related keys indicate that its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
+        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
+    </message>
+    <message>
+        <source>the lock was reacquired or renewed with the same token after you selected it</source>
         <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
+    </message>
+    <message>
+        <source>the age of the lock cannot be verified: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
+        <translation>无法验证锁的持有时长：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
     </message>
 </context>
 <context>
@@ -15726,7 +15724,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障报告已保存为 %1。</translation>
     </message>
     <message>
-        <source>The file omits operator actions: %1</source>
+        <source>The file does not include manual actions: %1</source>
         <translation>文件中缺少人工操作记录：%1</translation>
     </message>
 </context>
@@ -15757,12 +15755,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>立即开始追踪。MONITOR 会降低服务器性能，并将每条命令发送给 Lockscope。如果安全检查发现风险，Lockscope 会先请求确认。</translation>
     </message>
     <message>
-        <source>Other possibly stuck locks: %L1 (Ctrl+4).</source>
-        <translation>其他可能卡住的锁：%L1 个（Ctrl+4）。</translation>
-    </message>
-    <message>
         <source>A trace takes up to 45 s and identifies holders and waiters, but slows the server.</source>
         <translation>追踪最长需要 45 秒，可确定持有者和等待者，但会降低服务器性能。</translation>
+    </message>
+    <message>
+        <source>Other possibly stuck locks: %L1. Press Ctrl+4 to see them.</source>
+        <translation>其他可能卡住的锁：%L1 个。按 Ctrl+4 查看。</translation>
     </message>
 </context>
 <context>
@@ -15982,10 +15980,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该键保存正在使用的令牌，因此不能设置 TTL。如果信号量的键过期，信号量会在客户端仍持有令牌时被重建。</translation>
     </message>
     <message>
-        <source>If you took over this lock, the gem would remove it. Every 600 s, the gem removes locks that have no matching job.</source>
-        <translation>即使接管此锁，它也会被清除：该 gem 每 600 秒清除一次没有对应作业的锁。</translation>
-    </message>
-    <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. With version 8 of the gem, a waiting job is also woken. The removed job keeps running.</source>
         <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。使用该 gem 的第 8 版时，还会唤醒一个等待中的作业。被移除的作业会继续运行。</translation>
     </message>
@@ -16025,6 +16019,10 @@ are recorded here before any command is sent to the server.</source>
         <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified; they retry when the original TTL elapses.</source>
         <translation>如果字段 `index` 的值仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
+    <message>
+        <source>This lock cannot be taken over: every 600 s, the gem removes locks that have no matching job.</source>
+        <translation>无法接管此锁：该 gem 每 600 秒清除一次没有对应作业的锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Recording</name>
@@ -16035,10 +16033,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>nothing was recorded at that time</source>
         <translation>该时间点没有录制数据</translation>
-    </message>
-    <message>
-        <source>the recording %1: %2</source>
-        <translation>录制文件 %1：%2</translation>
     </message>
     <message>
         <source>another program</source>
@@ -16085,10 +16079,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>%1 took over from %2 at %3</source>
-        <translation>%1 于 %3 接替了 %2</translation>
-    </message>
-    <message>
         <source>there is no file %1 in %2</source>
         <translation>%2 中没有文件 %1</translation>
     </message>
@@ -16105,16 +16095,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>已转交给其他持有者</translation>
     </message>
     <message>
-        <source>force-released by %1, &quot;%2&quot;</source>
-        <translation>被 %1 强制释放，“%2”</translation>
-    </message>
-    <message>
         <source>released, or %1</source>
         <translation>已释放，或%1</translation>
-    </message>
-    <message>
-        <source>overlapping holders %1: %2, then %3</source>
-        <translation>持有者重叠（%1）：先是 %2，然后是 %3</translation>
     </message>
     <message>
         <source>the key %1</source>
@@ -16139,18 +16121,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the results cover the period %1</source>
         <translation>结果涵盖的时间段：%1</translation>
-    </message>
-    <message>
-        <source>unknown: no recorder was running %1</source>
-        <translation>未知：没有录制器在运行（%1）</translation>
-    </message>
-    <message>
-        <source>unknown: changes could not be received from the server %1</source>
-        <translation>未知：录制器无法从服务器接收变更（%1）</translation>
-    </message>
-    <message>
-        <source>unknown: the recording could not be written %1</source>
-        <translation>未知：无法写入录制文件（%1）</translation>
     </message>
     <message>
         <source>%1 is not a recording</source>
@@ -16185,10 +16155,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>文件已被截断</translation>
     </message>
     <message>
-        <source>unknown: the data recorded %1 is corrupt</source>
-        <translation>未知：录制的数据已损坏（%1）</translation>
-    </message>
-    <message>
         <source>other holders are not shown because this export contains only the selected holders</source>
         <translation>此导出文件仅包含选定的持有者，因此不显示其他持有者</translation>
     </message>
@@ -16197,20 +16163,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>已录制的数据库：%1；其他数据库中的锁未录制</translation>
     </message>
     <message>
-        <source>briefly held locks may not be listed: the event buffer overflowed %1</source>
-        <translation>短暂持有的锁可能未列出：事件缓冲区溢出（%1）</translation>
-    </message>
-    <message>
         <source>briefly held locks may not be listed: the server sent no change notifications, so the recorder used polling</source>
         <translation>短暂持有的锁可能未列出：服务器未发送变更通知，因此录制器使用了轮询</translation>
-    </message>
-    <message>
-        <source>some locks may not be listed: the recorder lacked permission to read some keys: %1</source>
-        <translation>部分锁可能未列出：录制器无权读取部分键：%1</translation>
-    </message>
-    <message>
-        <source>times a lock disappeared before its holder could be identified: at least %1</source>
-        <translation>锁在识别出持有者之前就已消失的次数：至少 %1 次</translation>
     </message>
     <message>
         <source>some locks may not be listed: the recorder had not finished reading all keys at that time</source>
@@ -16223,6 +16177,50 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 is already writing to this recording: %2</source>
         <translation>%1 正在写入此录制文件：%2</translation>
+    </message>
+    <message>
+        <source>force-released by %1: &quot;%2&quot;</source>
+        <translation>被 %1 强制释放：“%2”</translation>
+    </message>
+    <message>
+        <source>holders overlapped %1: first %2, then %3</source>
+        <translation>持有者重叠（%1）：先是 %2，然后是 %3</translation>
+    </message>
+    <message>
+        <source>%1 replaced %2 as master at %3</source>
+        <translation>%1 于 %3 接替 %2 成为主节点</translation>
+    </message>
+    <message>
+        <source>unknown: no recorder was running (%1)</source>
+        <translation>未知：没有录制器在运行（%1）</translation>
+    </message>
+    <message>
+        <source>unknown: changes could not be received from the server (%1)</source>
+        <translation>未知：录制器无法从服务器接收变更（%1）</translation>
+    </message>
+    <message>
+        <source>unknown: the recording could not be written (%1)</source>
+        <translation>未知：无法写入录制文件（%1）</translation>
+    </message>
+    <message>
+        <source>briefly held locks may not be listed: the event buffer overflowed (%1)</source>
+        <translation>短暂持有的锁可能未列出：事件缓冲区溢出（%1）</translation>
+    </message>
+    <message>
+        <source>unknown: the recorded data is corrupt (%1)</source>
+        <translation>未知：录制的数据已损坏（%1）</translation>
+    </message>
+    <message>
+        <source>some locks may not be listed because the recorder lacked permission to read some keys: %1</source>
+        <translation>部分锁可能未列出，因为录制器无权读取部分键：%1</translation>
+    </message>
+    <message>
+        <source>locks that disappeared before their holder could be identified: at least %1</source>
+        <translation>在识别出持有者之前就已消失的锁：至少 %1 个</translation>
+    </message>
+    <message>
+        <source>recording file %1: %2</source>
+        <translation>录制文件 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -16499,10 +16497,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未安装 kubectl，或它不在 $PATH 中</translation>
     </message>
     <message>
-        <source>kubectl did not print a list of pods</source>
-        <translation>kubectl 未输出 Pod 列表</translation>
-    </message>
-    <message>
         <source>no running pod matches %1 in the namespace %2</source>
         <translation>命名空间 %2 中与 %1 匹配的 Pod 不存在或均未运行</translation>
     </message>
@@ -16539,10 +16533,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>此 redis-cli 命令在容器或其他机器上运行，其中的地址可能无法从本机访问。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
     </message>
     <message>
-        <source>you need to enable writes only for production connections</source>
-        <translation>只有生产连接才需要启用写入</translation>
-    </message>
-    <message>
         <source>the URI contains an option that is not supported for this scheme</source>
         <translation>URI 中含有此协议不支持的选项</translation>
     </message>
@@ -16563,16 +16553,24 @@ are recorded here before any command is sent to the server.</source>
         <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请另行指定一个 Pod（需装有 sh，以及 socat、bash 或 nc 中的任意一个）</translation>
     </message>
     <message>
-        <source>%1 has several ports, and none is named as a Redis port. Specify the port in a URI, such as redis://%2:%3</source>
-        <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
-    </message>
-    <message>
         <source>these settings describe several servers: paste only the lines for one server</source>
         <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
     </message>
     <message>
         <source>multiple URIs form a Redlock quorum, so each URI must refer to a standalone server, not to Sentinel, a cluster or the sandbox</source>
         <translation>多个 URI 会组成 Redlock 节点组，因此每个 URI 都必须指向单机服务器，而不能是 Sentinel、集群或沙箱</translation>
+    </message>
+    <message>
+        <source>only production connections require enabling writes</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>kubectl did not return a list of pods</source>
+        <translation>kubectl 未返回 Pod 列表</translation>
+    </message>
+    <message>
+        <source>%1 has several ports, and no port name indicates Redis. Specify the port in a URI, such as redis://%2:%3</source>
+        <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
     </message>
 </context>
 <context>
@@ -16705,10 +16703,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已有新的持有者</translation>
     </message>
     <message>
-        <source>, next holder after %1</source>
-        <translation>，%1 后出现下一个持有者</translation>
-    </message>
-    <message>
         <source>%1 of %2 holders</source>
         <translation>%2 个持有者中的 %1 个</translation>
     </message>
@@ -16719,6 +16713,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>unconfirmed</source>
         <translation>未确认</translation>
+    </message>
+    <message>
+        <source>, reacquired %1 later</source>
+        <translation>，%1 后被其他客户端获取</translation>
     </message>
 </context>
 <context>
@@ -16746,10 +16744,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>outcome unknown</source>
         <translation>结果未知</translation>
-    </message>
-    <message>
-        <source>Already gone; nothing was deleted.</source>
-        <translation>已不存在；没有删除任何内容。</translation>
     </message>
     <message>
         <source>done</source>
@@ -16856,16 +16850,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>无需更改。锁的 TTL 已符合要求。</translation>
     </message>
     <message>
-        <source>more than one connection could belong to the holder, so you must select one: %1</source>
-        <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
-    </message>
-    <message>
         <source>A later check found that the lock was still held with the same token.</source>
         <translation>随后的检查发现该锁仍被持有，且令牌未变。</translation>
-    </message>
-    <message>
-        <source>%1 keys have this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
-        <translation>有 %1 个键的令牌和过期时间与此相同，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选中它</translation>
     </message>
     <message>
         <source>Outcome unknown: %1.</source>
@@ -16895,24 +16881,26 @@ are recorded here before any command is sent to the server.</source>
         <source>The key could not be read after the action. Check the key before you continue.</source>
         <translation>操作后无法读取该键。请先检查该键再继续。</translation>
     </message>
+    <message>
+        <source>the holder matches more than one connection, so you must select one: %1</source>
+        <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
+    </message>
+    <message>
+        <source>%1 keys share this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
+        <translation>有 %1 个键的令牌和过期时间与此相同，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选中它</translation>
+    </message>
+    <message>
+        <source>The lock was already gone; nothing was deleted.</source>
+        <translation>锁已不存在；没有删除任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
-    <message numerus="yes">
-        <source>%n locks were skipped because their age is unproven (%1): %2</source>
-        <translation>
-            <numerusform>已跳过 %n 个锁，因为其持有时长未经证实（%1）：%2</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match: %1</source>
         <translation>
             <numerusform>另有 %n 个锁的持有时长未知，也可能匹配：%1</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The age of this lock is unproven: %1. To release it anyway, remove the age condition from the filter.</source>
-        <translation>此锁的持有时长未经证实：%1。如仍要释放，请从筛选条件中移除持有时长条件。</translation>
     </message>
     <message>
         <source>%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise maximum-locks-per-act in the [safety] section of %3</source>
@@ -16923,12 +16911,22 @@ are recorded here before any command is sent to the server.</source>
         <translation>仅知道持有时长的下限或上限</translation>
     </message>
     <message>
-        <source>these locks have too many holders to read in full; holders that were not read are not released: %1</source>
-        <translation>以下锁的持有者过多，无法全部读取；未读取到的持有者不会被释放：%1</translation>
-    </message>
-    <message>
         <source>these locks were skipped because their renewals or waiters cannot be counted in a single scan: %1</source>
         <translation>以下锁已被跳过，因为单次扫描无法统计其续期次数或等待者：%1</translation>
+    </message>
+    <message>
+        <source>these locks have too many holders to read in full, and any holders that were not read are not released: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取；未读取到的持有者不会被释放：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks were skipped because their age could not be verified (%1): %2</source>
+        <translation>
+            <numerusform>已跳过 %n 个锁，因为无法核实其持有时长（%1）：%2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The age of this lock could not be verified: %1. To release it anyway, remove the age condition from the filter.</source>
+        <translation>无法核实此锁的持有时长：%1。如仍要释放，请从筛选条件中移除持有时长条件。</translation>
     </message>
 </context>
 <context>
@@ -17035,10 +17033,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>条目 %1 属于 %2 的数据库 %3，但当前连接的是 %4 的数据库 %5。请连接原服务器，或允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
     <message>
-        <source>this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning</source>
-        <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
-    </message>
-    <message>
         <source>entry %1 has already been restored by entry %2</source>
         <translation>条目 %1 已由条目 %2 恢复</translation>
     </message>
@@ -17063,7 +17057,11 @@ are recorded here before any command is sent to the server.</source>
         <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复操作可能会产生一个没有持有者的锁</translation>
     </message>
     <message>
-        <source>the lock may never have existed on the server at %1, which has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed). To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
+        <source>this release cannot be undone: %1. To proceed, release this lock individually and acknowledge the warning</source>
+        <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
+    </message>
+    <message>
+        <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
         <translation>写入条目 %2 之后，服务器 %1 已被替换或重启（run_id 和复制 ID 已改变），因此该锁可能从未存在于这台服务器上。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
 </context>
@@ -17179,10 +17177,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>错过了预计在 %1 进行的续期。</translation>
     </message>
     <message>
-        <source>%1 after the previous renewal.</source>
-        <translation>距上次续期 %1。</translation>
-    </message>
-    <message>
         <source>The lock expires at %1 unless it is renewed.</source>
         <translation>如果不续期，该锁将于 %1 过期。</translation>
     </message>
@@ -17193,6 +17187,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The lock was not watched from %1 to %2, so its state during that period is unknown.</source>
         <translation>从 %1 到 %2 未监视该锁，因此其在此期间的状态未知。</translation>
+    </message>
+    <message>
+        <source>The previous renewal was %1 earlier.</source>
+        <translation>距上次续期 %1。</translation>
     </message>
 </context>
 <context>
@@ -17460,16 +17458,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>持有者的连接已断开</translation>
     </message>
     <message>
-        <source>The server loses an active lock</source>
-        <translation>服务器丢失仍在使用的锁</translation>
-    </message>
-    <message>
         <source>The name must be unique and at most 40 characters long. Use only letters, digits, hyphens, underscores and periods.</source>
         <translation>名称必须唯一，且不超过 40 个字符，只能包含字母、数字、连字符、下划线和句点。</translation>
     </message>
     <message>
         <source>How long the condition must be true before the alert fires, such as 30s or 5m</source>
         <translation>条件持续多久后触发告警，例如 30s 或 5m</translation>
+    </message>
+    <message>
+        <source>The server loses a lock that is in use</source>
+        <translation>服务器丢失仍在使用的锁</translation>
     </message>
 </context>
 <context>
@@ -17497,10 +17495,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the Huey lock name in the field</source>
         <translation>字段中的 Huey 锁名称</translation>
-    </message>
-    <message>
-        <source>specified by the operator</source>
-        <translation>由操作员指定</translation>
     </message>
     <message>
         <source>a lock-like name</source>
@@ -17541,10 +17535,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a key prefixed with &apos;lock.&apos; that has a 13-digit value and a TTL</source>
         <translation>键的前缀为“lock.”，值为 13 位数字，且有 TTL</translation>
-    </message>
-    <message>
-        <source>the key was specified by the operator and has a TTL</source>
-        <translation>该键由操作员指定，且有 TTL</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;lock:&apos; that stores 18 random bytes in base64</source>
@@ -17875,10 +17865,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>键名为 HASH:semaphore，值为数字（Redisson 以这种方式存储 Map 的信号量）</translation>
     </message>
     <message>
-        <source>the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL</source>
-        <translation>该键由操作员指定，且看起来像信号量：保存一个数字，没有 TTL</translation>
-    </message>
-    <message>
         <source>a key that has a TTL and a lock-like name, and contains 20 random bytes</source>
         <translation>键名符合锁的特征，有 TTL，值为 20 个随机字节</translation>
     </message>
@@ -18003,10 +17989,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>名称和值符合锁的特征，但没有 TTL</translation>
     </message>
     <message>
-        <source>the key was specified by the operator, and it has a TTL and a token-like value</source>
-        <translation>该键由操作员指定，有 TTL，且值形似令牌</translation>
-    </message>
-    <message>
         <source>the value records who acquired a lock or when it was acquired</source>
         <translation>值记录了加锁者或加锁时间</translation>
     </message>
@@ -18055,20 +18037,36 @@ are recorded here before any command is sent to the server.</source>
         <translation>前缀为“l:”的键，有 TTL，值为版本 4 UUID（32 位十六进制数字）</translation>
     </message>
     <message>
-        <source>a key that stores an expiry time and whose binary name has a queue-lock or task-lock prefix</source>
+        <source>a hash that stores a neural network and has the fields `lock` and `hostname`</source>
+        <translation>存储神经网络的哈希，含有 `lock` 和 `hostname` 字段</translation>
+    </message>
+    <message>
+        <source>specified by the user</source>
+        <translation>由用户指定</translation>
+    </message>
+    <message>
+        <source>the key was specified by the user and has a TTL</source>
+        <translation>该键由用户指定，且有 TTL</translation>
+    </message>
+    <message>
+        <source>the key was specified by the user, and it has a TTL and a token-like value</source>
+        <translation>该键由用户指定，有 TTL，且值形似令牌</translation>
+    </message>
+    <message>
+        <source>the key was specified by the user and looks like a semaphore: it stores a number and has no TTL</source>
+        <translation>该键由用户指定，且看起来像信号量：保存一个数字，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a binary key with a queue-lock or task-lock prefix and an expiry time as its value</source>
         <translation>键名为二进制数据，带有队列锁或任务锁前缀，值为过期时间</translation>
     </message>
     <message>
-        <source>a key that has a TTL and is prefixed with `send_email_notif_` and an issue ID</source>
+        <source>a key with a TTL, prefixed with `send_email_notif_` followed by an issue ID</source>
         <translation>键名以 `send_email_notif_` 加 issue ID 开头，且有 TTL</translation>
     </message>
     <message>
-        <source>a cache entry whose name and value are both a nopCommerce task&apos;s type name</source>
+        <source>a cache entry with a nopCommerce task type as both its name and its value</source>
         <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
-    </message>
-    <message>
-        <source>a hash that stores a neural network and has the fields `lock` and `hostname`</source>
-        <translation>存储神经网络的哈希，含有 `lock` 和 `hostname` 字段</translation>
     </message>
 </context>
 <context>
@@ -18178,10 +18176,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未检测到。</translation>
     </message>
     <message>
-        <source>Stopped before the load started.</source>
-        <translation>在负载开始前已停止。</translation>
-    </message>
-    <message>
         <source>Checking linearizability…</source>
         <translation>正在检查线性一致性…</translation>
     </message>
@@ -18210,10 +18204,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>适配器出错：%1</translation>
     </message>
     <message>
-        <source>Bad habit: %1 %2</source>
-        <translation>不良用法：%1 %2</translation>
-    </message>
-    <message>
         <source>Safety violation: %1 in %2.</source>
         <translation>发现安全性违规：%2中出现 %1。</translation>
     </message>
@@ -18236,6 +18226,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Clients waiting: %1 of %2. Holding a lock: %3.</source>
         <translation>等待中的客户端：%1 / %2。持有锁的客户端：%3。</translation>
+    </message>
+    <message>
+        <source>The run was stopped before any load was generated.</source>
+        <translation>运行在产生负载之前已停止。</translation>
+    </message>
+    <message>
+        <source>Anti-pattern: %1 %2</source>
+        <translation>反模式：%1 %2</translation>
     </message>
 </context>
 <context>
@@ -18368,10 +18366,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>%1 of %2 scanned on the MASTER: %3</source>
         <translation>%2 个中有 %1 个在主节点上扫描：%3</translation>
     </message>
-    <message>
-        <source>%1 behind, last contact %2 s ago</source>
-        <translation>落后 %1，上次通信是在 %2 秒前</translation>
-    </message>
     <message numerus="yes">
         <source>scanned on %1 replicas (worst lag: %2)</source>
         <translation>
@@ -18381,6 +18375,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. Locks that have not been replicated yet are detected through the master&apos;s notifications or by a later scan.</source>
         <translation>在副本上找到的锁会先在主节点上确认再显示。尚未复制到副本的锁会通过主节点的通知或后续扫描发现。</translation>
+    </message>
+    <message>
+        <source>lag %1, last contact %2 s ago</source>
+        <translation>落后 %1，上次通信是在 %2 秒前</translation>
     </message>
 </context>
 <context>
@@ -18807,10 +18805,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>每隔几秒获取一次客户端列表，用于识别持有者</translation>
     </message>
     <message>
-        <source>verification: %1 keys/s and %2/s</source>
-        <translation>校验速率：%1 个键/秒，%2/秒</translation>
-    </message>
-    <message>
         <source>Pause the plots without stopping data collection (Space)</source>
         <translation>暂停图表，数据收集仍会继续（空格键）</translation>
     </message>
@@ -18825,6 +18819,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Bytes sent and received by Lockscope per second</source>
         <translation>Lockscope 每秒收发的字节数</translation>
+    </message>
+    <message>
+        <source>verify up to %1 keys/s and %2/s</source>
+        <translation>校验速率上限：%1 个键/秒，%2/秒</translation>
     </message>
 </context>
 <context>
@@ -18959,16 +18957,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>总计：%1</translation>
     </message>
     <message>
-        <source>Deferred to the next scan because of high traffic: %1</source>
-        <translation>因流量过大而推迟到下次扫描：%1</translation>
-    </message>
-    <message>
         <source>Time since the displayed data was last updated</source>
         <translation>当前数据自上次更新以来经过的时间</translation>
     </message>
     <message>
-        <source>Merged with a pending read: %1</source>
-        <translation>已与待处理的读取合并：%1</translation>
+        <source>Events merged into a pending read: %1</source>
+        <translation>已合并到待处理读取中的事件：%1</translation>
+    </message>
+    <message>
+        <source>Events deferred to the next scan because of high traffic: %1</source>
+        <translation>因流量过大而推迟到下次扫描的事件：%1</translation>
     </message>
 </context>
 <context>
@@ -19122,10 +19120,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>在命令传输过程中关闭连接</translation>
     </message>
     <message>
-        <source>restarts a server immediately, without its data</source>
-        <translation>立即重启一台服务器，不保留数据</translation>
-    </message>
-    <message>
         <source>the replica did not synchronize with its master</source>
         <translation>副本没有与主节点同步</translation>
     </message>
@@ -19136,10 +19130,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Linearizability was checked for the first %1 operations only.</source>
         <translation>仅检查了前 %1 个操作的线性一致性。</translation>
-    </message>
-    <message>
-        <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
-        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
     </message>
     <message>
         <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
@@ -19192,10 +19182,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>%1, %2 per second</source>
-        <translation>%1，每秒 %2</translation>
-    </message>
-    <message>
         <source>%1 errors, %2 writes with unknown outcome</source>
         <translation>%1 个错误，%2 次写入结果未知</translation>
     </message>
@@ -19210,10 +19196,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>
             <numerusform>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未获取到锁</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>total wait for a lock</source>
-        <translation>等待锁的总时间</translation>
     </message>
     <message>
         <source>successful attempt</source>
@@ -19436,14 +19418,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>关闭所有连接并拒绝新连接（默认：for=1s）</translation>
     </message>
     <message>
-        <source>kills a server with SIGKILL, then restarts it without its data (default: for=1s)</source>
-        <translation>用 SIGKILL 终止服务器，然后重启，不保留数据（默认：for=1s）</translation>
-    </message>
-    <message>
-        <source>The adapter reported an error in %1</source>
-        <translation>适配器在以下操作中报告了错误：%1</translation>
-    </message>
-    <message>
         <source>queues waiters on the server and serves them in order of arrival</source>
         <translation>在服务器上将等待者排队，按到达顺序处理</translation>
     </message>
@@ -19486,10 +19460,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>one holder at a time, as long as the server keeps its data and every holder finishes before its lock expires</source>
         <translation>只要服务器不丢数据，且每个持有者都在锁过期前完成，同一时间就只有一个持有者</translation>
-    </message>
-    <message>
-        <source>renews the lock with PEXPIRE without checking the token, and sends one late renewal after the release</source>
-        <translation>用 PEXPIRE 续期而不校验令牌，且在释放锁后还会多发送一次续期命令</translation>
     </message>
     <message>
         <source>releases the lock in separate steps: GET, a comparison in the client, then DEL</source>
@@ -19662,10 +19632,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>适配器写入了键 %1。所有键都必须以 init 请求中 &quot;prefix&quot; 的值开头。</translation>
     </message>
     <message>
-        <source>The check for bad habits stopped when a server went down.</source>
-        <translation>不良用法检查因服务器宕机而停止。</translation>
-    </message>
-    <message>
         <source>to renew locks, the adapter must support the extend request. %1</source>
         <translation>续期需要适配器支持 extend 请求。%1</translation>
     </message>
@@ -19705,10 +19671,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>The fault %1 was never injected, because its target client did not acquire a lock before the run ended. Use a longer run or fewer clients.</source>
         <translation>故障 %1 未注入，因为目标客户端在运行结束前没有获取到锁。请延长运行时间或减少客户端数量。</translation>
     </message>
-    <message>
-        <source>%1, %2, TTL %3 ms, hold %4 to %5 ms</source>
-        <translation>%1，%2，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
-    </message>
     <message numerus="yes">
         <source>%1 clients</source>
         <translation>
@@ -19725,19 +19687,9 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>buffers all traffic, then delivers it (default: for=1s)</source>
         <translation>缓冲所有流量，随后再转发（默认：for=1s）</translation>
     </message>
-    <message numerus="yes">
-        <source>The run stopped making progress: clients waited up to %1 for %n locks that were never acquired again.</source>
-        <translation>
-            <numerusform>运行已停滞：%n 个锁再未被任何客户端获取，客户端最长等待了 %1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No ordering of these operations is consistent with the server&apos;s replies:</source>
         <translation>以下操作无论如何排序，都与服务器的响应不一致：</translation>
-    </message>
-    <message>
-        <source>%1 of %2 sections were not checked, because the lock may already have expired when the adapter reported the acquisition. Use a longer TTL or fewer clients.</source>
-        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时锁可能已经过期。请使用更长的 TTL 或更少的客户端。</translation>
     </message>
     <message>
         <source>The adapter wrote no keys to the server and database specified in the init request. Network and server faults may therefore not affect its lock. Connect to the address in &quot;servers&quot;, and select the database given in that entry&apos;s &quot;db&quot; field.</source>
@@ -19766,10 +19718,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>crashes a client immediately after it acquires a lock (default: for=1s)</source>
         <translation>使一个客户端在获取锁后立即崩溃（默认：for=1s）</translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (by default, sets them back by twice the TTL until the run ends; override with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a valid duration (examples: 250ms, 2s, 1m)</source>
@@ -19852,12 +19800,62 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>检测到锁在 GET 和 DEL 之间过期，因此客户端可能删除下一个持有者的锁</translation>
     </message>
     <message>
-        <source>none once the TTL has elapsed</source>
-        <translation>TTL 到期后没有任何保证</translation>
-    </message>
-    <message>
         <source>%1 requires the proxy; enable it before starting the run</source>
         <translation>%1 需要代理；请在运行开始前启用代理</translation>
+    </message>
+    <message>
+        <source>The anti-pattern check stopped because a server went down.</source>
+        <translation>反模式检查因服务器宕机而停止。</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>kills a server with SIGKILL, then restarts it with no data (default: for=1s)</source>
+        <translation>用 SIGKILL 终止服务器，然后重启，不保留数据（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>restarts a server immediately, discarding its data</source>
+        <translation>立即重启一台服务器，不保留数据</translation>
+    </message>
+    <message numerus="yes">
+        <source>The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.</source>
+        <translation>
+            <numerusform>运行已停滞：%n 个锁再未被任何客户端获取，客户端最长等待了 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2 per second)</source>
+        <translation>%1（每秒 %2）</translation>
+    </message>
+    <message>
+        <source>total lock wait time</source>
+        <translation>等待锁的总时间</translation>
+    </message>
+    <message>
+        <source>%1, %2, TTL %3 ms, held %4 to %5 ms</source>
+        <translation>%1，%2，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
+    </message>
+    <message>
+        <source>The adapter reported an error during %1</source>
+        <translation>适配器在以下操作中报告了错误：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 critical sections were not checked, because the lock may have expired before the adapter reported acquiring it. Use a longer TTL or fewer clients.</source>
+        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时锁可能已经过期。请使用更长的 TTL 或更少的客户端。</translation>
+    </message>
+    <message>
+        <source>one holder at a time even if a minority of masters fail, as long as clock drift and pauses stay within bounds</source>
+        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
+    </message>
+    <message>
+        <source>renews the lock with PEXPIRE without checking the token, and sends one more renewal after releasing it</source>
+        <translation>用 PEXPIRE 续期而不校验令牌，且在释放锁后还会多发送一次续期命令</translation>
+    </message>
+    <message>
+        <source>none after the lock expires</source>
+        <translation>锁过期后没有任何保证</translation>
     </message>
 </context>
 <context>
@@ -20396,10 +20394,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>变化内容</translation>
     </message>
     <message>
-        <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
-        <translation>您选择该锁之后，锁已被续期。持有者或其看门狗仍在运行。</translation>
-    </message>
-    <message>
         <source>Checking</source>
         <translation>正在检查</translation>
     </message>
@@ -20448,10 +20442,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>释放新持有者的锁</translation>
     </message>
     <message>
-        <source>This holder acquired the lock after you made your selection. The release will apply to the new holder&apos;s lock.</source>
-        <translation>此持有者是在您选择之后获取该锁的。此次释放将作用于新持有者的锁。</translation>
-    </message>
-    <message>
         <source>no longer held by this holder</source>
         <translation>此持有者已不再持有该锁</translation>
     </message>
@@ -20474,6 +20464,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds again.</source>
         <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
+    </message>
+    <message>
+        <source>The lock was renewed after you selected it, so the holder or its watchdog is alive.</source>
+        <translation>您选择该锁之后，锁已被续期，说明持有者或其看门狗仍在运行。</translation>
+    </message>
+    <message>
+        <source>This holder acquired the lock after you selected it. If you continue, the new holder&apos;s lock will be released.</source>
+        <translation>此持有者是在您选择之后获取该锁的。如果继续，将释放新持有者的锁。</translation>
     </message>
 </context>
 <context>
@@ -20594,26 +20592,26 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>正在显示实时视图</translation>
     </message>
     <message>
-        <source>Possibly held: part of this period was not recorded.</source>
-        <translation>可能被持有：此时段有一部分未被录制。</translation>
-    </message>
-    <message numerus="yes">
-        <source>up to %Ln waiting</source>
-        <translation>
-            <numerusform>最多 %Ln 个在等待</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, held for %2 starting at %3: %4</source>
-        <translation>%1，自 %3 起持有 %2：%4</translation>
-    </message>
-    <message>
         <source>Go to time</source>
         <translation>跳转到时间</translation>
     </message>
     <message>
         <source>No recorded locks match the filter.</source>
         <translation>没有符合筛选条件的锁记录。</translation>
+    </message>
+    <message>
+        <source>%1 held the lock for %2 starting at %3: %4</source>
+        <translation>%1 自 %3 起持有该锁 %2：%4</translation>
+    </message>
+    <message>
+        <source>Possibly held throughout, but part of this period was not recorded.</source>
+        <translation>可能一直被持有，但此时段有一部分未被录制。</translation>
+    </message>
+    <message numerus="yes">
+        <source>up to %Ln waiters</source>
+        <translation>
+            <numerusform>最多 %Ln 个等待者</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21367,12 +21365,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>未运行 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST，无法显示加锁缺陷或采用轮询方式的等待者。</translation>
     </message>
     <message>
-        <source>The trace was stopped because Lockscope was being suspended. This prevents the server from buffering MONITOR output in the meantime.</source>
-        <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
-    </message>
-    <message>
         <source>This report is incomplete because the following ACL permissions are missing: %1</source>
         <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
+    </message>
+    <message>
+        <source>Lockscope stopped the trace before being suspended, so that the server would not keep buffering MONITOR output.</source>
+        <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
     </message>
 </context>
 <context>
@@ -21589,16 +21587,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>长度超过 %1 的元素已被截断。</translation>
     </message>
     <message>
-        <source>%1 of server memory</source>
-        <translation>占用服务器内存 %1</translation>
-    </message>
-    <message>
         <source>Copy the visible content or the selected elements</source>
         <translation>复制显示的部分或所选元素</translation>
     </message>
     <message>
         <source>The server did not report the value&apos;s size, so the value was not fetched.</source>
         <translation>服务器未报告该值的大小，因此未获取该值。</translation>
+    </message>
+    <message>
+        <source>memory usage %1</source>
+        <translation>内存占用 %1</translation>
     </message>
 </context>
 <context>
@@ -21745,10 +21743,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
 <context>
     <name>lockscope::Waiters</name>
     <message>
-        <source>Jobs wait in their queue, not for this lock.</source>
-        <translation>作业在队列中等待，而不是等待这个锁。</translation>
-    </message>
-    <message>
         <source>this type of lock has no waiter queue</source>
         <translation>此类型的锁没有等待队列</translation>
     </message>
@@ -21781,20 +21775,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>此锁库未声明等待队列或频道。</translation>
     </message>
     <message>
-        <source>Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.</source>
-        <translation>等待者轮询该锁。键 NAME.writer 中只记录一个等待中的写者。</translation>
-    </message>
-    <message>
         <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
         <translation>在该 gem 的第 8 版中，作业阻塞在 BLMOVE 上，而 CLIENT LIST 不显示它们等待的键。第 9 版不记录等待者。</translation>
     </message>
     <message>
         <source>Waiting requests poll the key every 6 seconds.</source>
         <translation>等待中的请求每 6 秒轮询一次该键。</translation>
-    </message>
-    <message>
-        <source>There are no waiters: Atlantis rejects plans for this project from other pull requests.</source>
-        <translation>没有等待者：Atlantis 会拒绝其他拉取请求对该项目执行 plan。</translation>
     </message>
     <message>
         <source>Waiters poll the key or ask the holder to rerun its task.</source>
@@ -21813,16 +21799,28 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>没有等待者：如果锁已被持有，任务会被跳过。</translation>
     </message>
     <message>
-        <source>There are no waiters: the run is requeued if its lock is already held.</source>
-        <translation>没有等待者：如果锁已被持有，该次运行会重新入队。</translation>
-    </message>
-    <message>
         <source>There are no waiters: a worker skips training if the lock is already held.</source>
         <translation>没有等待者：如果锁已被持有，工作进程会跳过训练。</translation>
     </message>
     <message>
         <source>There are no waiters: the scheduler offers the user a different task.</source>
         <translation>没有等待者：调度器会为用户分配其他任务。</translation>
+    </message>
+    <message>
+        <source>Jobs wait in their queue rather than on this lock.</source>
+        <translation>作业在队列中等待，而不是等待这个锁。</translation>
+    </message>
+    <message>
+        <source>Waiters poll the lock. The key NAME.writer records only one waiting writer.</source>
+        <translation>等待者轮询该锁。键 NAME.writer 中只记录一个等待中的写者。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: Atlantis prevents other pull requests from running a plan for this project.</source>
+        <translation>没有等待者：Atlantis 会拒绝其他拉取请求对该项目执行 plan。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a workflow run is requeued if its lock is already held.</source>
+        <translation>没有等待者：如果锁已被持有，该次工作流运行会重新入队。</translation>
     </message>
 </context>
 <context>
