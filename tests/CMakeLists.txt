@@ -42,6 +42,11 @@ set(sanitized_tests
     "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|monitor[a-z]*|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 
+set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")
+if(APPLE)
+    string(APPEND window_program ".app/Contents/MacOS/lockscope")
+endif()
+
 # A program of one test, or of several: it then runs the one by whose name it is called.
 function(lockscope_add_tests program label sources)
     set(compiled ${sources})
@@ -102,7 +107,7 @@ function(lockscope_add_tests program label sources)
             LOCKSCOPE_CMAKE="${CMAKE_COMMAND}"
             LOCKSCOPE_LUPDATE="$<TARGET_FILE:Qt6::lupdate>"
             LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
-            $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${PROJECT_BINARY_DIR}/app/gui/lockscope">)
+            $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${window_program}">)
     endif()
 endfunction()
 

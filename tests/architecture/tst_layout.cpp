@@ -146,14 +146,8 @@ void LayoutTest::initTestCase()
 
 void LayoutTest::noClassSpansFiles()
 {
-    // Do not add to this list. Extract a class that owns its state instead.
-    const QStringList allowed {
-        u"ui: ConnectionEditor"_s,
-        u"ui: ForceReleaseDialog"_s,
-    };
-    QStringList spanning = classesThatSpanFiles(m_sources);
-    spanning.removeIf([&allowed](const QString& name) { return allowed.contains(name); });
-    QCOMPARE(spanning.join(u", "_s), QString());
+    // If a class grows too large for one file, extract a class that owns its state.
+    QCOMPARE(classesThatSpanFiles(m_sources).join(u", "_s), QString());
 
     const Sources sample {
         { u"app/cli/a.cpp"_s, u"void Session::open()\n"_s },
