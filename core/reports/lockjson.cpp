@@ -184,8 +184,8 @@ void writeNature(JsonWriter& json, FamilyId family, float confidence, const QByt
 
 /// `count` of all, also where only some were read; `ttlMs` is that of the whole lock, for holders without one of their
 /// own; `passed` what has gone by since they were read.
-void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quint64 count, std::optional<qint64> ttlMs,
-    qint64 passed, bool isPast = false)
+void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quint64 count,
+    const std::optional<qint64>& ttlMs, qint64 passed, bool isPast = false)
 {
     json.beginArray("holders");
     for (const LockHolder& holder : holders) {
@@ -194,7 +194,10 @@ void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quin
             writeHolderToken(json, isPast, true, holder.token);
         else
             json.bytes("token", holder.token);
-        json.field("ttl_ms", holder.ttlMs < 0 ? ttlMs : std::optional(qMax<qint64>(0, holder.ttlMs - passed)));
+        if (holder.ttlMs < 0)
+            json.field("ttl_ms", ttlMs);
+        else
+            json.field("ttl_ms", qMax<qint64>(0, holder.ttlMs - passed));
         json.field("count", holder.count);
         json.endObject();
     }
@@ -219,10 +222,7 @@ void writeLockFields(
     writeWhere(json, record.key, record.database, common.nodeName(record.node));
     writeNature(json, record.family, record.confidence, typeName(record.type), record.mode);
     writeHolderToken(json, isPast, record.hasToken, record.token);
-    // Initialized either way: GCC 12 wrongly warns when the inlined writer receives an empty optional.
-    std::optional<qint64> left = record.hasDeadline() ? record.remaining(now.steady).count() : 0;
-    if (!record.hasDeadline())
-        left.reset();
+    const auto left = record.hasDeadline() ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt;
     const auto passed = std::chrono::duration_cast<Milliseconds>(now.steady - record.verifiedAt);
     writeHolders(json, listedHolders(record), holderCountOf(record), left, passed.count(), isPast);
     if (isPast && !past->holder.tokenPrefix.isEmpty())

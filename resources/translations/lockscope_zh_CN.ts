@@ -4010,7 +4010,8 @@ are recorded here before any command is sent to the server.</source>
         <source>%1: %2 sections in %3 s, %4/s
 </source>
         <translation>
-            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒</numerusform>
+            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
+</numerusform>
         </translation>
     </message>
     <message>
@@ -5245,7 +5246,8 @@ are recorded here before any command is sent to the server.</source>
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>
-            <numerusform>防护令牌阻止了 %1 次陈旧写入（否则这些写入会成功）</numerusform>
+            <numerusform>防护令牌阻止了 %1 次陈旧写入（否则这些写入会成功）
+</numerusform>
         </translation>
     </message>
     <message>
@@ -6661,7 +6663,8 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3
 </source>
-        <translation>失败的尝试次数：%1，被中断的尝试次数：%2，结束时仍在等待的客户端数：%3</translation>
+        <translation>失败的尝试次数：%1，被中断的尝试次数：%2，结束时仍在等待的客户端数：%3
+</translation>
     </message>
     <message>
         <source>STALLED: %1
@@ -7103,7 +7106,8 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>NOT INJECTED in at least one run of strategy %1: %2
 </source>
-        <translation>%1 策略至少有一次运行未注入故障：%2</translation>
+        <translation>%1 策略至少有一次运行未注入故障：%2
+</translation>
     </message>
     <message>
         <source>mark a key as a lock (lock) or not a lock (none), or remove the mark (forget); --db selects the database</source>
@@ -7168,7 +7172,8 @@ are recorded here before any command is sent to the server.</source>
   fix: %3
 </source>
         <translation>反模式（%1）：%2
-  修复方法：%3</translation>
+  修复方法：%3
+</translation>
     </message>
     <message>
         <source>run several strategies one after another under the same load and compare them</source>

@@ -109,6 +109,8 @@ QStringList placeholders(const QString& text)
     QStringList found;
     for (auto matches = pattern.globalMatch(text); matches.hasNext();)
         found.append(matches.next().captured());
+    if (text.endsWith(u'\n')) // without it, the next output would continue the line
+        found.append(QStringLiteral("newline"));
     found.removeDuplicates();
     std::sort(found.begin(), found.end());
     return found;
