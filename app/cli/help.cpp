@@ -95,7 +95,7 @@ QString generalHelp()
             Cli::tr(option.summary), optionColumn);
     text += paragraph(Cli::tr("Options compatible with redis-cli and kubectl"), clientLines);
     return text + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help COMMAND for a command's options and examples.")
-        + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help filter for the filter language.") + QLatin1Char('\n')
+        + QLatin1Char('\n') + Cli::tr("Run 'lockscope-cli help filter' for the filter syntax.") + QLatin1Char('\n')
         + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QStringLiteral("\n\n")
         + Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
                   "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.")
@@ -107,15 +107,15 @@ QString filterHelp()
     const std::pair<const char*, QString> terms[] = {
         { "orders", Cli::tr("the key, token or holder contains the text") },
         { "key:orders:*",
-            Cli::tr("the key matches the pattern; a pattern without * or ? matches any part of the key") },
+            Cli::tr("the key matches the pattern; a pattern without '*' or '?' matches any part of the key") },
         { "holder:web-3", Cli::tr("the token or holder contains the text") },
         { "holder:=web-3", Cli::tr("the token or holder matches this text exactly (case-insensitive)") },
         { "key==orders:42", Cli::tr("the key matches this text exactly (case-sensitive)") },
-        { "state:no_ttl", Cli::tr("the lock has this state; family:, mode: and type: work the same way") },
+        { "state:no_ttl", Cli::tr("match by state (likewise for 'family:', 'mode:' and 'type:')") },
         { "ttl<5s held>10m", Cli::tr("compare the lock's remaining TTL or age with a duration in ms, s, m, h or d") },
         { "waiters>0", Cli::tr("compare a numeric field: waiters, renewals, missed (missed renewals) or db") },
         { "stuck:", Cli::tr("the lock is possibly stuck") },
-        { "!session", Cli::tr("the lock does not match the term") },
+        { "!session", Cli::tr("exclude locks that match the term") },
     };
     QString lines;
     for (const auto& [term, meaning] : terms)

@@ -58,7 +58,7 @@ Result<QJsonObject> readObject(const QString& path)
     if (!document)
         return fail(ErrorKind::Unreadable, AlertText::tr("%1: %2").arg(path, document.error().detail));
     if (document->object().value(QStringLiteral("version")).toInt() > stateVersion)
-        return fail(ErrorKind::NotSupported, AlertText::tr("%1 was written by a newer version").arg(path));
+        return fail(ErrorKind::NotSupported, AlertText::tr("%1 was written by a newer version of Lockscope").arg(path));
     return document->object();
 }
 

@@ -52,7 +52,7 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire without being released") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are probably waiting for %1, and its holder has not changed"),
         QT_TRANSLATE_NOOP(
-            "lockscope::Alerts", "clients are probably waiting for %1 locks whose holders have not changed") },
+            "lockscope::Alerts", "clients are probably waiting for %1 locks, and the holders have not changed") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is part of a deadlock"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
 };
@@ -60,7 +60,7 @@ static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 /// For AlertCondition::Polled, once a trace has confirmed the waiters.
 constexpr ConditionWords confirmedWaiterWords { QT_TRANSLATE_NOOP("lockscope::Alerts",
                                                     "clients are waiting for %1, and its holder has not changed"),
-    QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are waiting for %1 locks whose holders have not changed") };
+    QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are waiting for %1 locks, and the holders have not changed") };
 
 /// Whether the same observations fit a stuck holder and a busy one.
 bool needsTrace(AlertCondition condition)
@@ -284,7 +284,7 @@ void NoticeWriter::writeCause()
     if (what.contains(QLatin1StringView("%2")))
         what = what.arg(leading().name);
     if (m_notice.keyCount > m_leadingCount)
-        what = AlertText::tr("%1, and %n more locks are affected", nullptr, int(m_notice.keyCount - m_leadingCount))
+        what = AlertText::tr("%1; %n more locks are affected", nullptr, int(m_notice.keyCount - m_leadingCount))
                    .arg(what);
     QString cause = m_notice.holder;
     if (m_isGone)
@@ -343,8 +343,8 @@ void NoticeWriter::writeCommands()
         m_notice.trace = command(SuggestedCommand("trace").key(worst.key).database(worst.database));
     if (!isTraced && needsTrace(condition))
         m_notice.evidence += QLatin1Char(' ')
-            + AlertText::tr("Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before "
-                            "you release the lock.");
+            + AlertText::tr("Without a trace, Lockscope cannot determine whether the holder is stuck or just busy. Run "
+                            "a trace before you release the lock.");
     if (finding.isOver())
         return;
     // As in a diagnosis, the lock of a live holder is released only to break a deadlock.

@@ -48,7 +48,8 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     if (record.state == LockState::Stale)
         return AssessmentText::tr("Unknown: this lock's state could not be confirmed with the server.");
     if (verdict.lastSign != unknownTime)
-        return AssessmentText::tr("Unknown: the holder was last active %1 ago.").arg(evidenceAgeText(verdict.quietFor));
+        return AssessmentText::tr("Unknown: the last sign of activity from the holder was %1 ago.")
+            .arg(evidenceAgeText(verdict.quietFor));
     if (doubts && doubts->link == HolderLink::Connected) {
         return AssessmentText::tr("Probably still connected (client: %1). No renewal was observed.")
             .arg(displayText(doubts->identity, widestClientName));
@@ -62,7 +63,7 @@ QString abandonedPhrase(const Assessment& verdict)
     switch (verdict.cause) {
     case Assessment::Cause::HolderGone:
         return verdict.waiters > 0
-            ? AssessmentText::tr("the holder is gone, %n clients waiting", nullptr, verdict.waiters)
+            ? AssessmentText::tr("the holder is gone, and %n clients are waiting", nullptr, verdict.waiters)
             : AssessmentText::tr("the holder is gone");
     case Assessment::Cause::RenewalsStopped:
         return AssessmentText::tr("renewals stopped at least %1 ago").arg(quiet);
@@ -173,7 +174,7 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
     const QString list = names.join(QStringLiteral(", "));
     if (now - evidence->waitersSeenAt <= currentTrace)
         return AssessmentText::tr("%1 waiting: %2").arg(QString::number(verdict.waiters), list);
-    return AssessmentText::tr("%1 waiting as of %2 ago: %3")
+    return AssessmentText::tr("%1 waiting (last seen %2 ago): %3")
         .arg(QString::number(verdict.waiters), evidenceAgo(evidence->waitersSeenAt, now), list);
 }
 
@@ -184,7 +185,7 @@ QString problemPhrase(const Assessment& verdict)
     const QString held = evidenceAgeText(verdict.heldFor);
     switch (*verdict.problem) {
     case ProblemKind::Deadlock:
-        return AssessmentText::tr("the holders wait for each other");
+        return AssessmentText::tr("the holders are waiting for each other");
     case ProblemKind::Blocking:
         if (verdict.waiters < 0)
             return AssessmentText::tr("clients are probably waiting, no handover for at least %1").arg(held);
@@ -212,8 +213,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (!evidence)
         return texts;
     if (verdict.isAgeInferred && verdict.problem) {
-        texts += AssessmentText::tr("The lock's age is estimated on the assumption that the holder requested the same "
-                                    "TTL as the other clients (%1).")
+        texts += AssessmentText::tr(
+            "The lock's age is an estimate that assumes the holder requested the same TTL as the other clients (%1).")
                      .arg(durationText(evidence->lease));
     }
     if (evidence->isExtendedByOthers)

@@ -28,8 +28,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "this server is one node of a cluster and stores only some of the locks"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "only this node's locks are shown"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "if this is a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole "
-            "cluster: %2") },
+            "if you connected through a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect "
+            "to the whole cluster: %2") },
     { "key_elsewhere",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),
@@ -39,11 +39,11 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "ssh=HOST instead to reach every node") },
     { "replica_without_data",
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "this replica has not synchronized yet, so some locks may be missing from it"),
+            "lockscope::Diagnosis", "this replica has not synchronized yet, so it may be missing some locks"),
         nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to its master, %2") },
     { "replica_cut_off",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "this replica is disconnected from its master, so it shows stale locks and is missing new ones"),
+            "this replica is disconnected from its master, so its locks may be stale and new locks are not visible"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that the master (%2) is running, and connect to it") },
     { "several_servers",
@@ -109,7 +109,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying only adds load. Use an existing connection to disconnect idle clients or raise the client limit"),
+            "retrying only adds load. From a connection that is already open, disconnect idle clients or raise the "
+            "client limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -245,7 +246,7 @@ QString addressThatHelps(const Error& error, Trouble trouble)
         return QStringLiteral("redis-cluster://") + place;
     if (trouble == Trouble::Sentinel)
         return QStringLiteral("redis-sentinel://%1/?master=NAME").arg(place);
-    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "see INFO replication for its address"));
+    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "whose address is shown by INFO replication"));
 }
 
 } // namespace

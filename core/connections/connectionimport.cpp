@@ -190,8 +190,8 @@ void ImportedEntryReader::readTls()
                                                  "verify the certificate unless you turn verification off."));
     if (!m_textsOfFiles.isEmpty())
         m_result.notes.append(
-            ConnectionText::tr("The following items are embedded in the exported file: %1. Save each item to its own "
-                               "file, and select that file in the connection settings.")
+            ConnectionText::tr("The following items are embedded in the exported file: %1. Save each one as a separate "
+                               "file, then select those files in the connection settings.")
                 .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
@@ -250,9 +250,9 @@ void ImportedEntryReader::readGuards()
     if (m_fields.unclear().isEmpty())
         return;
     connection.readOnly = true;
-    m_result.notes.append(
-        ConnectionText::tr("Some settings were not recognized: %1. The connection is read-only until you review it.")
-            .arg(m_fields.unclear().join(QStringLiteral(", "))));
+    m_result.notes.append(ConnectionText::tr(
+        "Some settings were not recognized: %1. The connection is read-only until you review its settings.")
+                              .arg(m_fields.unclear().join(QStringLiteral(", "))));
 }
 
 void ImportedEntryReader::readRest()

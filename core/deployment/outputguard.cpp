@@ -99,7 +99,7 @@ QString refusalOfOutput(const QString& resolved, const QStringList& inputs, Outp
     if (use == OutputUse::Replace && isLiveRecording(resolved))
         return OutputGuardText::tr("%1 is in use by an active recording. Choose another file");
     if (use == OutputUse::Replace && isStored && QFileInfo::exists(resolved))
-        return OutputGuardText::tr("%1 is the recording file for a connection. Choose another file");
+        return OutputGuardText::tr("%1 stores a connection's recording. Choose another file");
     if (QFileInfo(resolved).isFile() && isOneOfFiles(resolved, inputs))
         return OutputGuardText::tr("%1 is also an input file for this operation. Choose another file");
     return {};

@@ -136,7 +136,7 @@ void TraceService::trace(
 {
     if (!request.hasConsent)
         return completion.finish(
-            fail(ErrorKind::Usage, TraceServiceText::tr("a trace must be confirmed before it starts")));
+            fail(ErrorKind::Usage, TraceServiceText::tr("a trace requires confirmation before it can start")));
     if (request.duration.count() <= 0 || request.duration > longestTraceDuration)
         return completion.finish(fail(ErrorKind::Usage, TraceServiceText::tr("a trace can last at most 5 minutes")));
     if (m_trace || m_waitingTrace)

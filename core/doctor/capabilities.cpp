@@ -110,7 +110,7 @@ CapabilityVerdict notificationsOf(const NodeAnswers& node)
     if (missing.isEmpty())
         return ifHeard(node, { CapabilityState::Available, {} }, subscribeCommand(node));
     return { CapabilityState::Missing,
-        DoctorText::tr("notify-keyspace-events \"%1\" lacks %2")
+        DoctorText::tr("notify-keyspace-events \"%1\" lacks the flags %2")
             .arg(serverText(*flags.value), QString::fromLatin1(missing)) };
 }
 
@@ -167,12 +167,12 @@ void addReading(Capabilities& list, const NodeAnswers& node)
         node.clock ? CapabilityVerdict { CapabilityState::Available, {} }
                    : CapabilityVerdict { node.clockRefusal ? CapabilityState::Missing : CapabilityState::Unknown,
                        node.clockRefusal ? refusalText(*node.clockRefusal) : QString() },
-        DoctorText::tr(
-            "the server's clock is assumed to match the local clock, so absolute expiry times may be wrong"));
+        DoctorText::tr("absolute expiry times may be wrong because Lockscope assumes that the server's clock matches "
+                       "the local clock"));
     list.add("client_list", QStringLiteral("CLIENT LIST"), tried(node, clientListCommand()),
         DoctorText::tr("Lockscope cannot check whether a holder is still connected"), true);
     list.add("script_exists", QStringLiteral("SCRIPT EXISTS"), tried(node, fingerprintCommand(*node.scope().registry)),
-        DoctorText::tr("lock libraries can be identified only by their keys"));
+        DoctorText::tr("lock libraries can be identified only from keys, not from scripts"));
     list.add("slowlog", QStringLiteral("SLOWLOG"), tried(node, { "SLOWLOG", "LEN" }),
         DoctorText::tr("slow scripts cannot be detected"));
     if (node.isCluster())
@@ -191,9 +191,9 @@ void addActing(Capabilities& list, const NodeAnswers& node)
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
         DoctorText::tr(
-            "waiters cannot be notified, so you cannot force-release locks created by libraries that use Pub/Sub"));
+            "force-release is unavailable for libraries that use Pub/Sub, because their waiters cannot be notified"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
-        DoctorText::tr("the deleted value cannot be saved in the audit log, so a force-release cannot be undone"));
+        DoctorText::tr("a force-release cannot be undone, because the deleted value cannot be saved in the audit log"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),
         DoctorText::tr("force-released locks cannot be restored"));
     list.add("acl", QStringLiteral("ACL WHOAMI"), tried(node, whoAmICommand()),

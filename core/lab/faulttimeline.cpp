@@ -191,8 +191,8 @@ void FaultTimeline::reportMissed(std::vector<ClientHit> hits, StressReport& repo
         const auto course = m_courses.constFind(fault);
         QString note;
         if (course == m_courses.constEnd() || (onset == FaultFacts::Onset::End && !course->hasEnded))
-            note = StressText::tr("The fault %1 was never injected, because the run ended first. Use a longer run or "
-                                  "an earlier at= time.");
+            note = StressText::tr("The fault %1 was never injected, because the run ended first. Run the test for "
+                                  "longer, or set 'at=' to an earlier time.");
         else if (onset == FaultFacts::Onset::ClientHit && !takeHit(fault, course->firstBegan))
             note = StressText::tr("The fault %1 was never injected, because its target client did not acquire a lock "
                                   "before the run ended. Use a longer run or fewer clients.");

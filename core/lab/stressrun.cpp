@@ -99,7 +99,8 @@ Status checkFire(const StressConfig& config, const FaultSpec& fault)
         || std::any_of(config.faults.begin(), config.faults.end(), brings))
         return {};
     return fail(ErrorKind::Usage,
-        StressText::tr("%1 requires the proxy; enable it before starting the run").arg(QString::fromUtf8(fault.name)));
+        StressText::tr("the %1 fault requires the proxy; enable the proxy before starting the run")
+            .arg(QString::fromUtf8(fault.name)));
 }
 
 Status StressRun::fireFault(const FaultSpec& fault)

@@ -82,7 +82,7 @@ QString lossText(LossCause cause)
     case LossCause::None:
         break;
     }
-    return QCoreApplication::translate("lockscope::HoldEnd", "lost by the server");
+    return QCoreApplication::translate("lockscope::HoldEnd", "lost on the server");
 }
 
 } // namespace lockscope

@@ -36,7 +36,7 @@ enum class HoldEnd : quint8 { Released, Expired, Forced, Evicted, HandedOver, Un
 
 /// `eviction`, `restart`, `failover`, `flush`; empty for None.
 [[nodiscard]] QLatin1StringView lossCauseName(LossCause cause);
-/// Translated, in lower case: "evicted", "lost in a failover". For None: "lost by the server".
+/// Translated, in lower case: "evicted", "lost in a failover". For None: "lost on the server".
 [[nodiscard]] QString lossText(LossCause cause);
 
 } // namespace lockscope

@@ -137,7 +137,7 @@ QString linkText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
     QString result
-        = SuspicionText::tr("The token refers to connection %1 (%2), which is now gone. It was last seen %3 ago.")
+        = SuspicionText::tr("The token refers to connection %1 (%2), which was last seen %3 ago and is now gone.")
               .arg(displayText(doubts.identity, identityCharacters), displayText(doubts.address, identityCharacters),
                   ago(doubts.lastConnected, now));
     if (isRenewedSince(record, doubts.goneSince))

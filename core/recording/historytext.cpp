@@ -43,7 +43,7 @@ QString holdEndText(HoldEnd end)
     case HoldEnd::Evicted:
         return RecordingText::tr("evicted");
     case HoldEnd::Lost:
-        return RecordingText::tr("lost by the server");
+        return RecordingText::tr("lost on the server");
     case HoldEnd::HandedOver:
         return RecordingText::tr("passed to another holder");
     case HoldEnd::StillHeld:
@@ -105,7 +105,7 @@ QString takeoverText(const RecordedTakeover& takeover)
 QString filterText(const RecordedFilter& filter)
 {
     if (filter.isOfHolders)
-        return RecordingText::tr("other holders are not shown because this export contains only the selected holders");
+        return RecordingText::tr("other holders are not shown because they were not selected for this export");
     const LockSelection& selection = filter.selection;
     QStringList parts;
     if (selection.key)

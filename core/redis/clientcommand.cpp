@@ -136,10 +136,9 @@ Status readSurroundings(const QStringList& before, AddressParts& parts)
     }
     if (others.isEmpty())
         return {};
-    return wrongCommand(
-        RedisText::tr("this redis-cli command runs in a container or on another machine, so the address in it may not "
-                      "be reachable from here. Use redis://HOST:PORT with an address that is reachable from this "
-                      "machine. If you need SSH, add ?ssh=USER@MACHINE"));
+    return wrongCommand(RedisText::tr("the address in this redis-cli command may not be reachable from here, because "
+                                      "the command runs in a container or on another machine. Use redis://HOST:PORT "
+                                      "with a reachable address. If you need SSH, add ?ssh=USER@MACHINE"));
 }
 
 /// `--cluster check 10.0.0.1:7000 --cluster-timeout 5`: the words up to the next option; `at` goes to the last of them.

@@ -77,7 +77,8 @@ Status CommandGate::armUntil(SteadyTime until)
         return fail(ErrorKind::ReadOnly);
     if (m_environment != Environment::Production)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::Redis", "only production connections require enabling writes"));
+            QCoreApplication::translate(
+                "lockscope::Redis", "you only need to enable writes on production connections"));
     m_armedUntil.store(until.time_since_epoch().count(), std::memory_order_relaxed);
     return {};
 }

@@ -144,7 +144,7 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
     QString rest = uri.mid(colon + 1);
     if (m_spec.topology != Topology::Sandbox) {
         if (!rest.startsWith(QLatin1StringView("//")))
-            return wrong(RedisText::tr("the URI scheme must be followed by ://"));
+            return wrong(RedisText::tr("the URI scheme must be followed by '://'"));
         rest.remove(0, 2);
     }
     if (m_spec.topology == Topology::Sentinel)
@@ -163,8 +163,8 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
     }
     for (const auto& step : { readEndpoints(authority), readPath(path), readQuery(query), finish() }) {
         if (!step && m_spec.link != LinkKind::Unix && hasMisplacedAt(path, query))
-            return wrong(RedisText::tr("the username or password appears to contain / or ?. Encode these characters as "
-                                       "%2F and %3F, or use --password-file"));
+            return wrong(RedisText::tr("the username or password appears to contain '/' or '?'. Encode these "
+                                       "characters as %2F and %3F, or use --password-file"));
         if (!step)
             return fail(step.error());
     }
@@ -263,8 +263,8 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
         bool ok = false;
         endpoint.port = portText.toUShort(&ok);
         if (!ok || endpoint.port == 0)
-            return wrong(RedisText::tr("the port must be a number from 1 to 65535. If the password contains / or ?, "
-                                       "encode these characters as %2F and %3F"));
+            return wrong(RedisText::tr("the port must be a number from 1 to 65535. If the password contains '/' or "
+                                       "'?', encode these characters as %2F and %3F"));
     }
     return endpoint;
 }
@@ -311,7 +311,7 @@ Status UriReader::readQuery(const QString& query)
     // PHP's session.save_path lists its servers in this form. An ignored option must not swallow a server.
     static const QRegularExpression nextServer(QStringLiteral("[,;] *(tcp|tls|unix|rediss?|valkeys?)://"));
     if (query.contains(nextServer))
-        return wrong(RedisText::tr("the text contains several independent servers. Connect to one server at a time"));
+        return wrong(RedisText::tr("the text lists several independent servers. Connect to one server at a time"));
     QList<UriOption> seen;
     for (const QString& part : query.split(QLatin1Char('&'), Qt::SkipEmptyParts)) {
         const qsizetype equals = part.indexOf(QLatin1Char('='));
@@ -325,8 +325,8 @@ Status UriReader::readQuery(const QString& query)
         // The value of an ignored option is never checked, so it could hide another server.
         static const QRegularExpression hiddenServer(QStringLiteral("://|\\?|[,;\\s]\\s*[^,;\\s]"));
         if (*option == UriOption::OfTheirs && part.contains(hiddenServer))
-            return wrong(RedisText::tr("the option %1 is followed by text that is not a URI option. If you meant to "
-                                       "specify another server, connect to one server at a time")
+            return wrong(RedisText::tr("the option %1 is followed by text that is not a URI option. If that text is "
+                                       "another server address, remove it and connect to one server at a time")
                              .arg(name));
         const bool mayRepeat = *option == UriOption::Node || *option == UriOption::OfTheirs;
         if (!mayRepeat && seen.contains(*option))

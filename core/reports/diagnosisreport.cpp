@@ -62,7 +62,9 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
     for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
         releases += step.command.contains(u" force-release ") ? 1 : 0;
         if (!isFull && releases > 1) {
-            add({}, IncidentText::tr("This command releases the first batch. Use --verbose to show all batches."));
+            add({},
+                IncidentText::tr(
+                    "This command releases only the first batch of locks. Use --verbose to show all batches."));
             break;
         }
         add(std::exchange(label, {}), step.text);

@@ -130,12 +130,12 @@ QString nextLine(const AuditAftermath& next)
 QString actLine(const AuditEntry& entry)
 {
     QString line
-        = NoteText::tr("%1, %2: %3 (%4).")
+        = NoteText::tr("%1, by %2: %3 (%4).")
               .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
                   markdownText(auditActionTitle(entry.action)), markdownText(auditOutcomeTitle(entry.outcome)));
     if (!entry.tokenFingerprint.isEmpty())
         line += QLatin1Char(' ')
-            + NoteText::tr("Holder at the time: token %1.").arg(fingerprintText(entry.tokenFingerprint));
+            + NoteText::tr("Holder's token at the time: %1.").arg(fingerprintText(entry.tokenFingerprint));
     if (!entry.reason.isEmpty())
         line += QLatin1Char(' ') + NoteText::tr("Reason: %1.").arg(markdownCode(entry.reason));
     if (!entry.ticket.isEmpty())

@@ -28,7 +28,7 @@ QString traceLoadText(const TraceNodeLoad& load)
 {
     if (load.error || load.commandsPerSecond < 0) {
         return TraceText::tr("%1: the load is unknown (%2)")
-            .arg(load.node, load.error ? errorMessage(*load.error) : TraceText::tr("INFO does not report it"));
+            .arg(load.node, load.error ? errorMessage(*load.error) : TraceText::tr("not reported by INFO"));
     }
     const QLocale locale;
     QStringList facts { TraceText::tr("%1 commands/s").arg(locale.toString(load.commandsPerSecond)) };
@@ -68,7 +68,7 @@ QString tracedLockText(const TracedLock& lock)
     if (lock.renewals > 0)
         facts += TraceText::tr("renewals: %1").arg(lock.renewals);
     if (lock.queued > 0)
-        facts += TraceText::tr("subscribed or queued: %1").arg(lock.queued);
+        facts += TraceText::tr("clients subscribed or queued: %1").arg(lock.queued);
     return QStringLiteral("%1  %2").arg(displayText(lock.key, widestTracedKey), tracedList(facts));
 }
 
@@ -91,7 +91,7 @@ QString tracedWaiterText(const TracedWaiter& waiter)
     QString style = TraceText::tr("attempts: %1").arg(waiter.attempts);
     if (waiter.style != TracedWaiter::Style::Polling)
         style = waiter.style == TracedWaiter::Style::Blocked ? TraceText::tr("blocked") : TraceText::tr("subscribed");
-    return TraceText::tr("waiter %1, waiting for at least %2, %3")
+    return TraceText::tr("waiter %1 has waited at least %2 (%3)")
         .arg(tracedClientText(waiter.client), tracedMsText(waiter.waitingMs), style);
 }
 
@@ -158,7 +158,7 @@ QString traceSummaryText(const TraceReport& report)
     const auto warnings = std::ranges::count_if(
         report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
     if (report.stop == TraceStop::MonitorRefused)
-        return TraceText::tr("MONITOR did not run. Locks: %1.").arg(report.locks.size());
+        return TraceText::tr("MONITOR did not run. Locks found: %1.").arg(report.locks.size());
     return TraceText::tr("Traced for %1. Commands: %2. Locks: %3. Problems: %4.")
         .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), QString::number(report.locks.size()),
             QString::number(warnings));

@@ -199,7 +199,7 @@ void FilterParser::readComparison(FilterClause& clause, const QString& name)
     }
     clause.value = m_text.sliced(begin, m_at - begin);
     if (clause.op < (isDuration ? FilterOperator::Less : FilterOperator::Exact))
-        clause.error = FilterSyntaxText::tr("%1 supports the operators %2")
+        clause.error = FilterSyntaxText::tr("%1 supports only these operators: %2")
                            .arg(name, isDuration ? QStringLiteral("< <= > >=") : QStringLiteral("< <= > >= =="));
 }
 
@@ -209,7 +209,7 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
     const bool isFree = clause.field == FilterField::Key || clause.field == FilterField::Holder;
     if (clause.op > (isFree ? FilterOperator::Exact : FilterOperator::Contains)) {
         clause.error = isFree
-            ? FilterSyntaxText::tr("%1 supports the operators %2").arg(name, QStringLiteral(": := =="))
+            ? FilterSyntaxText::tr("%1 supports only these operators: %2").arg(name, QStringLiteral(": := =="))
             : FilterSyntaxText::tr("expected %1:NAME").arg(name);
     } else if (clause.value.isEmpty() && clause.field != FilterField::Stuck) {
         clause.error = FilterSyntaxText::tr("the value is missing");

@@ -91,8 +91,8 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
     const auto silence = std::chrono::duration_cast<std::chrono::microseconds>(
         judged.now() - std::max(evidence.quietSince, evidence.lastSign));
     finding.evidence = TraceFindingText::tr(
-        "Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have "
-        "crashed or been suspended, or it may be working without renewing the lock.")
+        "Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have "
+        "crashed, may be suspended, or may be working without renewing the lock.")
                            .arg(tracedKeyText(summary.lock.key), tracedSpanText(silence.count()));
     if (summary.presumedWriteUs != 0) {
         finding.evidence += u' '
@@ -124,9 +124,9 @@ void addDeadlockHint(
     if (other == silent.end())
         return;
     finding.evidence += u' '
-        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock: each holder may be "
-                               "waiting for the other's lock. A trace can confirm a deadlock only if the holders renew "
-                               "their locks. To check, take thread dumps of the waiters.")
+        + TraceFindingText::tr("This may be a deadlock: the holder of %1 is also inactive, and each holder may be "
+                               "waiting for the other's lock. To check, take thread dumps of the waiters. A trace can "
+                               "confirm a deadlock only if the holders renew their locks.")
               .arg(tracedKeyText((*other)->lock.key));
 }
 

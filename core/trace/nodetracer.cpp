@@ -232,7 +232,8 @@ void NodeTracer::watchMemory()
             const std::vector<ListedClient> clients = parseListedClients(reply ? reply->bytes() : QByteArrayView());
             if (!clients.empty() && clients.front().outputBytes > limit) {
                 stop(TraceStop::OutputBuffer,
-                    tr("%1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.")
+                    tr("Server %1 buffered %2 of MONITOR output because the connection could not keep up with the "
+                       "traffic.")
                         .arg(m_load.node, QLocale().formattedDataSize(clients.front().outputBytes, 1)));
             }
         });
@@ -345,7 +346,8 @@ Coverage NodeTracer::coverage() const
         } else if (trouble.trouble == Trouble::ReadOnlyReplica || trouble.trouble == Trouble::ReplicaWithoutData
             || trouble.trouble == Trouble::ReplicaCutOff) {
             coverage.add({ BlindSpot::Kind::Replica,
-                tr("%1 is a replica, so clients and failed attempts are not visible there; trace its master instead")
+                tr("%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts; trace its "
+                   "master instead")
                     .arg(m_load.node) });
         }
     }

@@ -92,8 +92,8 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
                      .arg(load.node, QString::number(load.cpuPercent));
     } else if (load.commandsPerSecond >= mostTracedCommandsPerSecond
         || load.cpuPercent + addedCpu >= mostProjectedCpuPercent) {
-        risks += TraceSafetyText::tr("%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR "
-                                     "could saturate the server's CPU.")
+        risks += TraceSafetyText::tr(
+            "%1 receives %2 commands per second (%3/s of incoming traffic). MONITOR could saturate the server's CPU.")
                      .arg(load.node, QLocale().toString(load.commandsPerSecond),
                          QLocale().formattedDataSize(load.inputBytesPerSecond, 1));
     }
@@ -102,8 +102,8 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
     if (load.bufferLimitBytes > 0)
         needed = std::min(needed, 2 * load.bufferLimitBytes);
     if (load.freeBytes >= 0 && load.freeBytes < needed) {
-        risks += TraceSafetyText::tr("%1 has %2 of free memory, but a stalled trace could force the server to buffer "
-                                     "%3. The server would then reject writes or evict keys, including locks.")
+        risks += TraceSafetyText::tr("%1 has %2 of free memory, but may need to buffer %3 if the trace stalls. The "
+                                     "server would then reject writes or evict keys, including locks.")
                      .arg(load.node, QLocale().formattedDataSize(load.freeBytes, 1),
                          QLocale().formattedDataSize(needed, 1));
     }

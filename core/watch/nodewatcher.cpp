@@ -224,7 +224,8 @@ void NodeWatcher::handleFacts(const Result<ServerFacts>& facts)
         return watchHere(*facts);
     Error part = *node;
     if (m_options.isQuorumMember)
-        part.detail = QCoreApplication::translate("lockscope::Watch", "the masters of a cluster do not form a Redlock");
+        part.detail = QCoreApplication::translate(
+            "lockscope::Watch", "masters in the same cluster do not form a Redlock quorum");
     const auto decide = [self = QPointer(this), facts = *facts, part](bool isOnlyPart) {
         if (!self || self->m_link != LinkState::Ready || !self->m_connection.isReady())
             return;

@@ -79,7 +79,7 @@ QString doubtText(const LockEvent& event)
         return ActivityModel::tr(
             "The server did not report whether the previous holder released the lock or let it expire");
     return event.kind == LockEventKind::Expired
-        ? ActivityModel::tr("Inferred: the lock was gone when checked after its expiry time")
+        ? ActivityModel::tr("Inferred: Lockscope checked the lock after its expiry time and found that it was gone")
         : ActivityModel::tr(
             "Inferred: the lock disappeared before it was due to expire, so it was released or evicted");
 }

@@ -29,7 +29,7 @@ struct ConditionChoice {
 };
 /// In the order of AlertCondition.
 constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
-    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Any lock matches the filter"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "At least one lock matches the filter"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock is held much longer than usual"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The holder has disconnected"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Missed renewals reach"), 2 },

@@ -47,7 +47,8 @@ QString restoreOutcomeText(const RestoreResult& result)
                 "lockscope::Audit", "The lock has been renewed, released or acquired again since its TTL was changed.");
         if (result.isOneHolder)
             return QCoreApplication::translate("lockscope::Audit",
-                "This holder's lock cannot be restored: the lock has been acquired again since it was released.");
+                "The lock cannot be restored for this holder because it has been acquired again since it was "
+                "released.");
         return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(

@@ -233,9 +233,9 @@ void AuditWindow::setServers(const QList<ConnectionSpec>& masters)
             m_hasMovingMasters = true;
     }
     m_scope->setItemText(0, m_hasMovingMasters ? tr("This environment") : tr("This deployment"));
-    m_scope->setToolTip(m_hasMovingMasters
-            ? tr("All servers in this environment are included, because entries may refer to a former master.")
-            : QString());
+    m_scope->setToolTip(m_hasMovingMasters ? tr("Entries from all servers in this environment are shown, because an "
+                                                "action may have been logged under a former master.")
+                                           : QString());
     m_scope->setCurrentIndex(0);
     m_scope->setHidden(m_nodes.isEmpty());
     applyFilters();

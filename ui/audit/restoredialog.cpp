@@ -86,7 +86,7 @@ void RestoreDialog::build(const AuditEntry& entry)
         textLabel(entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint, this));
     form->addRow(tr("Released:"),
         textLabel(
-            tr("%1 by %2: %3")
+            tr("%1 by %2, reason: %3")
                 .arg(wallTimeText(entry.atMs), displayText(entry.osUser.toUtf8()), displayText(entry.reason.toUtf8())),
             this));
     form->addRow(tr("Server:"),

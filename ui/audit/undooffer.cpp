@@ -96,9 +96,9 @@ void UndoOffer::show()
                                              : tr("%Ln locks", nullptr, int(m_locks.size()));
     if (m_locks.constFirst().isTtlChange)
         return m_strip.showMessage(Tone::Info, tr("TTL changed: %1.").arg(what),
-            tr("The previous TTL can be restored until the lock is renewed or released."));
+            tr("You can restore the previous TTL as long as the lock has not been renewed or released."));
     m_strip.showMessage(Tone::Info, tr("Force-released: %1.").arg(what),
-        tr("A lock can be restored until it is acquired again or its TTL elapses."));
+        tr("You can restore a lock as long as it has not been acquired again and its TTL has not elapsed."));
 }
 
 } // namespace lockscope

@@ -39,14 +39,14 @@ QString votesReason(const LockRecord& record)
     const auto masters = qsizetype(votes.byNode.size());
     if (record.state == LockState::Quorum)
         return QCoreApplication::translate(
-            "lockscope::LockText", "%1 of %2 masters report this holder; %3 are required.")
+            "lockscope::LockText", "%1 of %2 masters report this holder; the quorum is %3.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
     if (record.state == LockState::Stale)
         return QCoreApplication::translate("lockscope::LockText",
-            "At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, "
-            "so it is unknown whether the lock is held.")
+            "Some masters are unreachable, so it is unknown whether the lock is held. At the last check, %1 of %2 "
+            "masters reported this holder; the quorum is %3.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
@@ -128,7 +128,7 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
     const QString since = ageText(record.verifiedAt, now);
     if (link == LinkState::Ready)
         return QCoreApplication::translate("lockscope::LockText",
-            "The server last confirmed this lock %1 ago, before the connection was interrupted or the server became "
+            "The server last confirmed this lock %1 ago. Then the connection was interrupted or the server became "
             "unavailable. Checking again.")
             .arg(since);
     return QCoreApplication::translate("lockscope::LockText",
@@ -271,7 +271,7 @@ QString lockEventTitle(const LockEvent& event)
     case LockEventKind::LostTtl:
         return QCoreApplication::translate("lockscope::LockText", "Lost its TTL");
     case LockEventKind::Forgotten:
-        return QCoreApplication::translate("lockscope::LockText", "Lost by the server");
+        return QCoreApplication::translate("lockscope::LockText", "Lost on the server");
     case LockEventKind::Gap:
         break;
     }

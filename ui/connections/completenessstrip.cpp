@@ -57,11 +57,11 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
     parts += QStringList { scannedText(completeness), CompletenessStrip::tr("scan %1").arg(completeness.pass) };
     if (completeness.completedAt) {
         const auto age = std::chrono::duration_cast<Milliseconds>(now - *completeness.completedAt);
-        parts += completeness.passRunning ? CompletenessStrip::tr("last completed %1 ago").arg(durationText(age))
+        parts += completeness.passRunning ? CompletenessStrip::tr("last full scan %1 ago").arg(durationText(age))
                                           : CompletenessStrip::tr("%1 ago").arg(durationText(age));
     }
     if (status.unreadable > 0)
-        parts += CompletenessStrip::tr("this user cannot read %1 of them").arg(countText(status.unreadable));
+        parts += CompletenessStrip::tr("this user cannot read %1 of the keys").arg(countText(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
         parts += CompletenessStrip::tr("%1 databases skipped", nullptr, pluralCount(status.databasesLeftOut.size()))
                      .arg(status.databasesLeftOut.size());
@@ -94,8 +94,8 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(progressWidth, 8);
     m_progress->setAccessibleName(tr("Scan progress"));
-    m_paused->setToolTip(
-        tr("The number of locks that have changed since you paused the table. To resume, press Space in the table."));
+    m_paused->setToolTip(tr("The number of locks that have changed since you paused the table. To resume, focus the "
+                            "table and press Space."));
     m_paused->hide();
     m_enable->setDefaultAction(enableAction);
     m_enable->setToolButtonStyle(Qt::ToolButtonIconOnly);

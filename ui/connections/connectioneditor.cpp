@@ -85,7 +85,7 @@ ConnectionEditor::ConnectionEditor(
     , m_test(new ConnectionTest(this))
 {
     setWindowTitle(connection.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
-    if (!secrets.isSupported() && connection.id.isEmpty() && connection.passwordSource == PasswordSource::Keychain)
+    if (!m_secrets->isSupported() && connection.id.isEmpty() && connection.passwordSource == PasswordSource::Keychain)
         m_connection.passwordSource = PasswordSource::Ask;
     build(groups);
     buildScope();
@@ -99,7 +99,7 @@ ConnectionEditor::ConnectionEditor(
     showPasswordRows();
     environmentChosen();
     check();
-    const int keychainNote = secrets.isSupported() ? 0 : 3 * fontMetrics().height();
+    const int keychainNote = m_secrets->isSupported() ? 0 : 3 * fontMetrics().height();
     resize(fitToScreen(*this, editorSize + QSize(0, keychainNote)));
 }
 
@@ -122,7 +122,7 @@ void ConnectionEditor::build(const QStringList& groups)
         { tr("No password"), PasswordSource::None } };
     for (const auto& [text, value] : sources) {
         // A connection that another build has saved keeps its source.
-        if (value != PasswordSource::Keychain || m_secrets.isSupported() || m_connection.passwordSource == value)
+        if (value != PasswordSource::Keychain || m_secrets->isSupported() || m_connection.passwordSource == value)
             m_source->addItem(text, int(value));
     }
     m_password->setEchoMode(QLineEdit::Password);
@@ -190,7 +190,7 @@ void ConnectionEditor::layOutFields()
     body->setSpacing(roomBetween);
     body->setContentsMargins(12, 12, 12, 0);
     body->addWidget(m_fields);
-    if (!m_secrets.isSupported()) {
+    if (!m_secrets->isSupported()) {
         auto* note = new QLabel(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
                                    "the password when you connect, or use a password command."),
             this);
@@ -351,7 +351,7 @@ void ConnectionEditor::takePassword(const Secret& password)
     m_masterPasswords->setPasswords(password);
     if (!hasOwnPasswords(password))
         m_password->setText(QString::fromUtf8(password.reveal()));
-    const PasswordSource taker = m_secrets.isSupported() ? PasswordSource::Keychain : PasswordSource::Ask;
+    const PasswordSource taker = m_secrets->isSupported() ? PasswordSource::Keychain : PasswordSource::Ask;
     m_source->setCurrentIndex(m_source->findData(int(taker)));
 }
 

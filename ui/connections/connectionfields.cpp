@@ -418,7 +418,7 @@ void ConnectionFields::showRows()
     showFormRow(m_advancedForm, m_ssh, isNetwork);
     showFormRow(m_advancedForm, m_kube, isNetwork);
     m_host->setPlaceholderText(
-        m_kube->target().isEmpty() ? QString() : tr("default: the Kubernetes target and its Redis port"));
+        m_kube->target().isEmpty() ? QString() : tr("default: the Redis port of the Kubernetes target"));
     showFormRow(m_advancedForm, m_sshNote, isNetwork && !m_ssh->text().isEmpty());
     showFormRow(m_form, m_tls, isNetwork);
     for (QWidget* field : std::as_const(m_tlsRows))
@@ -509,7 +509,7 @@ Status ConnectionFields::checkFields()
     } else if (chosen == Way::Socket) {
         spec.endpoints = { Endpoint { {}, 0, m_path->text() } };
         if (!m_path->text().startsWith(QLatin1Char('/')))
-            return fail(ErrorKind::Usage, tr("a Unix socket path must begin with /"));
+            return fail(ErrorKind::Usage, tr("a Unix socket path must begin with '/'"));
     } else if (chosen == Way::Sandbox) {
         spec.endpoints.clear();
     } else {

@@ -13,6 +13,8 @@ FormSecrets::FormSecrets(const SavedConnection& stored, SecretStore& secrets, QO
 {
 }
 
+bool FormSecrets::isSupported() const { return m_secrets.isSupported(); }
+
 bool FormSecrets::hasStoredPassword() const
 {
     return !m_stored.id.isEmpty() && m_stored.passwordSource == PasswordSource::Keychain;

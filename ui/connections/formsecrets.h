@@ -19,6 +19,8 @@ public:
     /// `stored` is the connection as it is saved now; it has no id if it is new. `secrets` outlives this object.
     FormSecrets(const SavedConnection& stored, SecretStore& secrets, QObject* parent);
 
+    /// False if this build has no keychain support.
+    [[nodiscard]] bool isSupported() const;
     /// Gives a new connection its id and stores the passwords. Ends with stored() or one of the failure signals.
     void store(SavedConnection connection, const Typed& typed);
     /// The connection has been saved, so its passwords must stay.

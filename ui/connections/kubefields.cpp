@@ -37,7 +37,7 @@ KubeFields::KubeFields(QWidget* parent)
         place(i, box);
     }
     m_secret->setObjectName(QStringLiteral("kubeSecret"));
-    m_secret->setPlaceholderText(tr("Secret with the password: NAME[:KEY]"));
+    m_secret->setPlaceholderText(tr("Password Secret: NAME[:KEY]"));
     connect(m_secret, &QLineEdit::textEdited, this, &KubeFields::changed);
     place(m_lists.size(), m_secret);
     m_note->setTextFormat(Qt::PlainText);

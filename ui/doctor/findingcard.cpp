@@ -188,7 +188,7 @@ QWidget* FindingCard::buildCommands()
     copy->setText(tr("Copy"));
     copy->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     copy->setToolTip(tr("Copy the commands for use in redis-cli"));
-    copy->setAccessibleName(tr("Copy the commands: %1").arg(m_finding.title));
+    copy->setAccessibleName(tr("Copy the commands for this finding: %1").arg(m_finding.title));
     connect(copy, &QToolButton::clicked, this, &FindingCard::copyCommands);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(12, 8, 8, 8);

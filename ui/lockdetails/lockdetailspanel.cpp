@@ -457,8 +457,8 @@ QString LockDetailsPanel::goneText() const
                 .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next ? tr("This client no longer holds the lock. The lock was acquired again at %1. Select the new "
-                             "row to see the current holder.")
+            return next ? tr("This client no longer holds the lock, which was acquired again at %1. Select the new row "
+                             "to see the current holder.")
                               .arg(wallTimeText(next->atMs))
                         : tr("The lock is gone. Last event: %1 at %2.")
                               .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));

@@ -173,7 +173,7 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         QString text = tr("Renewed at %1.").arg(clockText(m_picture.beats[i], m_clock));
         if (i > 0)
             text += QLatin1Char(' ')
-                + tr("The previous renewal was %1 earlier.")
+                + tr("Time since the previous renewal: %1.")
                       .arg(spanText(millisecondsBetween(m_picture.beats[i - 1], m_picture.beats[i])));
         return text;
     }

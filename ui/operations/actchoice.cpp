@@ -128,7 +128,7 @@ void ActChoice::showDetails(const ReleaseReview& review)
         m_client = m_seen.at(m_clients->currentIndex()).id;
     const QString obstacle = review.obstacle(act);
     const QString explanation = review.anyToken()
-        ? tr("Releases the lock the same way the lock library would, regardless of the current token.")
+        ? tr("Releases the lock as the library would, regardless of the current token.")
         : actExplanation(review.at(0).seen.family, act);
     m_explanation->setText(obstacle.isEmpty() ? explanation : tr("Not available: %1").arg(obstacle));
 }

@@ -178,7 +178,7 @@ void ForceReleaseDialog::buildLimit(const Options& options)
     const qsizetype batches = options.batch + (m_leftCount + options.limit - 1) / options.limit;
     if (batches == 1)
         return;
-    const QString position = tr("Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).")
+    const QString position = tr("Batch %1 of %2 covers %3 of the %4 selected locks (%5 remaining).")
                                  .arg(options.batch)
                                  .arg(batches)
                                  .arg(review().count())
@@ -190,7 +190,8 @@ void ForceReleaseDialog::buildLimit(const Options& options)
         options.limitFault.isEmpty()
             ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
                 int(options.limit))
-            : tr("The safety limit is one lock per action until you fix this setting: %1").arg(options.limitFault));
+            : tr("Only one lock per action is allowed until you fix the safety limit setting: %1")
+                  .arg(options.limitFault));
     m_nextBatch = m_limit->addButton(tr("Next %n locks…", nullptr, int(std::min(m_leftCount, options.limit))));
     m_nextBatch->setObjectName(QStringLiteral("nextBatch"));
     m_nextBatch->setAutoDefault(false);
@@ -238,7 +239,7 @@ QLayout* ForceReleaseDialog::buildButtons()
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
-    m_tryAgain->setToolTip(tr("Reads the lock again and asks for confirmation before sending anything"));
+    m_tryAgain->setToolTip(tr("Rereads the lock and asks for confirmation before making any changes"));
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);
     auto* buttons = new QHBoxLayout;
@@ -440,7 +441,7 @@ QString ForceReleaseDialog::missing() const
         return tr("Select the connection to close");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
-        return tr("The holder has changed. Release the new holder's lock instead, or cancel.");
+        return tr("The holder has changed. Release the new holder's lock, or cancel.");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)
         return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)

@@ -89,7 +89,7 @@ void HeldLocksQuestion::build()
     }
     auto* title = new QLabel(tr("You still hold %Ln locks:", nullptr, int(keys.size())), this);
     auto* explanation = new QLabel(tr("If you release the locks, other clients can acquire them immediately. If you "
-                                      "keep the locks, renewal stops and they expire within %1.")
+                                      "keep them, they are no longer renewed and will expire within %1.")
                                        .arg(durationText(longest)),
         this);
     explanation->setWordWrap(true);

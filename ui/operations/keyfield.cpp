@@ -108,7 +108,7 @@ void KeyField::look(qsizetype reading)
             if (question != m_question)
                 return;
             if (!seen)
-                settle(m_typed, tr("The key could not be looked up. The text is used exactly as typed."));
+                settle(m_typed, tr("The key could not be looked up. Its name will be used exactly as typed."));
             else if (seen->exists)
                 settle(key, noteOf(key));
             else
@@ -123,7 +123,7 @@ void KeyField::lookForShortened()
             if (question != m_question)
                 return;
             if (!snapshot)
-                return settle(m_typed, tr("The key could not be looked up. The text is used exactly as typed."));
+                return settle(m_typed, tr("The key could not be looked up. Its name will be used exactly as typed."));
             QByteArrayList keys;
             for (const LockRecord& lock : snapshot->locks) {
                 if (isShortenedFrom(m_typed, lock.key) && !keys.contains(lock.key))
@@ -135,7 +135,7 @@ void KeyField::lookForShortened()
             else if (keys.size() == 1)
                 settle(keys.first(), noteOf(keys.first()));
             else
-                settle(m_typed, tr("No lock matches this truncated name. The text is used exactly as typed."));
+                settle(m_typed, tr("No lock matches this truncated name. The name will be used exactly as typed."));
         });
 }
 

@@ -328,8 +328,8 @@ void TargetCard::showLook()
         }
         m_badge->setState(
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
-        m_note->setText(m_candidate.adopted      ? tr("This holder acquired the lock after you selected it. If you "
-                                                           "continue, the new holder's lock will be released.")
+        m_note->setText(m_candidate.adopted ? tr("The lock changed holders after you selected it. If you continue, the "
+                                                 "new holder's lock will be released.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;
@@ -355,9 +355,9 @@ void TargetCard::showChange()
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     m_note->setText(m_anyToken
-            ? tr("The lock is now held by %1. The lock will be released regardless of who holds it.").arg(newHolder)
-            : tr("The holder changed after you selected the lock. The holder is now %1. The lock will be released only "
-                 "if you select the new holder.")
+            ? tr("The lock is now held by %1. It will be released regardless of who holds it.").arg(newHolder)
+            : tr("The holder changed after you selected the lock and is now %1. To release the lock, select the new "
+                 "holder.")
                   .arg(newHolder));
 }
 

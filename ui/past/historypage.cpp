@@ -162,7 +162,8 @@ QWidget* HistoryPage::buildFilters()
 QWidget* HistoryPage::buildPrefixHint()
 {
     m_prefixHint = new QWidget(this);
-    auto* text = new QLabel(tr("Tokens are recorded as #fingerprints. To find a holder, paste its full token above."));
+    auto* text = new QLabel(
+        tr("Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above."));
     text->setWordWrap(true);
     text->setForegroundRole(QPalette::PlaceholderText);
     auto* button = new QPushButton(tr("Record token &prefixes…"));

@@ -61,8 +61,8 @@ void RecordingSign::refresh()
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),
-            tr("Lock events are being recorded. This window has been recording since %1.").arg(since)
-                + QLatin1Char('\n') + presentable(status->file));
+            tr("This window has been recording lock events since %1.").arg(since) + QLatin1Char('\n')
+                + presentable(status->file));
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),
             tr("Another window or program is recording this connection. The history shown here comes from that "

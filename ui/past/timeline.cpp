@@ -254,7 +254,7 @@ void Timeline::updateDescription()
     const QString what
         = m_moment ? tr("Showing history: %1").arg(wallTimeText(*m_moment)) : tr("Showing the live view");
     setAccessibleDescription(what + QStringLiteral("; ")
-        + tr("visible: %1 to %2").arg(wallTimeText(m_axis.from()), wallTimeText(m_axis.until())));
+        + tr("visible range: %1 to %2").arg(wallTimeText(m_axis.from()), wallTimeText(m_axis.until())));
 }
 
 void Timeline::redraw()

@@ -142,11 +142,11 @@ QString TimelinePicture::textAt(const LaneFrame& frame, const QPoint& at) const
     }
     const QString who = labelOf(held);
     const QString sign = held.isFromKnown ? QString() : QStringLiteral("\u2265 ");
-    lines += tr("%1 held the lock for %2 starting at %3: %4")
+    lines += tr("%1 held the lock for %2, starting at %3. Outcome: %4")
                  .arg(who.isEmpty() ? tr("unknown holder") : who, sign + heldForText(held.untilMs - held.fromMs),
                      wallTimeText(held.fromMs), shownEndText(history, held));
     if (held.isPartlyUnobserved())
-        lines += tr("Possibly held throughout, but part of this period was not recorded.");
+        lines += tr("Possibly held the whole time, but part of this period was not recorded.");
     if (held.waitersMax > 0)
         lines += tr("up to %Ln waiters", nullptr, held.waitersMax);
     return lines.join(QLatin1Char('\n'));

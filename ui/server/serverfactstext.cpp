@@ -116,7 +116,7 @@ QString clientEvidenceText(ClientEvidence evidence)
 {
     switch (evidence) {
     case ClientEvidence::Available:
-        return ServerText::tr("clients are listed every few seconds to identify holders");
+        return ServerText::tr("the client list is polled every few seconds to identify holders");
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
@@ -153,7 +153,7 @@ QString passText(const WatchStatus& status)
               .arg(locale.toString(qulonglong(whole.keysScanned)), locale.toString(qulonglong(whole.keysExpected)));
     if (whole.passRunning)
         return ServerText::tr("scan %1 in progress: %2").arg(whole.pass).arg(keys);
-    return ServerText::tr("scan %1: %2 in %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
+    return ServerText::tr("scan %1: %2, took %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
 }
 
 QString scanSourceText(const WatchStatus& status)
@@ -174,7 +174,7 @@ QString budgetText(const WatchStatus& status)
 {
     if (status.budgetKeysPerSecond <= 0)
         return ServerText::tr("currently unlimited");
-    return ServerText::tr("verify up to %1 keys/s and %2/s")
+    return ServerText::tr("verification limited to %1 keys/s and %2/s")
         .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
 }
 

@@ -159,8 +159,8 @@ QWidget* ServerPage::buildLibraries()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
-    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts "
-                           "do not identify the library version."));
+    heading->setToolTip(tr("Libraries are detected from the scripts that the server has cached since it started "
+                           "(SCRIPT EXISTS). Library versions cannot be determined this way."));
     layout->addWidget(heading);
     layout->addWidget(m_libraries);
     return section;

@@ -49,7 +49,7 @@ void addGroup(QTreeWidget* tree, const QString& title)
 // What the table and the filter box understand without an action of their own.
 void addTableKeys(QTreeWidget* tree)
 {
-    addGroup(tree, QCoreApplication::translate("lockscope::HelpDialogs", "In the table and filter"));
+    addGroup(tree, QCoreApplication::translate("lockscope::HelpDialogs", "Table and filter box"));
     QTreeWidgetItem* group = tree->topLevelItem(tree->topLevelItemCount() - 1);
     const std::pair<const char*, QString> keys[] = {
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Pause or resume the table"), QStringLiteral("Space") },

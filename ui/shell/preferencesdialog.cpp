@@ -159,8 +159,8 @@ QGroupBox* PreferencesDialog::buildServers()
     auto* group = new QGroupBox(tr("Load and safety"));
     QFormLayout* form = preferenceForm(group);
     addPreferenceRow(form, tr("Load &budget:"), m_budget, "loadBudget");
-    form->addRow(
-        preferenceNote(tr("The maximum rate at which keys are read for scans and verification, per deployment.")));
+    form->addRow(preferenceNote(
+        tr("The maximum rate at which Lockscope reads keys from each deployment during scans and verification.")));
     addPreferenceRow(form, tr("&Safety limit:"), m_safetyLimit, "safetyLimit");
     form->addRow(preferenceNote(tr(
         "The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.")));

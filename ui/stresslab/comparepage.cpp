@@ -130,8 +130,8 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to show only "
-                     "those rows in the chart."));
+    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
+                     "chart to them."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
     auto* layout = labparts::section(box, tr("Comparison results and this session's runs"));

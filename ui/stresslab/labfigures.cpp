@@ -29,7 +29,7 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Shows values for the last second during a run, and values for the whole run after it ends"),
+        tr("Covers the last second while a run is in progress, and the whole run once it ends"),
         tr("Median and p99 latency of successful acquisition attempts"), tr("Total time spent waiting for a lock"),
         tr("Acquisition attempts per critical section; the minimum is 1"),
         tr("Locks that were lost before their holder released them"),

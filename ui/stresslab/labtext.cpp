@@ -50,10 +50,10 @@ constexpr std::array causeTitles {
 constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The cause could not be determined."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client proceeded even though the server refused the lock."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The work took longer than the lease."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The critical section outlasted the lease."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client resumed from a pause after its lease had expired."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Another client had deleted the lock without checking the token."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Another client deleted the lock earlier without checking the token."),
     QT_TRANSLATE_NOOP(
         "lockscope::StressLab", "A client renewed another client's lock because it did not check the token."),
     QT_TRANSLATE_NOOP(

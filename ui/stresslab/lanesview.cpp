@@ -144,7 +144,7 @@ void LanesView::wireAxis()
 // What a screen reader says of the picture.
 void LanesView::updateDescription()
 {
-    QString text = tr("%Ln clients, from %1 to %2", nullptr, int(m_lanes.clients().size()))
+    QString text = tr("%Ln clients, time range %1 to %2", nullptr, int(m_lanes.clients().size()))
                        .arg(runTimeText(m_axis.from()), runTimeText(m_axis.until()));
     if (m_lanes.marked())
         text += QStringLiteral("; ")

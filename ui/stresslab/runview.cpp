@@ -336,13 +336,13 @@ void RunView::showVerdict(const StressProgress& progress)
                                  .arg(countText(double(progress.counters.sections)));
     const QString stage = progress.stage == StressProgress::Stage::Checking
         ? tr("Checking linearizability…")
-        : tr("Clients waiting: %1 of %2. Holding a lock: %3.")
+        : tr("Clients waiting: %1 of %2. Clients holding a lock: %3.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
     if (progress.oracle.violations() == 0)
         m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);
     else
         m_verdict->showMessage(
-            Tone::Danger, tr("Safety violation: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
+            Tone::Danger, tr("Safety violation: %1 detected in %2.").arg(oracleText(progress.oracle), sections), stage);
 }
 
 void RunView::showVerdict(const StressReport& report)
@@ -369,7 +369,7 @@ void RunView::showVerdict(const StressReport& report)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
     if (report.oracle.violations() > 0)
-        details.prepend(tr("Safety violation: %1 in %2.").arg(oracleText(report.oracle), sections));
+        details.prepend(tr("Safety violation: %1 detected in %2.").arg(oracleText(report.oracle), sections));
     const Tone tone = verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() ? Tone::Positive
         : verdict == StressVerdict::Violated                                               ? Tone::Danger
                                                                                            : Tone::Warning;

@@ -98,11 +98,11 @@ void ViolationDetails::show(const Violation* violation)
     title.setBold(violation != nullptr);
     m_title->setFont(title);
     if (!violation)
-        return m_title->setText(tr("Select a violation to show it in the lanes."));
+        return m_title->setText(tr("Select a violation to show it on the client timeline."));
     m_title->setText(violationTitle(violation->kind) + QStringLiteral(": ") + violationSentence(violation->kind));
     QString cause = tr("Cause: %1").arg(causeSentence(violation->cause));
     if (violation->culprit >= 0)
-        cause += QLatin1Char(' ') + tr("Client %1 had deleted the lock.").arg(violation->culprit);
+        cause += QLatin1Char(' ') + tr("The lock was deleted by client %1.").arg(violation->culprit);
     if (violation->until > violation->from)
         cause += QLatin1Char(' ') + tr("The violation lasted %1.").arg(lengthText(violation->until - violation->from));
     m_cause->setText(cause);

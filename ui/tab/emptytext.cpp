@@ -71,7 +71,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
             QCoreApplication::translate("lockscope::EmptyText",
                 "This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.") };
     QString detail = QCoreApplication::translate(
-        "lockscope::EmptyText", "The scan is complete. Use Find my locks to search for locks with unusual names.");
+        "lockscope::EmptyText", "The scan is complete. To search for locks with unusual names, use “Find my locks”.");
     if (status.possible > 0)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(

@@ -126,7 +126,7 @@ void LockShare::writeNote(const IncidentFacts& facts, bool isFresh)
             const QString name = displayText(known.impact.seen.key, longestSharedKey);
             m_notice.showMessage(isFresh && acts ? Tone::Positive : Tone::Warning,
                 tr("The incident note for %1 was copied to the clipboard.").arg(name),
-                !isFresh    ? tr("The server did not reply, so the note shows the last known state.")
+                !isFresh    ? tr("The server did not reply, so the incident note shows the last known state.")
                     : !acts ? tr("The audit log could not be read, so the note does not include manual actions.")
                             : QString());
         });

@@ -296,7 +296,8 @@ void PastControl::showWords()
     const QString calm = m_openedFile.isEmpty()
         ? tr("History is read-only. Lockscope keeps watching the server in the background.")
         : tr("This is a recording, so locks cannot be changed.");
-    m_strip->showMessage(Tone::Warning, tr("History: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
+    m_strip->showMessage(Tone::Warning,
+        tr("History: viewing %1 (%2 ago).").arg(wallTimeText(past->atMs), durationText(ago)),
         past->gap                 ? gapSentence(*past->gap)
             : m_omitted.isEmpty() ? calm
                                   : m_omitted);

@@ -115,9 +115,9 @@ void ProblemControl::askForFile()
             return m_context.notice.showError(job.saved.error());
         m_context.notice.showMessage(job.historyRead ? Tone::Positive : Tone::Warning,
             tr("The incident was saved as %1.").arg(job.file),
-            job.historyRead
-                ? QString()
-                : tr("The file does not include manual actions: %1").arg(errorMessage(job.historyRead.error())));
+            job.historyRead ? QString()
+                            : tr("Manual actions could not be included in the file: %1")
+                                  .arg(errorMessage(job.historyRead.error())));
     };
     openSaveDialog(m_context.window, request, [this, wanted, tell](const QString& file) {
         IncidentExport job = wanted;

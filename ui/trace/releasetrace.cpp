@@ -102,7 +102,7 @@ void ReleaseTrace::refresh()
     }
     if (const qsizetype others = holders.size() - mostReleaseWarnings; others > 0) {
         holders.resize(mostReleaseWarnings);
-        holders += tr("Other locks with a live holder: %1").arg(others);
+        holders += tr("Additional locks whose holder is still alive: %1").arg(others);
     }
     if (holders.isEmpty())
         m_warning->clear();

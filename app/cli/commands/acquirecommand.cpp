@@ -107,7 +107,7 @@ Status AcquireCommand::takeRest(const QStringList& rest)
     if (!std::all_of(rest.begin(), rest.end(), isText))
         return usage(Cli::tr("the command after -- is not valid UTF-8"));
     if (rest.isEmpty())
-        return usage(Cli::tr("a command is required after --"));
+        return usage(Cli::tr("a command is required after '--'"));
     m_child = rest;
     return {};
 }

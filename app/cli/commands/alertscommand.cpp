@@ -91,10 +91,10 @@ AlertsCommand::AlertsCommand()
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
     add({ "since", "WHEN", Cli::tr("with --rehearse: start time"), moment(m_since) });
-    add({ "until", "WHEN", Cli::tr("with --rehearse: end time"), moment(m_until) });
+    add({ "until", "WHEN", Cli::tr("end time for --rehearse"), moment(m_until) });
     add({ "for", "TIME", Cli::tr("duration of the silence (in seconds if no unit is given); 0 removes the silence"),
         duration(m_for, { Milliseconds(1000) }) });
-    add({ "dry-run", "", Cli::tr("show the locks that a silence would match, without creating the silence"),
+    add({ "dry-run", "", Cli::tr("preview which locks the silence would match, without creating it"),
         flag(invocation().dryRun) });
     add(reasonOption(invocation()));
 }
@@ -117,7 +117,7 @@ Status AlertsCommand::check()
         return {};
     }
     if (!m_for)
-        return usage(Cli::tr("a silence requires a duration: --for 2h"));
+        return usage(Cli::tr("a silence requires a duration, such as --for 2h"));
     if (*m_for > Milliseconds(0) && invocation().reason.isEmpty())
         return usage(Cli::tr("a silence requires a reason: --reason TEXT"));
     return {};
@@ -172,8 +172,8 @@ Result<int> AlertsCommand::show(Session& session) const
         if (const Result<AlertState> window = readAlertState(alertFiles(invocation()).ofWindow());
             window && window->isWatched) {
             state = window;
-            session.note(Cli::tr("no recorder is running. An open Lockscope window is evaluating the alert rules, but "
-                                 "the window does not run hooks"));
+            session.note(Cli::tr("no recorder is running. An open Lockscope window is evaluating the alert rules but "
+                                 "does not run hooks"));
         }
     }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
@@ -198,7 +198,7 @@ Result<int> AlertsCommand::show(Session& session) const
             session.complain(hookText(run));
     }
     if (notices.isEmpty() && !coverage.isComplete())
-        session.note(Cli::tr("No alerts are firing, but the rules could be evaluated for only some of the locks on %1.")
+        session.note(Cli::tr("No alerts are firing, but rule evaluation covered only some of the locks on %1.")
                          .arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));

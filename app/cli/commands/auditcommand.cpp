@@ -47,7 +47,7 @@ QString remarks(const AuditEntry& entry)
     if (entry.restoredBy > 0)
         parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
     if (entry.aftermath && entry.aftermath->afterMs >= 0)
-        parts += Cli::tr("(acquired %2 later by %1)")
+        parts += Cli::tr("(acquired by %1 after %2)")
                      .arg(entry.aftermath->nextFingerprint, durationText(Milliseconds(entry.aftermath->afterMs)));
     else if (entry.aftermath)
         parts += Cli::tr("(no client acquired the lock within %1)")
@@ -87,7 +87,7 @@ QString verdictText(const AuditVerdict& verdict, const QString& file)
         return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact", nullptr, pluralCount(verdict.rows))
             .arg(verdict.fault, file)
             .arg(verdict.rows);
-    return Cli::tr("whole: %1 in %2 (%3); head %4")
+    return Cli::tr("whole: %1 in %2 (file %3); last hash %4")
         .arg(Cli::tr("%1 entries", nullptr, pluralCount(verdict.entries)).arg(verdict.entries))
         .arg(Cli::tr("%1 rows", nullptr, pluralCount(verdict.rows)).arg(verdict.rows))
         .arg(file, verdict.head.isEmpty() ? QStringLiteral("-") : QString::fromLatin1(verdict.head));

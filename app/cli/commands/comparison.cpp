@@ -65,7 +65,7 @@ QString comparisonTable(const ComparisonReport& report)
     for (const ComparedStrategy& strategy : report.strategies) {
         const QStringList missed = strategy.faultsNotInjected();
         for (const QString& fault : missed)
-            text += Cli::tr("NOT INJECTED in at least one run of strategy %1: %2\n")
+            text += Cli::tr("Fault NOT INJECTED in at least one run of strategy %1: %2\n")
                         .arg(QString::fromLatin1(strategy.name), fault);
     }
     return text

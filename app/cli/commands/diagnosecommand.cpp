@@ -61,7 +61,7 @@ DiagnoseCommand::DiagnoseCommand()
     : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
         Cli::tr("find the lock that is causing a problem, identify its holder, and suggest a fix"),
         { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
-              Cli::tr("list, watch and trace all locks, and report the problems") },
+              Cli::tr("scan, watch and trace all locks, then report any problems") },
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),
                 Cli::tr("diagnose one lock without running MONITOR") } } })
 {

@@ -165,8 +165,8 @@ FamiliesCommand::FamiliesCommand()
     add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
     add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
     add({ "mark", "KEY",
-        Cli::tr(
-            "mark a key as a lock (lock) or not a lock (none), or remove the mark (forget); --db selects the database"),
+        Cli::tr("mark a key as a lock ('lock') or not a lock ('none'), or remove the mark ('forget'); --db selects the "
+                "database"),
         bytes(m_markedKey) });
     add(databasesOption(invocation()));
 }

@@ -99,7 +99,7 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
     const Coverage& coverage = selection.coverage();
     for (const BlindSpot& spot : coverage.blindSpots()) {
         if (spot.couldChangeAnswer)
-            session.complain(Cli::tr("some matching locks may not be selected: %1").arg(spot.message));
+            session.complain(Cli::tr("the selection may be missing some matching locks: %1").arg(spot.message));
         else if (spot.kind == BlindSpot::Kind::SampledKeys)
             session.note(Cli::tr("%1 (use --deep to read these keys)").arg(spot.message));
         else
@@ -111,8 +111,8 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
     if (selection.usesIdleTime() && session.invocation().dryRun)
         session.note(Cli::tr("this dry run estimated some lock ages from idle time, so the real run may skip those "
                              "locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its "
-                             "idle time if the user lacks the +client|no-touch permission or the server is older than "
-                             "Redis 7.2 (for clusters, Redis 8.4 or Valkey 9)."));
+                             "idle time unless the user has the +client|no-touch permission and the server is Redis "
+                             "7.2 or later (for clusters, Redis 8.4 or Valkey 9)."));
 }
 
 /// Replaces each typed key with the key that it shows.
@@ -223,7 +223,7 @@ ForceReleaseCommand::ForceReleaseCommand()
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
     add({ "unproven-age", "",
-        Cli::tr("apply the filter's age conditions to the displayed lock age, even if that age is unverified"),
+        Cli::tr("evaluate age conditions in the filter using the displayed lock age, even if it is unverified"),
         flag(m_unprovenAge) });
     add(deepOption(invocation()));
     add({ "expect-token", "TOKEN",
@@ -258,8 +258,8 @@ void ForceReleaseCommand::addActs()
              m_isTtlBare = std::ranges::none_of(typed, [](QChar c) { return c.isLetter(); });
              return duration(m_ttl, { Milliseconds(1), Milliseconds(1) })(typed);
          } });
-    add({ "new-token", "TOKEN", Cli::tr("with hand-back: the token to restore"), bytes(m_newToken) });
-    add({ "client", "ID", Cli::tr("with kill-connection: the ID of the client to disconnect"),
+    add({ "new-token", "TOKEN", Cli::tr("token to restore (for hand-back)"), bytes(m_newToken) });
+    add({ "client", "ID", Cli::tr("ID of the client to disconnect (for kill-connection)"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
     add({ "partly", "", Cli::tr("in a cluster: skip related keys in other slots"), flag(m_partly) });
 }

@@ -102,7 +102,7 @@ void tellOverlaps(Session& session, const LockHistory& history)
             + overlapText(history, overlap));
     }
     if (told < history.overlaps.size())
-        session.note(Cli::tr("%1 more holder overlaps", nullptr, pluralCount(history.overlaps.size() - told))
+        session.note(Cli::tr("%1 more overlaps between holders", nullptr, pluralCount(history.overlaps.size() - told))
                          .arg(history.overlaps.size() - told));
 }
 

@@ -23,7 +23,7 @@ Notice testNotice(const AlertHook& hook, const QString& server)
     notice.severity = hook.severity;
     notice.server = server;
     notice.cause = Cli::tr("Test alert from Lockscope");
-    notice.evidence = Cli::tr("This message tests the hook %1. No lock is affected.").arg(hook.name);
+    notice.evidence = Cli::tr("This is a test message for hook %1. No lock is affected.").arg(hook.name);
     return notice;
 }
 

@@ -46,8 +46,8 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
     if (snapshot.status.completeness.keysScanned > 0)
-        texts += Cli::tr("to catch short-lived locks, use the watch command. If you know a lock's name, inspect the "
-                         "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'");
+        texts += Cli::tr("to catch short-lived locks, use the watch command. To inspect a specific key, run 'show "
+                         "NAME'. To always list that key as a lock, run 'families --mark NAME lock'");
     else if (texts.isEmpty())
         texts += Cli::tr("there were no keys to scan");
     return texts;
@@ -107,10 +107,9 @@ QString ListCommand::moreHelp() const
 {
     return u'\n'
         + hangingLines({},
-            Cli::tr(
-                "Passing PATTERN is equivalent to using --match PATTERN. Terminal output lists possibly stuck locks "
-                "first and is truncated to fit the terminal width unless you add -o wide. You can pass truncated keys "
-                "and tokens (marked with …) to other commands. To see the full values, use show KEY or --json."),
+            Cli::tr("PATTERN is shorthand for --match PATTERN. Terminal output lists possibly stuck locks first. Lines "
+                    "are truncated to fit the terminal unless you add -o wide. You can pass truncated keys and tokens "
+                    "(marked with …) to other commands. To see the full values, use show KEY or --json."),
             0, 80);
 }
 
@@ -193,7 +192,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
     const auto problems
         = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
     if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
-        session.note(Cli::tr("possibly stuck locks: %1. Add --stuck to see the evidence").arg(problems));
+        session.note(Cli::tr("possibly stuck locks found: %1. Add --stuck to see the evidence").arg(problems));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
     if (isSampled && snapshot.locks.empty())
@@ -235,7 +234,7 @@ Result<int> ListCommand::tellPast(Session& session)
     if (const WatchStatus& status = past.snapshot.status; status.link == LinkState::Ready)
         session.note(recordedDatabasesText(status.databases.isEmpty() ? QList { status.database } : status.databases));
     if (!past.gap || !past.snapshot.locks.empty())
-        session.note(Cli::tr("%1 locks at %2", nullptr, pluralCount(lockCount(past.snapshot)))
+        session.note(Cli::tr("%1 locks as of %2", nullptr, pluralCount(lockCount(past.snapshot)))
                          .arg(lockCount(past.snapshot))
                          .arg(wallTimeText(*m_at)));
     return 0;
@@ -269,7 +268,7 @@ Result<int> ListCommand::run(Session& session)
     };
     if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
-            Cli::tr("keys that contain … are truncated. To see a full key, pass the truncated key to show KEY"));
+            Cli::tr("keys that contain '…' are truncated. To see one in full, run show KEY with the truncated name"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -85,7 +85,7 @@ RecordCommand::RecordCommand()
             return {};
         } });
     add({ "wait-for-port", "",
-        Cli::tr("if the --metrics port is in use, keep recording and retry the port instead of exiting"),
+        Cli::tr("if the --metrics port is in use, keep recording and wait for the port instead of exiting"),
         flag(m_waitsForPort) });
     add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));

@@ -28,8 +28,8 @@ bool isRestoreConfirmed(Session& session)
 {
     TerminalPrompt prompt;
     const QString question = session.environmentPrefix()
-        + Cli::tr("Restore the lock? Its holder may no longer be running, and restoring the lock will keep waiters "
-                  "blocked. Type yes: ");
+        + Cli::tr("Restore the lock? Its holder may no longer be running, and waiters will remain blocked if you "
+                  "restore it. Type yes: ");
     return prompt.ask(session, question, TerminalPrompt::Echo::On) == QByteArray("yes");
 }
 

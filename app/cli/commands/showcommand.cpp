@@ -89,7 +89,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
             QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
     if (mark)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            mark == KeyMark::Lock ? Cli::tr("a lock: marked manually") : Cli::tr("not a lock: marked manually"));
+            mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually"));
     else if (verdictAt(seen.confidence) != Verdict::Lock)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
             seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")

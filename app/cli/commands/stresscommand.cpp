@@ -122,7 +122,7 @@ QString Stress::mastersLine(const StressReport& report)
     if (topology == QLatin1StringView("sentinel"))
         return Cli::tr("behind Sentinel, master %1\n").arg(masters.first());
     if (topology == QLatin1StringView("cluster"))
-        return Cli::tr("in a cluster, masters %1\n").arg(masters.join(QStringLiteral(", ")));
+        return Cli::tr("cluster with masters %1\n").arg(masters.join(QStringLiteral(", ")));
     return {};
 }
 
@@ -320,7 +320,7 @@ void StressCommand::addLoad()
     add({ "rate", "N", Cli::tr("number of critical sections to start per second, regardless of latency"),
         rate(m_config.rate) });
     add({ "connections", "N",
-        Cli::tr("number of connections; use the same value as --clients to give each client a dedicated connection"),
+        Cli::tr("number of connections; set this equal to --clients to give each client its own connection"),
         number(m_config.connections) });
     add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
     add({ "fault", "NAME[:P=V,...]",

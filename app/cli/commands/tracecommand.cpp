@@ -186,7 +186,7 @@ Result<int> TraceCommand::traceServer(Session& session)
 {
     if (!invocation().yes && !TerminalPrompt::isPossible())
         return usage(Cli::tr(
-            "MONITOR requires confirmation because it slows the server down, but no terminal is available; add --yes"));
+            "MONITOR slows the server down and requires confirmation, but no terminal is available; add --yes"));
     if (const Status connected = connectAndScan(session); !connected)
         return fail(connected.error());
     const Result<bool> hasConsent = askForTrace(session, m_request);

@@ -106,10 +106,10 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         json.endObject();
         session.write(json.take() + '\n');
     } else if (isFree) {
-        session.note(Cli::tr("%1: free after %2").arg(displayText(seen.key), durationText(waited())));
+        session.note(Cli::tr("%1 is free (waited %2)").arg(displayText(seen.key), durationText(waited())));
     } else {
         session.complain(
-            Cli::tr("%1: still held by %3 after a wait of %2")
+            Cli::tr("%1 is still held by %3 (waited %2)")
                 .arg(displayText(seen.key), durationText(waited()),
                     seen.hasToken ? displayText(signatureOf(withoutFence(seen.token))) : QStringLiteral("-")));
     }

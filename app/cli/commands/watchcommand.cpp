@@ -59,8 +59,8 @@ QString listenNote(const WatchStatus& status)
     if (status.notifications == NotificationSetting::Forbidden && status.missingNotifyFlags.isEmpty())
         return status.notificationsRefusal
             ? Cli::tr("this user is not permitted to subscribe to keyspace events: %1").arg(result)
-            : Cli::tr("cannot check whether keyspace events are enabled, because CONFIG GET is not available. If any "
-                      "events arrive, Lockscope will start using them. For now: %1")
+            : Cli::tr("cannot check whether keyspace events are enabled, because CONFIG GET is not available. "
+                      "Lockscope will use events if any arrive. For now: %1")
                   .arg(result);
     if (status.notifications == NotificationSetting::Forbidden)
         return Cli::tr("the server sends no keyspace events, and this user is not permitted to enable them: %1")
@@ -486,7 +486,7 @@ WatchCommand::WatchCommand()
     : Command({ "watch", CommandGroup::Look, Argument::Pattern, "[PATTERN]",
         Cli::tr("watch locks in real time, as a table or an event stream"),
         { { QStringLiteral("lockscope-cli watch --filter family:redisson"),
-              Cli::tr("open the terminal UI (press ? for shortcuts, q to quit)") },
+              Cli::tr("open the terminal UI (press '?' for shortcuts, 'q' to quit)") },
             { QStringLiteral("lockscope-cli watch --json --duration 60s --snapshot-at-end locks.json"),
                 Cli::tr("print events for one minute, then save the locks that are still held") } } })
 {
@@ -500,8 +500,8 @@ WatchCommand::WatchCommand()
         Cli::tr("on exit, write the current locks to this file in the same format as list --json"),
         text(m_wishes.snapshotFile) });
     add({ "in", "FILE", Cli::tr("replay a recording instead of watching a server"), text(m_wishes.recording) });
-    add({ "speed", "N", Cli::tr("with --in: replay speed (default: 1)"), rate(m_wishes.speed) });
-    add({ "since", "WHEN", Cli::tr("with --in: start time"), moment(m_wishes.sinceMs) });
+    add({ "speed", "N", Cli::tr("replay speed for --in (default: 1)"), rate(m_wishes.speed) });
+    add({ "since", "WHEN", Cli::tr("start time of the replay (with --in)"), moment(m_wishes.sinceMs) });
     const auto readListen = oneOf(
         { QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"), QStringLiteral("poll") },
         watch.listen, &listenChoiceByName);

@@ -67,7 +67,7 @@ Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
 std::vector<Option> tableOptions(TableChoice& choice)
 {
     return { filterOption(choice.filter, choice.typedFilter),
-        { "sort", "[-]COLUMN", Cli::tr("sort by this column; prefix it with - for descending order"),
+        { "sort", "[-]COLUMN", Cli::tr("sort by this column; prefix it with '-' for descending order"),
             [&choice](const QString& typed) -> Status { return readSort(typed, choice.sort); } },
         { "columns", "A,B,...", lockColumnNames().first(lockColumnCount).join(Cli::tr(", ", "between column names")),
             [&choice](const QString& typed) -> Status { return readColumns(typed, choice.columns); } } };

@@ -192,7 +192,7 @@ QString restoreOutcomeText(const RestoreResult& result)
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
         if (result.isTtlChange)
-            return Cli::tr("not restored: after its TTL was changed, the lock was renewed, released or acquired again");
+            return Cli::tr("not restored: the lock has been renewed, released or reacquired since its TTL was changed");
         if (result.isOneHolder)
             return Cli::tr("not restored: the lock has been acquired again since it was released");
         return Cli::tr("left alone: the key exists and has a holder");

@@ -257,7 +257,8 @@ Status settleDatabases(Invocation& invocation)
         return {};
     }
     if (databases->isSeveral())
-        return usage(Cli::tr("%1 uses a single database, so --db must be a single number").arg(invocation.command));
+        return usage(
+            Cli::tr("the %1 command uses only one database, so --db must be a single number").arg(invocation.command));
     if (databases->numbers.isEmpty())
         return {};
     for (ConnectionSpec& spec : invocation.deployment.specs)

@@ -565,7 +565,7 @@ std::vector<BoardColumn> LockBoard::shownColumns() const
 QStringList LockBoard::tableKeys() const
 {
     if (m_player)
-        return { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left/Right move 10 s"), Cli::tr("+ - speed"),
+        return { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left/Right seek 10 s"), Cli::tr("+ - speed"),
             Cli::tr("Enter details"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") };
     if (m_selection.count() > 0)
         return { Cli::tr("r release %1 selected").arg(m_selection.count()), Cli::tr("x select"), Cli::tr("a all"),

@@ -108,7 +108,7 @@ QList<LockAnswer> TraceScreen::consentLines() const
     if (m_flow.needsForce())
         question = Cli::tr("The server's current load makes a trace risky. Press F to trace anyway.");
     else if (m_flow.offersForce())
-        question = Cli::tr("Press y to continue without MONITOR, or F to run MONITOR without the load check.");
+        question = Cli::tr("Press y to continue without MONITOR, or F to skip the load check and run MONITOR.");
     return lines << LockAnswer { {}, question, TextStyle::Strong };
 }
 

@@ -80,7 +80,7 @@ void judgeSlowCommands(const std::vector<SlowCommand>& commands, FindingList& fi
         return;
     QStringList parts;
     for (size_t i = 0; i < std::min(commands.size(), mostNamed); ++i)
-        parts += DoctorText::tr("%1 (count %2, max %3 ms)")
+        parts += DoctorText::tr("%1 (slow calls: %2, max %3 ms)")
                      .arg(serverText(commands[i].name), QString::number(commands[i].count),
                          QString::number(double(commands[i].worstUs) / 1000, 'f', 1));
     Finding& finding = findings.add(commands.front().worstUs > slowScriptUs ? Severity::Warning : Severity::Info,

@@ -48,7 +48,7 @@ constexpr std::array defects {
     LibraryDefect { "quartz-redis-jobstore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "checks the token and deletes the key in separate commands, so it may delete a lock that another client "
-            "acquired between the two commands") },
+            "acquired in between") },
     LibraryDefect { "aioredlock", comesBack },
     LibraryDefect { "redlock.net", comesBack, true },
     LibraryDefect { "redlock-rb", comesBack, true },
@@ -58,8 +58,8 @@ constexpr std::array defects {
         true },
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "recreates a Redlock lock on any master that has lost it. A force-released lock can therefore reappear if "
-            "it still exists on a majority of the masters") },
+            "recreates a Redlock lock on any master where it is missing. A force-released lock can therefore reappear "
+            "if it still exists on a majority of the masters") },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",

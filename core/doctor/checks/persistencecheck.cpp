@@ -10,7 +10,7 @@ namespace {
 QString withFsync(const ServerSetting& fsync)
 {
     return fsync.value ? DoctorText::tr("appendonly yes, appendfsync %1").arg(serverText(*fsync.value))
-                       : DoctorText::tr("appendonly yes, appendfsync not reported");
+                       : DoctorText::tr("appendonly is yes; appendfsync was not reported");
 }
 
 /// Whether a restart forgets locks.
@@ -70,8 +70,8 @@ private:
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
         }
-        finding.why = DoctorText::tr("If a master loses a lock on restart, a second client can acquire that lock on a "
-                                     "majority of the masters while the first client still holds it.");
+        finding.why = DoctorText::tr("If a master loses a lock on restart, a second client can reach a quorum and "
+                                     "acquire the lock while the first client still holds it.");
         finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay the restart of a crashed "
                                       "master until the longest TTL has elapsed.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
@@ -86,10 +86,10 @@ private:
             hasSnapshots ? DoctorText::tr("appendonly no, save %1: only the last snapshot is restored")
                                .arg(serverText(*save.value))
                 : save.value ? DoctorText::tr("appendonly no, no snapshots: all data is lost on restart")
-                             : DoctorText::tr("appendonly no, snapshot setting not reported"));
+                             : DoctorText::tr("appendonly no; the server did not report its snapshot setting"));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("If a master loses a lock on restart, a second client can acquire that lock on a majority "
-                             "of the masters while the first client still holds it.")
+            ? DoctorText::tr("If a master loses a lock on restart, a second client can reach a quorum and acquire the "
+                             "lock while the first client still holds it.")
             : DoctorText::tr("After a server crash, a lock becomes available immediately even though its holder is "
                              "still running, so two clients can hold it at once.");
         finding.mend = DoctorText::tr(

@@ -65,7 +65,7 @@ private:
             Finding& finding = findings.add(
                 Severity::Warning, DoctorText::tr("The Redlock deployment has an even number of masters"), evidence);
             finding.why = DoctorText::tr(
-                "%1 masters provide no more fault tolerance than %2, and an even number can result in a tie.")
+                "%1 masters tolerate no more failures than %2 masters, and an even number can result in a tie.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");

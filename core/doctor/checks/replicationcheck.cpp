@@ -104,8 +104,8 @@ private:
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
                              "acquire the same lock on that node. Redlock assumes that masters fail independently.")
-            : DoctorText::tr("The master grants a lock before replicating it. If the master fails before the lock is "
-                             "replicated, the promoted replica can grant the same lock to a second client.");
+            : DoctorText::tr("The master grants a lock before replicating it. If the master fails in between, the "
+                             "promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
             ? DoctorText::tr("Disable automatic failover for Redlock masters.")
             : DoctorText::tr(
@@ -143,8 +143,8 @@ private:
     {
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
-        finding.why = DoctorText::tr("Until an isolated master learns that it has been replaced, both it and the new "
-                                     "master can grant the same lock.");
+        finding.why = DoctorText::tr("An isolated master keeps granting locks until it learns that it has been "
+                                     "replaced. Meanwhile, the new master can grant the same locks.");
         finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. With this "
                                       "setting, locks can be acquired or released only while a replica is connected.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),

@@ -81,7 +81,7 @@ private:
     {
         if (missing.isEmpty()) {
             findings.add(Severity::Ok, DoctorText::tr("This user can watch locks"),
-                DoctorText::tr("user %1, checked with ACL DRYRUN").arg(who));
+                DoctorText::tr("permissions of user %1 checked with ACL DRYRUN").arg(who));
             return;
         }
         Finding& finding
@@ -97,9 +97,9 @@ private:
             return;
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user lacks optional read permissions"),
             DoctorText::tr("user %1 lacks these permissions: %2").arg(who, missing.join(QLatin1Char(' '))));
-        finding.why
-            = DoctorText::tr("Without client|no-touch, reading a key resets its idle time. Without object|refcount, "
-                             "Lockscope cannot determine the age of a lock whose value is a small integer.");
+        finding.why = DoctorText::tr(
+            "Without the client|no-touch permission, reading a key resets its idle time. Without the object|refcount "
+            "permission, Lockscope cannot determine the age of a lock whose value is a small integer.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }
@@ -107,7 +107,7 @@ private:
     {
         if (missing.rights.isEmpty() && missing.absent.isEmpty()) {
             findings.add(Severity::Ok, DoctorText::tr("This user can acquire and release locks"),
-                DoctorText::tr("user %1, checked with ACL DRYRUN").arg(who));
+                DoctorText::tr("permissions of user %1 checked with ACL DRYRUN").arg(who));
             return;
         }
         QStringList evidence;
@@ -134,7 +134,7 @@ private:
         Finding& finding = findings.add(Severity::Info,
             DoctorText::tr("This user has more permissions than lock operations require"),
             DoctorText::tr("user %1 can run FLUSHALL").arg(who));
-        finding.why = DoctorText::tr("Anyone who makes a mistake or steals the password could delete every lock.");
+        finding.why = DoctorText::tr("A mistake or a stolen password could wipe out every lock.");
         finding.mend = DoctorText::tr("Use a dedicated user that can only watch locks (observer) or also manage them "
                                       "(operator). See docs/access-rights.md.");
     }

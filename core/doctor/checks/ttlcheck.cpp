@@ -83,7 +83,7 @@ private:
         Finding& finding = findings.add(coverage.isComplete() ? Severity::Info : Severity::Unknown,
             DoctorText::tr("Some keys were not checked for a TTL"), evidence);
         finding.why = DoctorText::tr(
-            "All locks found so far have a TTL, but the keys that were not read may include locks without one.");
+            "All locks found so far have a TTL, but some keys were not read and may be locks with no TTL.");
         if (coverage.isComplete() || sample.isCutShort)
             finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
     }

@@ -68,7 +68,7 @@ private:
         }
         const QString left = open.isEmpty()
             ? QString()
-            : DoctorText::tr("it is unknown whether this release branch includes fixes for %1")
+            : DoctorText::tr("Lockscope cannot tell whether this release branch includes fixes for %1")
                   .arg(open.join(QStringLiteral(", ")));
         if (!known.isEmpty())
             tell(shown, known, left, findings);

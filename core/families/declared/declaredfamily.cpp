@@ -17,14 +17,15 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* otherType = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a different type");
+constexpr const char* otherType
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a different type than the one declared");
 constexpr const char* otherToken
     = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not match the declared format");
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "In a declared family, a lock can be modified only if it stores its token in a string key. Other locks can be "
-    "released but not modified.");
-constexpr const char* declaredNoHolder
-    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no holder in the place that the declaration specifies");
+    "A lock in a declared family can be modified only if its token is stored in a string key. Otherwise, the lock can "
+    "only be released.");
+constexpr const char* declaredNoHolder = QT_TRANSLATE_NOOP(
+    "lockscope::FamilyFile", "no holder was found in the key at the location declared for this family");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long to be a token");

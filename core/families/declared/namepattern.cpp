@@ -30,7 +30,7 @@ std::optional<char> escapedByte(QByteArrayView text, qsizetype& at, QString& fau
 {
     ++at;
     if (at == text.size()) {
-        fault = FamilyFileText::tr("the pattern ends with a \\");
+        fault = FamilyFileText::tr("the pattern ends with a backslash");
         return {};
     }
     const char c = text[at++];
@@ -149,7 +149,7 @@ std::optional<NamePattern> NamePattern::parse(QByteArrayView text, QString& faul
             pattern.m_placeholders.append(*name);
         } else if (c == '[') {
             if (!pattern.parseSet(text, ++at)) {
-                fault = FamilyFileText::tr("'[' has no closing ']'; write \\[ for a literal bracket");
+                fault = FamilyFileText::tr("'[' has no closing ']'; write '\\[' for a literal bracket");
                 return {};
             }
         } else {

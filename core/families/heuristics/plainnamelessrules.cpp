@@ -27,7 +27,7 @@ constexpr const char* operationAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates an operation, and the key has a TTL");
 
 constexpr const char* recordOfLock
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value records who acquired a lock or when it was acquired");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value records who acquired the lock, or when");
 constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
 constexpr const char* storesDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires");
@@ -38,7 +38,7 @@ constexpr const char* mayBeStatus
 constexpr const char* livesLong = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key name does not suggest a lock, and the TTL is unusually long for a lock");
 constexpr const char* mayBeFlag
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key may also be a cached flag or a rate limit counter");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key could instead be a cached flag or a rate limit counter");
 constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name does not indicate a lock");
 
 /// Up to this TTL, a token under a neutral name is weak evidence of a lock.

@@ -14,7 +14,7 @@ constexpr const char* readersAndTtl = QT_TRANSLATE_NOOP(
 constexpr const char* readersWithoutTtl = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a set named NAME.readers that contains MACHINE_PID_GUID members but has no TTL");
 constexpr const char* writerRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "the writer, or a marker for a waiting writer");
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "the current writer, or a marker indicating that a writer is waiting");
 
 constexpr QByteArrayView readersSuffix = ".readers";
 

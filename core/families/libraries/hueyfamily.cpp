@@ -11,7 +11,7 @@ namespace {
 
 constexpr const char* lockFields
     = QT_TRANSLATE_NOOP("lockscope::Rules", "fields named NAME.lock.LOCK in Huey's results hash");
-constexpr const char* lockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the Huey lock name in the field");
+constexpr const char* lockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the field contains a Huey lock name");
 
 // Results of tasks stand in the same hash, under the ids of their tasks, and there may be many of them. What a lock's
 // field holds is up to Huey's serializer.

@@ -16,7 +16,7 @@ constexpr const char* ownIdUnderLock = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a string key prefixed with 'lock:' on a server that has cached the python-redis-lock scripts");
 constexpr const char* signalRole = QT_TRANSLATE_NOOP("lockscope::Roles", "signal list");
 constexpr const char* blocked = QT_TRANSLATE_NOOP("lockscope::Waiters",
-    "Waiters block on the signal list, and Redis does not report which list a client is blocked on.");
+    "Waiters are blocked on the signal list, but Redis does not report which key a blocked client is waiting on.");
 constexpr const char* pythonRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token, and pushes an element to the signal list to wake a waiter. In a "
     "cluster, the waiter is woken only if the lock and the list are in the same slot.");

@@ -18,8 +18,8 @@ constexpr qsizetype redisSemaphorePermitsUuidLength = 36;
 constexpr double clockTolerance = 60'000; // ms by which a client's clock may be ahead of the server's
 
 constexpr const char* timeOfArrival = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "An expiry time cannot be set, because only the application knows the lease length. The key stores only the time "
-    "when each holder acquired or renewed its permit.");
+    "An expiry time cannot be set, because only the application knows the lease length. The key only records when each "
+    "holder acquired or renewed its permit.");
 
 /// `UUID`, `UUID-suffix`, `UUID_0` or `UUID-suffix_0`.
 bool isPermit(QByteArrayView member)

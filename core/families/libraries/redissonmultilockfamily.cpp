@@ -164,8 +164,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Unlocks one value in the group if that value's holder has not changed, and wakes the waiters as "
-                "Redisson does. The other values in the group remain locked.") };
+                "Unlocks one value in the group and wakes the waiters, as Redisson does, provided that the holder has "
+                "not changed. The rest of the group remains locked.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

@@ -31,7 +31,7 @@ return {'released', waiters[1]}
 )";
 
 constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP(
-    "lockscope::Recipes", "This lock has no holder, only queued waiters, so there is no TTL to change.");
+    "lockscope::Recipes", "There is no TTL to change, because this lock has only queued waiters and no holder.");
 
 class RedissonQueue final : public LockFamily {
 public:
@@ -95,9 +95,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::List, redissonQueueReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes the first waiter from the queue and notifies that waiter. If you skip the token check, all "
-                "waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed "
-                "if a client has acquired the lock in the meantime.") };
+                "Removes and notifies the first waiter in the queue (or all waiters, if you skip the token check). "
+                "Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock "
+                "in the meantime.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

@@ -167,9 +167,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonRwlockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "For a reader, removes the reader regardless of its reentrancy count. For the writer, removes the "
-                "write lock and any read locks held by the same thread. If no holders remain, deletes the lock and "
-                "wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.") };
+                "Releasing a read lock removes that reader, regardless of its reentrancy count. Releasing the write "
+                "lock also removes any read locks held by the same thread. If no holders remain, Lockscope deletes the "
+                "lock and wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

@@ -28,8 +28,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This key must not have a TTL, because it stores the tokens that are in use. If the semaphore's keys expired, the "
-    "semaphore would be recreated while clients still held its tokens.");
+    "This key must not have a TTL, because it stores the tokens that are in use. If the semaphore expired, it would be "
+    "recreated while clients still held those tokens.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)

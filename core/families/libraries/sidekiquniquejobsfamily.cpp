@@ -23,7 +23,7 @@ constexpr const char* digestRole = QT_TRANSLATE_NOOP("lockscope::Roles", "digest
 constexpr const char* queuedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs queued for the lock");
 constexpr const char* primedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that are acquiring the lock");
 constexpr const char* infoRole = QT_TRANSLATE_NOOP("lockscope::Roles", "description of the lock");
-constexpr const char* indexRole = QT_TRANSLATE_NOOP("lockscope::Roles", "index of all digests");
+constexpr const char* indexRole = QT_TRANSLATE_NOOP("lockscope::Roles", "index of all job digests");
 
 constexpr QByteArrayView lockedSuffix = ":LOCKED";
 constexpr QByteArrayView family = "uniquejobs:";
@@ -62,7 +62,8 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock cannot be taken over: every 600 s, the gem removes locks that have no matching job.");
+    "This lock cannot be taken over, because the sidekiq-unique-jobs gem removes locks without a matching job every "
+    "600 s.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)
@@ -199,8 +200,8 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are "
-                "waiting for. Version 9 does not store waiters.") };
+                "Version 9 of the gem does not store waiters. In version 8, jobs block in BLMOVE, but CLIENT LIST does "
+                "not show which key they are waiting for.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }

@@ -21,7 +21,8 @@ constexpr const char* springIntegrationNameAndToken
 constexpr const char* springIntegrationTokenOnly
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key named REGISTRY:PATH that contains a random UUID");
 constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
-    "Waiters cannot be counted per lock, because they either use polling or subscribe to the entire registry.");
+    "Waiters cannot be counted per lock, because they either poll or subscribe to a channel shared by all locks in the "
+    "registry.");
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token, and publishes the key name on the lock registry's channel to wake "
     "waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every "

@@ -53,6 +53,6 @@ namespace lockscope {
 
 /// Why these locks can only be released.
 inline constexpr const char* unknownLayout = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The library is unknown, so Lockscope can release this lock but cannot change its TTL or holder.");
+    "Lockscope can release this lock, but cannot change its TTL or holder because the lock library is unknown.");
 
 } // namespace lockscope

@@ -55,7 +55,7 @@ private:
 [[nodiscard]] inline QList<OwnerHint> noOwnerHints(const QByteArray& /*token*/) { return {}; }
 
 inline constexpr const char* expiryIsTheToken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and might "
-    "then acquire the lock.");
+    "This lock's value is its expiry time. Other clients would misread your token as a timestamp and might then "
+    "acquire the lock.");
 
 } // namespace lockscope

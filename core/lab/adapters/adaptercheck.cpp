@@ -180,7 +180,7 @@ void AdapterCheck::acquire()
         if (!expect(Kind::Acquire, reply, AdapterReply::Kind::Yes,
                 StressText::tr("The adapter failed to acquire a free lock.")))
             return collectWrites();
-        add(Kind::Acquire, Outcome::Passed, StressText::tr("The adapter acquires a free lock."));
+        add(Kind::Acquire, Outcome::Passed, StressText::tr("The adapter can acquire a free lock."));
         readKeys(0);
     });
 }
@@ -207,8 +207,8 @@ void AdapterCheck::judgeKeys()
 {
     if (m_serversUsed == 0) {
         add(Kind::Server, Outcome::Warning,
-            StressText::tr("The adapter wrote no keys to the server and database specified in the init request. "
-                           "Network and server faults may therefore not affect its lock. Connect to the address in "
+            StressText::tr("Network and server faults may not affect the adapter's lock. The adapter wrote no keys to "
+                           "the server and database specified in the init request. Connect to the address in "
                            "\"servers\", and select the database given in that entry's \"db\" field."));
         return contend();
     }
@@ -233,8 +233,8 @@ void AdapterCheck::judgeTtl()
         add(Kind::Ttl, Outcome::Passed, StressText::tr("The lock has the requested TTL."));
     else
         add(Kind::Ttl, Outcome::Warning,
-            StressText::tr("The adapter was asked for a TTL of %1, but set a TTL of about %2. Use the request's "
-                           "\"ttl_ms\" value, or set --ttl to the TTL that your code uses.")
+            StressText::tr("The adapter set a TTL of about %2 instead of the requested %1. Use the request's "
+                           "\"ttl_ms\" value, or set --ttl to match your code.")
                 .arg(durationText(adapterCheckTtl), durationText(left)));
 }
 
@@ -299,7 +299,7 @@ void AdapterCheck::judgeExtension()
         add(Kind::Extend, Outcome::Warning,
             StressText::tr("The renewal could not be verified, because the server has no lock key with a TTL."));
     else if (m_serversExtended * 2 > m_serversWithLease)
-        add(Kind::Extend, Outcome::Passed, StressText::tr("The adapter extends a lock that it holds."));
+        add(Kind::Extend, Outcome::Passed, StressText::tr("The adapter can extend a lock that it holds."));
     else
         add(Kind::Extend, Outcome::Failed,
             StressText::tr("The adapter reported success, but the lock's TTL was not extended on the server. "

@@ -108,8 +108,8 @@ std::unique_ptr<Fault> makeClockJumpFault()
     FaultFacts facts;
     facts.name = "clock-jump";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override "
-        "with by= and for=)");
+        "shifts the simulated clocks of all clients (by default, sets them back by twice the TTL for the rest of the "
+        "run; override with by= and for=)");
     facts.parameters = { { "by", true } };
     return std::make_unique<ClockJumpFault>(std::move(facts));
 }

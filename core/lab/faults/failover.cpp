@@ -39,7 +39,8 @@ std::unique_ptr<Fault> makeFailoverFault()
     FaultFacts facts;
     facts.name = "failover";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "delays replication, kills the master and promotes the replica (for= sets the replication lag; default: 50ms)");
+        "delays replication, kills the master and promotes the replica ('for' sets the replication lag; default: "
+        "for=50ms)");
     facts.needsSandbox = true;
     facts.needsProxy = true;
     facts.needsReplica = true;

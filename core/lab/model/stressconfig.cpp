@@ -211,7 +211,8 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
             StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)")
                 .arg(text(spec.name)));
     if (config.usesAdapter() && spec.name == "clock-jump")
-        return usage(StressText::tr("clock-jump only shifts simulated clocks, so it cannot affect an adapter process"));
+        return usage(StressText::tr(
+            "the clock-jump fault shifts only simulated clocks, so it cannot affect an adapter process"));
     const bool isCluster = !config.servers.isEmpty() && config.servers.first().topology == Topology::Cluster;
     return isCluster ? Status() : checkFaultNode(spec, config.masterCount());
 }

@@ -48,7 +48,7 @@ QString verdict(const StressReport& report)
 {
     if (report.verdict() == StressVerdict::NotTested)
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
-            .arg(StressText::tr("Not tested: no critical section was checked.").toHtmlEscaped());
+            .arg(StressText::tr("Not tested: no critical sections were checked.").toHtmlEscaped());
     if (report.verdict() == StressVerdict::Stalled)
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n").arg(report.stallText().toHtmlEscaped());
     const quint64 count = report.violationCount();
@@ -82,15 +82,15 @@ QString figures(const StressReport& report)
             .arg(milliseconds(c.overrunWorst))
             .arg(c.renewals));
     html += pair(StressText::tr("Outcomes"),
-        StressText::tr("%1 errors, %2 writes with unknown outcome").arg(c.errors).arg(c.indeterminate));
+        StressText::tr("%1 errors, %2 writes with an unknown outcome").arg(c.errors).arg(c.indeterminate));
     html += pair(StressText::tr("Stale writes"),
-        StressText::tr(
-            "%1 succeeded, %2 blocked by fencing, %3 updates lost", nullptr, pluralCount(report.oracle.lostUpdates))
+        StressText::tr("%1 writes succeeded, %2 blocked by fencing, %3 updates lost", nullptr,
+            pluralCount(report.oracle.lostUpdates))
             .arg(report.oracle.staleWritesLanded)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1 (%2 outlived their TTL); longest time for a lock to become available: %3 ms")
+        StressText::tr("%1 (%2 outlived their TTL); slowest lock recovery: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));
@@ -178,7 +178,7 @@ QString orderText(const StressReport& report)
         text = StressText::tr("All %1 operations are linearizable.").arg(verdict.operations);
         break;
     case LinearizabilityVerdict::Kind::Violated:
-        text = StressText::tr("No ordering of these operations is consistent with the server's replies:");
+        text = StressText::tr("The server's replies cannot be explained by any ordering of these operations:");
         break;
     case LinearizabilityVerdict::Kind::Undecided:
         text = StressText::tr("The check was inconclusive.");
@@ -199,7 +199,7 @@ QString scenario(const StressReport& report)
     if (!report.adapterName.isEmpty())
         html += pair(StressText::tr("Library"), report.adapterName);
     html += pair(StressText::tr("Load"),
-        StressText::tr("%1, %2, TTL %3 ms, held %4 to %5 ms")
+        StressText::tr("%1, %2, TTL %3 ms, hold time %4 to %5 ms")
             .arg(StressText::tr("%1 clients", nullptr, pluralCount(config.clients)).arg(config.clients))
             .arg(StressText::tr("%1 keys", nullptr, pluralCount(config.keys)).arg(config.keys))
             .arg(config.ttl.count())
@@ -207,7 +207,8 @@ QString scenario(const StressReport& report)
             .arg(config.hold.most.count()));
     if (config.rate > 0)
         html += pair(StressText::tr("Scheduled"),
-            StressText::tr("%1 sections per second (latency is measured from the scheduled start)").arg(config.rate));
+            StressText::tr("%1 critical sections per second (latency is measured from the scheduled start time)")
+                .arg(config.rate));
     for (const FaultSpec& fault : config.faults)
         html += pair(StressText::tr("Fault"), QString::fromUtf8(fault.text()));
     html += pair(StressText::tr("Seed"), QString::number(config.seed));

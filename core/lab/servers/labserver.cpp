@@ -26,7 +26,7 @@ Result<std::unique_ptr<LabServer>> LabServer::make(const ConnectionSpec& spec, c
     }
     if (needs.proxy && !server->m_spec.endpoint().via.isEmpty()) {
         return fail(ErrorKind::NotSupported,
-            StressText::tr("this fault requires a direct connection and does not work over SSH"));
+            StressText::tr("injecting this fault requires a direct connection, not an SSH tunnel"));
     }
     if (needs.proxy) {
         server->m_proxy = std::make_unique<FaultProxy>(server->m_spec);

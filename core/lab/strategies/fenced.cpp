@@ -48,9 +48,10 @@ std::unique_ptr<Strategy> makeFencedStrategy()
     facts.name = "fenced";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "issues an increasing fencing token with each acquisition");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "a holder cannot write after its lock has expired, as long as the resource rejects older tokens");
+        "writes from a holder whose lock has expired are blocked, as long as the protected resource rejects older "
+        "tokens");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "prevent two clients from running at the same time, or survive the loss of the fencing counter");
+        "prevent two clients from running concurrently or tolerate the loss of the fencing counter");
     facts.isFenced = true;
     facts.demonstration = "--clients 16 --keys 4 --ttl 300 --hold 5..20 --fault pause-client:every=1s,for=800ms";
     return std::make_unique<FencedStrategy>(facts);

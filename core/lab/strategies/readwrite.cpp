@@ -103,8 +103,8 @@ std::unique_ptr<Strategy> makeReadWriteStrategy()
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "a writer never runs alongside a reader or another writer, as long as all holders finish before their locks "
         "expire");
-    facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "prevent writer starvation, because new readers can always join existing ones");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "prevent writer starvation (new readers can always acquire the lock while other readers hold it)");
     facts.wake = WakeStyle::All;
     facts.mode = SectionMode::Read;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --readers 80";

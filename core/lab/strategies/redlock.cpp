@@ -108,11 +108,10 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock on a majority of independent masters (specify --uri once per master)");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "one holder at a time even if a minority of masters fail, as long as clock drift and pauses stay within "
-        "bounds");
+        "only one holder at a time, even if a minority of masters fail (assuming bounded clock drift and pauses)");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a client from continuing after its lock has expired (there is no fencing token), or tolerate data loss "
-        "when masters restart");
+        "protect against clients that keep working after their lock has expired (there is no fencing token), or "
+        "against data loss when masters restart");
     facts.usesQuorum = true;
     facts.heedsLease = true;
     facts.mayRefuseFreeLock = true;

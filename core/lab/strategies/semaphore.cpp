@@ -83,7 +83,7 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "there are never more holders than permits, as long as all holders finish before their permits expire");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "tolerate a jump in the server's clock, because permit expiry depends on that clock");
+        "lockscope::Stress", "tolerate server clock jumps (permits expire according to the server's clock)");
     facts.wake = WakeStyle::One;
     facts.mode = SectionMode::Permit;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --permits 3";

@@ -13,7 +13,7 @@ std::unique_ptr<Strategy> makeSetNxStrategy()
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "one holder at a time, as long as the server keeps its data and every holder finishes before its lock expires");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a paused holder from continuing after its lock has expired, or survive the loss of the key");
+        "protect against a paused holder that resumes after its lock has expired, or against the loss of the key");
     facts.demonstration = "--clients 16 --keys 4 --ttl 300 --hold 5..20 --fault pause-client:every=1s,for=800ms";
     return std::make_unique<SingleServerStrategy>(facts);
 }

@@ -31,9 +31,9 @@ std::unique_ptr<Strategy> makeUnsafeExtendStrategy()
     facts.name = "unsafe-extend";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
         "renews the lock with PEXPIRE without checking the token, and sends one more renewal after releasing it");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as every renewal is on time");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "mutual exclusion, provided that no renewal is late");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "detect that the lock has a new holder: the old holder extends the new holder's lease and keeps working");
+        "check the token when renewing (a previous holder can extend the new holder's lease and keep working)");
     facts.isSafe = false;
     facts.alwaysRenews = true;
     facts.renewsAfterRelease = true;

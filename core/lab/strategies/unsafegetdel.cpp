@@ -45,9 +45,10 @@ std::unique_ptr<Strategy> makeUnsafeGetDelStrategy()
     facts.name = "unsafe-get-del";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "releases the lock in separate steps: GET, a comparison in the client, then DEL");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as no client is slow");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time, as long as no client is delayed");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "detect that the lock expired between GET and DEL, so a client may delete the next holder's lock");
+        "release the lock atomically (if the lock expires between GET and DEL, a client may delete the next holder's "
+        "lock)");
     facts.isSafe = false;
     facts.demonstration = "--clients 32 --keys 4 --ttl 60 --hold 30..55 --retry 1..3";
     return std::make_unique<UnsafeGetDelStrategy>(facts);

@@ -31,8 +31,8 @@ std::unique_ptr<Strategy> makeUnsafeIgnoreReplyStrategy()
     facts.summary
         = QT_TRANSLATE_NOOP("lockscope::Stress", "ignores the reply to SETNX and assumes that the lock was acquired");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing");
-    facts.doesNot
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "provide mutual exclusion: every client enters the critical section");
+    facts.doesNot = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "provide mutual exclusion, because every client enters the critical section");
     facts.isSafe = false;
     facts.demonstration = "--clients 8 --keys 2 --ttl 1000 --hold 1..5";
     return std::make_unique<UnsafeIgnoreReplyStrategy>(facts);

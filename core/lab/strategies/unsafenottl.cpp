@@ -26,7 +26,8 @@ std::unique_ptr<Strategy> makeUnsafeNoTtlStrategy()
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "acquires the lock with SET NX and sets no TTL");
     facts.promises
         = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as the server keeps its data");
-    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "recover from a crashed holder: the lock is never released");
+    facts.doesNot
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "recover from a holder crash, because the lock is never released");
     facts.isSafe = false;
     facts.takesNoLease = true;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 1..5 --retry 5..20 --fault crash-client:at=200ms";

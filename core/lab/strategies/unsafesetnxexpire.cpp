@@ -35,7 +35,7 @@ std::unique_ptr<Strategy> makeUnsafeSetNxExpireStrategy()
     facts.promises = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "the same safety as set-nx, as long as no client crashes between the two commands");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "recover from a holder that crashes before it sends EXPIRE: the lock is never released");
+        "lockscope::Stress", "recover if a holder crashes before sending EXPIRE (the lock is never released)");
     facts.isSafe = false;
     facts.demonstration
         = "--clients 8 --keys 2 --ttl 200 --hold 0 --retry 5..20 --fault crash-client:at=100ms,every=100ms";

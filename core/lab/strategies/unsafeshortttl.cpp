@@ -10,10 +10,9 @@ std::unique_ptr<Strategy> makeUnsafeShortTtlStrategy()
     facts.name = "unsafe-short-ttl";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "works like set-nx, but the lock is never renewed and expires before the work finishes");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "none after the lock expires");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing once the lock expires");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "protect work that continues after the lock expires, because the next holder can then enter the critical "
-        "section");
+        "protect work that outlasts the lock (once the lock expires, another client can enter the critical section)");
     facts.isSafe = false;
     facts.ttlDivisor = 10;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 30..60 --retry 5..20";

@@ -29,8 +29,8 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::ForeignRelease, "foreign_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Use a unique token for each acquisition, and release the lock only after acquiring it successfully. "
-            "Release it with a script that checks the token before deleting the key.") },
+            "Use a unique token for each acquisition, and release the lock only if the acquisition succeeded. To "
+            "release it, use a script that checks the token before deleting the key.") },
     { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
         QT_TRANSLATE_NOOP("lockscope::Trace",

@@ -30,7 +30,7 @@ QString scanText(const ScanSource& scan)
         return QCoreApplication::translate("lockscope::Scan", "scanned on the replica %1 (%2)")
             .arg(scan.replica, lagText(scan));
     if (scan.whyMaster.isEmpty())
-        return QCoreApplication::translate("lockscope::Scan", "to be scanned on a replica");
+        return QCoreApplication::translate("lockscope::Scan", "scan will run on a replica");
     return QCoreApplication::translate("lockscope::Scan", "scanned on the MASTER: %1").arg(scan.whyMaster);
 }
 
@@ -45,7 +45,7 @@ QString scanSummary(const WatchStatus& status)
         onReplicas += node.isMember && !node.scan.replica.isEmpty() ? 1 : 0;
     }
     if (wanted > 0 && !status.scan.whyMaster.isEmpty())
-        return QCoreApplication::translate("lockscope::Scan", "%1 of %2 scanned on the MASTER: %3")
+        return QCoreApplication::translate("lockscope::Scan", "%1 of %2 shards scanned on the MASTER: %3")
             .arg(wanted - onReplicas)
             .arg(wanted)
             .arg(status.scan.whyMaster);

@@ -279,7 +279,7 @@ void AcquireFlow::onReleased(const QByteArray& token, std::optional<qint64> answ
         m_error = unsettled(m_error);
     else if (m_error.kind == ErrorKind::OutcomeUnknown)
         m_error.detail += *answer == 1 ? OperationText::tr("; the lock was acquired and then released")
-                                       : OperationText::tr("; the lock is not held with this request's token");
+                                       : OperationText::tr("; the lock is not held by this request");
     if (--m_awaited == 0)
         tryAgainOrReport();
 }

@@ -64,7 +64,7 @@ bool isRedirection(const Error& error) { return troubleOf(error) == Trouble::Key
 Error clusterAsRedlock(const Error& redirection)
 {
     return makeTrouble(Trouble::KeyElsewhere,
-        QCoreApplication::translate("lockscope::Watch", "the masters of a cluster do not form a Redlock"),
+        QCoreApplication::translate("lockscope::Watch", "masters in the same cluster do not form a Redlock quorum"),
         redirection.endpoint);
 }
 

@@ -21,7 +21,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* tellingRole = QT_TRANSLATE_NOOP("lockscope::Roles", "identifies the purpose of this key");
+constexpr const char* tellingRole
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "identifies what the inspected key is used for");
 constexpr int waitersByName = 20;
 /// A counter has at most 20 digits.
 constexpr auto counterEnd = "31";

@@ -13,8 +13,7 @@ namespace lockscope {
 QString declinedText(QByteArrayView word, qint64 count)
 {
     if (word == QByteArrayView("shared"))
-        return OperationText::tr("the TTL of this key is shared by %1 holders, so changing it would affect all of them")
-            .arg(count);
+        return OperationText::tr("%1 holders share this key's TTL, so changing it would affect all of them").arg(count);
     if (word == QByteArrayView("reader"))
         return OperationText::tr(
             "this holder is a reader, so taking over its lock would block writers but not other readers");
@@ -82,7 +81,7 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
-            OperationText::tr("this key is not a lock: its name or related keys indicate that its value (%1) is a "
+            OperationText::tr("this key is not a lock: judging by its name or related keys, its value (%1) is a "
                               "counter. Deleting or changing the key would affect the clients that depend on it")
                 .arg(displayText(result.token)));
         result.token.clear();
@@ -125,7 +124,8 @@ Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)
     if (target.act != LockAct::Release && target.anyToken)
         return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "this action requires the holder's token"));
     if (kills && (target.clientId <= 0 || target.clientAddress.isEmpty()))
-        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "closing a connection requires its ID and address"));
+        return wrong(
+            QT_TRANSLATE_NOOP("lockscope::Operations", "the client ID and address are required to close a connection"));
     const bool endless = target.act == LockAct::HandBack && target.ttlMs == -1;
     if (needsTtl(target.act) && !endless && target.ttlMs < 1)
         return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "the TTL must be at least 1 ms"));

@@ -229,8 +229,8 @@ QString sharedTokenText(FamilyId family, const QByteArray& token)
 {
     if (!familyOf(family).isSharedToken(token))
         return {};
-    return ImpactText::tr("The token check cannot tell a dead holder from a new one, because every holder of this lock "
-                          "writes the same token. Make sure that no other client has acquired the lock.");
+    return ImpactText::tr("Make sure that no other client has acquired the lock. Every holder of this lock writes the "
+                          "same token, so the token check cannot distinguish a dead holder from a new one.");
 }
 
 ImpactLines impactLines(const ReleaseImpact& impact)

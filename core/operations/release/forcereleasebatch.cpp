@@ -320,8 +320,8 @@ void ForceReleaseBatch::checkForFailover()
             result.metFailover = true;
             result.canRestore = false;
             result.error = makeError(ErrorKind::OutcomeUnknown,
-                OperationText::tr("the lock may be unchanged on the new master, because the master that confirmed this "
-                                  "action is being replaced in a failover"));
+                OperationText::tr("the master that confirmed this action is being replaced in a failover, so the lock "
+                                  "may be unchanged on the new master"));
         }
         complete();
     });

@@ -68,8 +68,8 @@ std::optional<Error> refusalWithoutScripts(
     if (!impact.transactionsDisabled)
         return std::nullopt;
     return makeError(ErrorKind::Permission,
-        OperationText::tr("the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the "
-                          "token cannot be checked atomically. Enable scripts or transactions, or release the lock "
+        OperationText::tr("the token cannot be checked atomically because the server allows neither scripts (EVAL) nor "
+                          "transactions (WATCH, MULTI and EXEC). Enable scripts or transactions, or release the lock "
                           "from the application that holds it"));
 }
 

@@ -45,8 +45,8 @@ QString firstKeysText(const QByteArrayList& keys)
 BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
 {
     return { BlindSpot::Kind::NotChecked,
-        SelectionText::tr("these locks have too many holders to read in full, and any holders that were not read are "
-                          "not released: %1")
+        SelectionText::tr(
+            "these locks have too many holders to read, so only the holders that were read will be released: %1")
             .arg(firstKeysText(keys)) };
 }
 
@@ -76,7 +76,8 @@ bool dependsOnUnmeasuredCount(const LockFilter& filter, const LockRecord& lock, 
 
 QString unprovenAgeReason(AgeDoubt doubt)
 {
-    return doubt == AgeDoubt::None ? SelectionText::tr("only a minimum or maximum age is known") : ageDoubtText(doubt);
+    return doubt == AgeDoubt::None ? SelectionText::tr("only an upper or lower bound on the age is known")
+                                   : ageDoubtText(doubt);
 }
 
 } // namespace

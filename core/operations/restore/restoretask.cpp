@@ -72,15 +72,16 @@ Status RestoreTask::checkEntry() const
             RestoreText::tr("entry %1 has already been restored by entry %2").arg(entry.id).arg(entry.restoredBy));
     if (m_old.restoreSentBy > 0)
         return fail(ErrorKind::Usage,
-            RestoreText::tr("entry %1 may already have been restored by entry %2, whose outcome is unknown")
+            RestoreText::tr(
+                "entry %1 may already have been restored: the outcome of an earlier attempt (entry %2) is unknown")
                 .arg(entry.id)
                 .arg(m_old.restoreSentBy));
     const bool hasValue = !m_old.payload.isEmpty() && entry.ttlMs >= -1;
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
-        why = RestoreText::tr("this action did not remove the lock, and the holder may have released the lock since "
-                              "then. Restoring it could create a lock with no holder");
+        why = RestoreText::tr("this action did not remove the lock. The holder may have released it since then, so "
+                              "restoring it could create a lock with no holder");
     if (!why.isEmpty())
         return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};
@@ -122,8 +123,8 @@ void RestoreTask::onCompared(bool isOurs)
                 .arg(entry.server)
                 .arg(entry.id)));
     const Error mismatch = makeError(ErrorKind::Usage,
-        RestoreText::tr("entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the "
-                        "original server, or allow restoring on another server (--on-other-server)")
+        RestoreText::tr("entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the "
+                        "original server, or use --on-other-server to restore the lock here")
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
                 QString::number(m_result.database)));
     Connection* server = m_target.servers.masters.size() == 1 ? m_target.servers.masters.first().data() : nullptr;

@@ -408,7 +408,7 @@ void DeclaredFamiliesTest::previewTellsWhatMatchesAndWhatNot()
     }
     QCOMPARE(verdicts.value("bill:1"), "yes " + uuid);
     QCOMPARE(verdicts.value("bill:2"), QByteArray("the token does not match the declared format"));
-    QCOMPARE(verdicts.value("bill:3"), QByteArray("the key has a different type"));
+    QCOMPARE(verdicts.value("bill:3"), QByteArray("the key has a different type than the one declared"));
     QCOMPARE(verdicts.value("bill:4"), QByteArray("the key has no TTL"));
     // A look at declarations that are only typed yet changes nothing for anybody else.
     QVERIFY(FamilyRegistry::instance().byName("own") == FamilyId::None
