@@ -31,10 +31,10 @@
 <context>
     <name>lockscope::Alerts</name>
     <message numerus="yes">
-        <source>%1, and %n more locks are affected</source>
+        <source>%1; %n more locks are affected</source>
         <translation>
-            <numerusform>%1, and %n more lock is affected</numerusform>
-            <numerusform>%1, and %n more locks are affected</numerusform>
+            <numerusform>%1; %n more lock is affected</numerusform>
+            <numerusform>%1; %n more locks are affected</numerusform>
         </translation>
     </message>
 </context>
@@ -67,13 +67,6 @@
 </context>
 <context>
     <name>lockscope::Assessment</name>
-    <message numerus="yes">
-        <source>the holder is gone, %n clients waiting</source>
-        <translation>
-            <numerusform>the holder is gone, %n client waiting</numerusform>
-            <numerusform>the holder is gone, %n clients waiting</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n clients waiting, no handover for about %1</source>
         <translation>
@@ -143,6 +136,13 @@
         <translation>
             <numerusform>%n blocked</numerusform>
             <numerusform>%n blocked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the holder is gone, and %n clients are waiting</source>
+        <translation>
+            <numerusform>the holder is gone, and %n client is waiting</numerusform>
+            <numerusform>the holder is gone, and %n clients are waiting</numerusform>
         </translation>
     </message>
 </context>
@@ -337,13 +337,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 locks at %2</source>
-        <translation>
-            <numerusform>%1 lock at %2</numerusform>
-            <numerusform>%1 locks at %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
         <translation>
             <numerusform>PARTIAL: %1 on this server, and possibly more on other servers; %2 key scanned in %3</numerusform>
@@ -455,10 +448,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 more holder overlaps</source>
+        <source>%1 more overlaps between holders</source>
         <translation>
-            <numerusform>%1 more holder overlap</numerusform>
-            <numerusform>%1 more holder overlaps</numerusform>
+            <numerusform>%1 more overlap between holders</numerusform>
+            <numerusform>%1 more overlaps between holders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 locks as of %2</source>
+        <translation>
+            <numerusform>%1 lock as of %2</numerusform>
+            <numerusform>%1 locks as of %2</numerusform>
         </translation>
     </message>
 </context>
@@ -989,10 +989,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln clients, from %1 to %2</source>
+        <source>%Ln clients, time range %1 to %2</source>
         <translation>
-            <numerusform>%Ln client, from %1 to %2</numerusform>
-            <numerusform>%Ln clients, from %1 to %2</numerusform>
+            <numerusform>%Ln client, time range %1 to %2</numerusform>
+            <numerusform>%Ln clients, time range %1 to %2</numerusform>
         </translation>
     </message>
 </context>
@@ -1188,13 +1188,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
-        <translation>
-            <numerusform>%1 succeeded, %2 blocked by fencing, %3 update lost</numerusform>
-            <numerusform>%1 succeeded, %2 blocked by fencing, %3 updates lost</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
         <translation>
             <numerusform>Jain&apos;s index %1, longest wait %2 ms, %3 client never acquired a lock</numerusform>
@@ -1220,6 +1213,13 @@
         <translation>
             <numerusform>The run stalled: %n lock was never acquired again, and clients waited up to %1 for it.</numerusform>
             <numerusform>The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 writes succeeded, %2 blocked by fencing, %3 updates lost</source>
+        <translation>
+            <numerusform>%1 writes succeeded, %2 blocked by fencing, %3 update lost</numerusform>
+            <numerusform>%1 writes succeeded, %2 blocked by fencing, %3 updates lost</numerusform>
         </translation>
     </message>
 </context>

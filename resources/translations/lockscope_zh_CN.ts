@@ -320,10 +320,6 @@
         <translation>连接 ID 重复</translation>
     </message>
     <message>
-        <source>Some settings were not recognized: %1. The connection is read-only until you review it.</source>
-        <translation>部分设置无法识别：%1。在您核对设置之前，该连接保持只读。</translation>
-    </message>
-    <message>
         <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
         <translation>将改用客户端跟踪，但这种方式无法区分锁是被释放还是已过期。</translation>
     </message>
@@ -524,10 +520,6 @@
         <translation>该文件的内容不是连接列表</translation>
     </message>
     <message>
-        <source>The following items are embedded in the exported file: %1. Save each item to its own file, and select that file in the connection settings.</source>
-        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择这些文件。</translation>
-    </message>
-    <message>
         <source>The command %1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
         <translation>命令 %1 必须无需交互即可连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
     </message>
@@ -538,6 +530,14 @@
     <message>
         <source>Another Sentinel can be used in place of this one.</source>
         <translation>可以用其他 Sentinel 代替此 Sentinel。</translation>
+    </message>
+    <message>
+        <source>The following items are embedded in the exported file: %1. Save each one as a separate file, then select those files in the connection settings.</source>
+        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择这些文件。</translation>
+    </message>
+    <message>
+        <source>Some settings were not recognized: %1. The connection is read-only until you review its settings.</source>
+        <translation>部分设置无法识别：%1。在您核对设置之前，该连接保持只读。</translation>
     </message>
 </context>
 <context>
@@ -615,10 +615,6 @@
         <translation>防护令牌是一个数字，每次获取锁时递增。受保护的资源可以据此拒绝先前持有者的写入。</translation>
     </message>
     <message>
-        <source>Renews the lock at intervals of one third of its TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
-        <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
-    </message>
-    <message>
         <source>The wait was canceled. The lock was not acquired.</source>
         <translation>已取消等待，未获取锁。</translation>
     </message>
@@ -629,6 +625,10 @@
     <message>
         <source>Another client holds the lock. Time waited: %1 of at most %2.</source>
         <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
+    </message>
+    <message>
+        <source>While this window is open, renews the lock each time a third of its TTL has elapsed. Without renewal, the lock expires after its TTL.</source>
+        <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
     </message>
 </context>
 <context>
@@ -678,7 +678,7 @@
         <translation>操作(&amp;H)：</translation>
     </message>
     <message>
-        <source>Releases the lock the same way the lock library would, regardless of the current token.</source>
+        <source>Releases the lock as the library would, regardless of the current token.</source>
         <translation>按锁库自身的方式释放锁，不检查当前令牌。</translation>
     </message>
 </context>
@@ -1340,12 +1340,12 @@
         <translation>服务器未报告上一个持有者是释放了锁还是任其过期</translation>
     </message>
     <message>
-        <source>Inferred: the lock was gone when checked after its expiry time</source>
-        <translation>推断：到期后检查时，锁已不存在</translation>
-    </message>
-    <message>
         <source>Inferred: the lock disappeared before it was due to expire, so it was released or evicted</source>
         <translation>推断：锁在到期前消失，说明已被释放或淘汰</translation>
+    </message>
+    <message>
+        <source>Inferred: Lockscope checked the lock after its expiry time and found that it was gone</source>
+        <translation>推断：Lockscope 在锁到期后进行了检查，发现锁已不存在</translation>
     </message>
 </context>
 <context>
@@ -1662,10 +1662,6 @@
         <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
     </message>
     <message>
-        <source>the holder keeps scheduling jobs, and its heartbeat extends the next holder&apos;s lock. On exit, the original holder deletes the key even if another client holds the lock</source>
-        <translation>持有者继续调度作业，其心跳会为下一个持有者的锁续期。即使锁已由其他客户端持有，原持有者退出时仍会删除该键</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its release attempt then reports that another client holds the lock</source>
         <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
     </message>
@@ -1706,10 +1702,6 @@
         <translation>任务继续运行，并可能启动第二个实例</translation>
     </message>
     <message>
-        <source>the server keeps processing the run, and another server can process the same run concurrently</source>
-        <translation>服务器继续处理该运行任务，其他服务器可能同时处理同一任务</translation>
-    </message>
-    <message>
         <source>training continues, and another host can train the same neural network</source>
         <translation>训练继续进行，另一台主机可以训练同一个神经网络</translation>
     </message>
@@ -1720,6 +1712,14 @@
     <message>
         <source>In versions 1.9.4 to 1.12, a worker that loses its lock retries the renewal tens of thousands of times per second until it exits. Close the worker&apos;s connection, or let the lock expire</source>
         <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
+    </message>
+    <message>
+        <source>the holder keeps scheduling jobs, and its heartbeat extends the lock even after another client acquires it. On exit, the holder deletes the key even if another client holds the lock</source>
+        <translation>持有者继续调度作业，即使锁已被其他客户端获取，其心跳仍会为该锁续期。即使锁已由其他客户端持有，原持有者退出时仍会删除该键</translation>
+    </message>
+    <message>
+        <source>the CDS server keeps processing the workflow run, and another server can process it at the same time</source>
+        <translation>CDS 服务器继续处理该工作流运行任务，其他服务器可能同时处理同一任务</translation>
     </message>
 </context>
 <context>
@@ -1941,10 +1941,6 @@
         <translation>锁状态未知：%1</translation>
     </message>
     <message>
-        <source>another program is already evaluating alerts for %1</source>
-        <translation>另一个进程已在评估 %1 的告警</translation>
-    </message>
-    <message>
         <source>the scan is not complete yet</source>
         <translation>扫描尚未完成</translation>
     </message>
@@ -1987,10 +1983,6 @@
     <message>
         <source>no reply from %1</source>
         <translation>%1 没有响应</translation>
-    </message>
-    <message>
-        <source>%1 was written by a newer version</source>
-        <translation>%1 由更高版本的程序生成</translation>
     </message>
     <message>
         <source>Lock state is unknown: alert evaluation has stopped</source>
@@ -2157,10 +2149,6 @@
         <translation>遗漏了部分变更，正在重新扫描所有锁</translation>
     </message>
     <message>
-        <source>Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before you release the lock.</source>
-        <translation>未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。释放锁之前请先运行追踪。</translation>
-    </message>
-    <message>
         <source>The silence does not match any lock that is currently held.</source>
         <translation>此静默规则不匹配当前被持有的任何锁。</translation>
     </message>
@@ -2175,12 +2163,6 @@
     <message>
         <source>The silence applies to all alerts from rule %1.</source>
         <translation>此静默规则适用于告警规则 %1 的所有告警。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %n more locks are affected</source>
-        <translation>
-            <numerusform>%1；另有 %n 个锁受到影响</numerusform>
-        </translation>
     </message>
     <message>
         <source>&apos;%1&apos; must be yes or no</source>
@@ -2217,10 +2199,6 @@
     <message>
         <source>clients are probably waiting for %1, and its holder has not changed</source>
         <translation>很可能有客户端在等待 %1，且其持有者一直未变</translation>
-    </message>
-    <message>
-        <source>clients are probably waiting for %1 locks whose holders have not changed</source>
-        <translation>很可能有客户端在等待 %1 个锁，且这些锁的持有者一直未变</translation>
     </message>
     <message>
         <source>multiple holders affected</source>
@@ -2263,10 +2241,6 @@
         <translation>有客户端在等待 %1，而其持有者一直未变</translation>
     </message>
     <message>
-        <source>clients are waiting for %1 locks whose holders have not changed</source>
-        <translation>有客户端在等待 %1 个锁，而这些锁的持有者一直未变</translation>
-    </message>
-    <message>
         <source>The holder no longer has the lock.</source>
         <translation>该持有者已不再持有此锁。</translation>
     </message>
@@ -2293,6 +2267,32 @@
     <message>
         <source>Locks that currently match the silence (%1 in total): %2</source>
         <translation>当前匹配此静默规则的锁（共 %1 个）：%2</translation>
+    </message>
+    <message>
+        <source>another process is already evaluating alerts for %1</source>
+        <translation>另一个进程已在评估 %1 的告警</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version of Lockscope</source>
+        <translation>%1 由更高版本的 Lockscope 生成</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting for %1 locks, and the holders have not changed</source>
+        <translation>很可能有客户端在等待 %1 个锁，且这些锁的持有者一直未变</translation>
+    </message>
+    <message>
+        <source>clients are waiting for %1 locks, and the holders have not changed</source>
+        <translation>有客户端在等待 %1 个锁，而这些锁的持有者一直未变</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1; %n more locks are affected</source>
+        <translation>
+            <numerusform>%1；另有 %n 个锁受到影响</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Without a trace, Lockscope cannot determine whether the holder is stuck or just busy. Run a trace before you release the lock.</source>
+        <translation>未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。释放锁之前请先运行追踪。</translation>
     </message>
 </context>
 <context>
@@ -2540,18 +2540,8 @@
         <translation>持有者已不存在：其连接已关闭，且锁已有 %1 未续期。</translation>
     </message>
     <message>
-        <source>Unknown: the holder was last active %1 ago.</source>
-        <translation>未知：持有者最后一次活动在 %1 前。</translation>
-    </message>
-    <message>
         <source>Unknown: no renewal was observed.</source>
         <translation>未知：未观察到续期。</translation>
-    </message>
-    <message numerus="yes">
-        <source>the holder is gone, %n clients waiting</source>
-        <translation>
-            <numerusform>持有者已不存在，%n 个客户端在等待</numerusform>
-        </translation>
     </message>
     <message>
         <source>the holder is gone</source>
@@ -2624,14 +2614,6 @@
     <message>
         <source>%1 waiting: %2</source>
         <translation>%1 个在等待：%2</translation>
-    </message>
-    <message>
-        <source>%1 waiting as of %2 ago: %3</source>
-        <translation>%1 个等待者（截至 %2 前）：%3</translation>
-    </message>
-    <message>
-        <source>the holders wait for each other</source>
-        <translation>持有者互相等待</translation>
     </message>
     <message>
         <source>clients are probably waiting, no handover for at least %1</source>
@@ -2742,10 +2724,6 @@
         <translation>证据</translation>
     </message>
     <message>
-        <source>This command releases the first batch. Use --verbose to show all batches.</source>
-        <translation>此命令释放第一批。使用 --verbose 可显示所有批次。</translation>
-    </message>
-    <message>
         <source>Next</source>
         <translation>下一步</translation>
     </message>
@@ -2808,10 +2786,6 @@
         <translation>
             <numerusform>另有 %n 个问题未显示。使用 --verbose 可显示全部。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Token %1 (client unknown). %2</source>
-        <translation>令牌 %1（客户端未知）。%2</translation>
     </message>
     <message numerus="yes">
         <source>%n locks of one process: %1</source>
@@ -2892,10 +2866,6 @@
         <translation>可能仍处于连接状态（客户端：%1）。未观察到续期。</translation>
     </message>
     <message>
-        <source>The lock&apos;s age is estimated on the assumption that the holder requested the same TTL as the other clients (%1).</source>
-        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
-    </message>
-    <message>
         <source>Then release batch %1 of %2.</source>
         <translation>然后释放第 %1 批（共 %2 批）。</translation>
     </message>
@@ -2906,6 +2876,36 @@
     <message>
         <source>Held by a single process: %1. %2</source>
         <translation>由同一个进程持有：%1。%2</translation>
+    </message>
+    <message>
+        <source>Unknown: the last sign of activity from the holder was %1 ago.</source>
+        <translation>未知：持有者最后一次活动在 %1 前。</translation>
+    </message>
+    <message numerus="yes">
+        <source>the holder is gone, and %n clients are waiting</source>
+        <translation>
+            <numerusform>持有者已不存在，%n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 waiting (last seen %2 ago): %3</source>
+        <translation>%1 个等待者（最后一次观察到是在 %2 前）：%3</translation>
+    </message>
+    <message>
+        <source>the holders are waiting for each other</source>
+        <translation>持有者互相等待</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s age is an estimate that assumes the holder requested the same TTL as the other clients (%1).</source>
+        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>Held by an unknown client with token %1. %2</source>
+        <translation>由未知客户端持有，令牌为 %1。%2</translation>
+    </message>
+    <message>
+        <source>This command releases only the first batch of locks. Use --verbose to show all batches.</source>
+        <translation>此命令仅释放第一批锁。使用 --verbose 可显示所有批次。</translation>
     </message>
 </context>
 <context>
@@ -3099,7 +3099,7 @@
         <translation>已恢复（见条目 %1）</translation>
     </message>
     <message>
-        <source>This holder&apos;s lock cannot be restored: the lock has been acquired again since it was released.</source>
+        <source>The lock cannot be restored for this holder because it has been acquired again since it was released.</source>
         <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
 </context>
@@ -3402,10 +3402,6 @@
         <translation>检查是否有条目被修改、删除、重排或插入</translation>
     </message>
     <message>
-        <source>All servers in this environment are included, because entries may refer to a former master.</source>
-        <translation>包含此环境的所有服务器，因为条目中记录的可能是以前的主节点。</translation>
-    </message>
-    <message>
         <source>The audit log is empty. Force-releases, restores and requests to enable writes
 are recorded here before any command is sent to the server.</source>
         <translation>审计日志为空。向服务器发送任何命令之前，
@@ -3434,6 +3430,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The hash chain is broken.</source>
         <translation>哈希链已断裂。</translation>
+    </message>
+    <message>
+        <source>Entries from all servers in this environment are shown, because an action may have been logged under a former master.</source>
+        <translation>显示此环境中所有服务器的条目，因为操作可能记录在以前的主节点名下。</translation>
     </message>
 </context>
 <context>
@@ -4115,12 +4115,6 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>in a cluster, masters %1
-</source>
-        <translation>集群，主节点 %1
-</translation>
-    </message>
-    <message>
         <source>(cannot be restored: %1)</source>
         <translation>（无法恢复：%1）</translation>
     </message>
@@ -4356,12 +4350,6 @@ are recorded here before any command is sent to the server.</source>
         <source>nothing was recorded at that time</source>
         <translation>该时间点没有录制数据</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 locks at %2</source>
-        <translation>
-            <numerusform>截至 %2，共 %1 个锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>metrics at %1</source>
         <translation>指标位于 %1</translation>
@@ -4479,20 +4467,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>与 --rehearse 配合使用：开始时间</translation>
     </message>
     <message>
-        <source>with --rehearse: end time</source>
-        <translation>与 --rehearse 配合使用：结束时间</translation>
-    </message>
-    <message>
         <source>--test-hook cannot be combined with --check, --rehearse or silence</source>
         <translation>--test-hook 不能与 --check、--rehearse 或 silence 同时使用</translation>
     </message>
     <message>
         <source>usage: alerts silence MATCH, where MATCH is a rule name or a filter such as &apos;orders:*&apos;</source>
         <translation>用法：alerts silence MATCH，其中 MATCH 是规则名称或 &apos;orders:*&apos; 这样的筛选条件</translation>
-    </message>
-    <message>
-        <source>a silence requires a duration: --for 2h</source>
-        <translation>静默需要指定时长：--for 2h</translation>
     </message>
     <message>
         <source>a silence requires a reason: --reason TEXT</source>
@@ -4517,10 +4497,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>trace: </source>
         <translation>追踪：</translation>
-    </message>
-    <message>
-        <source>hook %1, %2: %3</source>
-        <translation>钩子 %1，%2：%3</translation>
     </message>
     <message>
         <source>delivered</source>
@@ -4759,14 +4735,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障工单，将记入审计日志</translation>
     </message>
     <message>
-        <source>with hand-back: the token to restore</source>
-        <translation>与 hand-back 配合使用：要恢复的令牌</translation>
-    </message>
-    <message>
-        <source>with kill-connection: the ID of the client to disconnect</source>
-        <translation>与 kill-connection 配合使用：要断开的客户端 ID</translation>
-    </message>
-    <message>
         <source>in a cluster: skip related keys in other slots</source>
         <translation>在集群中：跳过其他槽位中的相关键</translation>
     </message>
@@ -4897,10 +4865,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Test alert from Lockscope</source>
         <translation>来自 Lockscope 的测试告警</translation>
-    </message>
-    <message>
-        <source>This message tests the hook %1. No lock is affected.</source>
-        <translation>此消息用于测试钩子 %1，不涉及任何锁。</translation>
     </message>
     <message>
         <source>hook %1: the %2 test alert was delivered</source>
@@ -5189,10 +5153,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未知：%1</translation>
     </message>
     <message>
-        <source>a lock: marked manually</source>
-        <translation>是锁：手动标记</translation>
-    </message>
-    <message>
         <source>not a lock: marked manually</source>
         <translation>不是锁：手动标记</translation>
     </message>
@@ -5335,10 +5295,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>应为筛选条件，例如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
     </message>
     <message>
-        <source>sort by this column; prefix it with - for descending order</source>
-        <translation>按此列排序；加前缀 - 表示降序</translation>
-    </message>
-    <message>
         <source>trace refused: %1 (%2)</source>
         <translation>追踪被拒绝：%1（%2）</translation>
     </message>
@@ -5379,10 +5335,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>等待锁空闲，但不获取锁</translation>
     </message>
     <message>
-        <source>%1: free after %2</source>
-        <translation>%1：等待 %2 后锁已空闲</translation>
-    </message>
-    <message>
         <source>client tracking was refused: %1</source>
         <translation>客户端跟踪被拒绝：%1</translation>
     </message>
@@ -5417,14 +5369,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>回放录制文件，而不是监视服务器</translation>
     </message>
     <message>
-        <source>with --in: replay speed (default: 1)</source>
-        <translation>与 --in 配合使用：回放速度（默认：1）</translation>
-    </message>
-    <message>
-        <source>with --in: start time</source>
-        <translation>与 --in 配合使用：开始时间</translation>
-    </message>
-    <message>
         <source>change detection method (default: auto)</source>
         <translation>变更检测方式（默认：auto）</translation>
     </message>
@@ -5439,10 +5383,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Press y to start the trace.</source>
         <translation>按 y 开始追踪。</translation>
-    </message>
-    <message>
-        <source>Press y to continue without MONITOR, or F to run MONITOR without the load check.</source>
-        <translation>按 y 不使用 MONITOR 继续；按 F 跳过负载检查并运行 MONITOR。</translation>
     </message>
     <message>
         <source>Tracing: %1 of %2 s</source>
@@ -5657,10 +5597,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>keep the lock after lockscope-cli exits, and save the token to a file for the extend and release commands</source>
         <translation>lockscope-cli 退出后继续持有锁，并将令牌保存到文件，供 extend 和 release 命令使用</translation>
-    </message>
-    <message>
-        <source>a command is required after --</source>
-        <translation>-- 之后需要指定命令</translation>
     </message>
     <message>
         <source>passed</source>
@@ -6045,10 +5981,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未恢复：锁在释放后已被再次获取</translation>
     </message>
     <message>
-        <source>%1 uses a single database, so --db must be a single number</source>
-        <translation>%1 只使用一个数据库，因此 --db 必须是单个数字</translation>
-    </message>
-    <message>
         <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only. Remove the option, or change the connection&apos;s read_only setting</source>
         <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或更改该连接的 read_only 设置</translation>
     </message>
@@ -6205,10 +6137,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>以表格或事件流的形式实时监视锁</translation>
     </message>
     <message>
-        <source>open the terminal UI (press ? for shortcuts, q to quit)</source>
-        <translation>打开终端界面（按 ? 查看快捷键，按 q 退出）</translation>
-    </message>
-    <message>
         <source>on exit, write the current locks to this file in the same format as list --json</source>
         <translation>退出时将当前的锁写入此文件，格式与 list --json 相同</translation>
     </message>
@@ -6263,14 +6191,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>-- 之后的命令需要配合 --adapter 使用</translation>
     </message>
     <message>
-        <source>number of connections; use the same value as --clients to give each client a dedicated connection</source>
-        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
-    </message>
-    <message>
-        <source>Left/Right move 10 s</source>
-        <translation>左/右 移动 10 秒</translation>
-    </message>
-    <message>
         <source>NOT INJECTED: %1
 </source>
         <translation>未注入：%1
@@ -6279,10 +6199,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>put -- before the adapter&apos;s command: lockscope-cli stress %1 -- %2</source>
         <translation>请在适配器命令前加上 --：lockscope-cli stress %1 -- %2</translation>
-    </message>
-    <message>
-        <source>whole: %1 in %2 (%3); head %4</source>
-        <translation>完好：%1，共 %2（%3）；链头 %4</translation>
     </message>
     <message numerus="yes">
         <source>%1 entries</source>
@@ -6365,20 +6281,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>数据库编号</translation>
     </message>
     <message>
-        <source>has no effect, because clusters are detected automatically</source>
-        <translation>此选项不起作用，因为集群会被自动识别</translation>
-    </message>
-    <message>
         <source>prompt for the password</source>
         <translation>提示输入密码</translation>
-    </message>
-    <message>
-        <source>password; prefer --askpass or --password-file</source>
-        <translation>密码；建议使用 --askpass 或 --password-file</translation>
-    </message>
-    <message>
-        <source>do not warn about -a</source>
-        <translation>不显示关于 -a 的警告</translation>
     </message>
     <message>
         <source>connect with TLS</source>
@@ -6465,10 +6369,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有已保存的连接；要添加连接，请运行 &apos;connections add NAME --uri URI&apos;</translation>
     </message>
     <message>
-        <source>list, watch and trace all locks, and report the problems</source>
-        <translation>列出、监视并追踪所有锁，然后报告问题</translation>
-    </message>
-    <message>
         <source>diagnose one lock without running MONITOR</source>
         <translation>诊断单个锁，不运行 MONITOR</translation>
     </message>
@@ -6529,10 +6429,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>--ttl %1 表示 %1 毫秒，因此锁几乎会立即过期。如需以秒为单位，请使用 --ttl %1s</translation>
     </message>
     <message>
-        <source>Run lockscope-cli help filter for the filter language.</source>
-        <translation>运行 lockscope-cli help filter 可查看筛选语法。</translation>
-    </message>
-    <message>
         <source>the key, token or holder contains the text</source>
         <translation>键、令牌或持有者包含该文本</translation>
     </message>
@@ -6543,10 +6439,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the key matches this text exactly (case-sensitive)</source>
         <translation>键与该文本完全一致，区分大小写</translation>
-    </message>
-    <message>
-        <source>the lock has this state; family:, mode: and type: work the same way</source>
-        <translation>锁处于此状态；family:、mode: 和 type: 的用法相同</translation>
     </message>
     <message>
         <source>the lock is possibly stuck</source>
@@ -6567,10 +6459,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 possibly stuck (total: %2)</source>
         <translation>%1 个可能卡住（总计：%2）</translation>
-    </message>
-    <message>
-        <source>possibly stuck locks: %1. Add --stuck to see the evidence</source>
-        <translation>可能卡住的锁：%1。添加 --stuck 可查看依据</translation>
     </message>
     <message numerus="yes">
         <source>PARTIAL: %1; %2 keys scanned in %3; %4</source>
@@ -6739,10 +6627,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>令牌或持有者与该文本完全一致，不区分大小写</translation>
     </message>
     <message>
-        <source>the lock does not match the term</source>
-        <translation>锁不匹配该条件</translation>
-    </message>
-    <message>
         <source>client certificate; use --key to specify its private key</source>
         <translation>客户端证书；使用 --key 指定其私钥</translation>
     </message>
@@ -6780,10 +6664,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护措施才会生效</translation>
     </message>
     <message>
-        <source>the lock&apos;s age is at least (&gt;) or at most (&lt;) the value shown</source>
-        <translation>该锁的持有时长至少（&gt;）或至多（&lt;）为所示的值</translation>
-    </message>
-    <message>
         <source>d diagnose</source>
         <translation>d 诊断</translation>
     </message>
@@ -6808,14 +6688,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>send a test alert through this hook, then send a notification that the alert is resolved</source>
         <translation>通过此钩子发送一条测试告警，随后发送告警恢复通知</translation>
-    </message>
-    <message>
-        <source>no recorder is running. An open Lockscope window is evaluating the alert rules, but the window does not run hooks</source>
-        <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
-    </message>
-    <message>
-        <source>No alerts are firing, but the rules could be evaluated for only some of the locks on %1.</source>
-        <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
     </message>
     <message>
         <source>list only these actions, such as force_release, restore or write_armed</source>
@@ -6862,10 +6734,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>预览释放操作：显示其影响、持有者及持有者的近期活动</translation>
     </message>
     <message>
-        <source>apply the filter&apos;s age conditions to the displayed lock age, even if that age is unverified</source>
-        <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
-    </message>
-    <message>
         <source>rate limit: at most N locks per second; press Ctrl+C to stop after the current lock</source>
         <translation>速率限制：每秒最多处理 N 个锁；按 Ctrl+C 可在处理完当前锁后停止</translation>
     </message>
@@ -6906,10 +6774,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>使用 --possible 可显示疑似锁，以及无法确定的原因</translation>
     </message>
     <message>
-        <source>to catch short-lived locks, use the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
-        <translation>要捕捉持有时间很短的锁，请使用 watch 命令。如果知道锁的名称，可用“show NAME”查看该键。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
-    </message>
-    <message>
         <source>how long to watch the locks before listing them (in seconds if no unit is given)</source>
         <translation>列出锁之前先监视多长时间（不带单位时以秒计）</translation>
     </message>
@@ -6936,10 +6800,6 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>Restore the lock? Its holder may no longer be running, and restoring the lock will keep waiters blocked. Type yes: </source>
-        <translation>要恢复该锁吗？其持有者可能已停止运行，恢复后等待者将继续被阻塞。请输入 yes：</translation>
-    </message>
-    <message>
         <source>restore a force-released lock using its audit log entry</source>
         <translation>根据审计日志条目恢复被强制释放的锁</translation>
     </message>
@@ -6960,10 +6820,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>将本次运行的临界区执行记录保存为录制文件；运行 lockscope FILE 可打开该文件</translation>
     </message>
     <message>
-        <source>MONITOR requires confirmation because it slows the server down, but no terminal is available; add --yes</source>
-        <translation>MONITOR 会拖慢服务器，需要确认后才能运行，但当前没有可用的终端；请添加 --yes</translation>
-    </message>
-    <message>
         <source>%1 is a replica; the lock may still exist on its master</source>
         <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
     </message>
@@ -6974,10 +6830,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>polling; briefly held locks may be missed</source>
         <translation>正在轮询；可能遗漏持有时间很短的锁</translation>
-    </message>
-    <message>
-        <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. If any events arrive, Lockscope will start using them. For now: %1</source>
-        <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。一旦收到事件，Lockscope 就会改用事件通知。目前：%1</translation>
     </message>
     <message numerus="yes">
         <source>%1 was reloaded: %2 lock families declared</source>
@@ -6994,20 +6846,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>兼容 redis-cli 和 kubectl 的选项</translation>
     </message>
     <message>
-        <source>the key matches the pattern; a pattern without * or ? matches any part of the key</source>
-        <translation>键与该模式匹配；不含 * 或 ? 的模式可匹配键的任意部分</translation>
-    </message>
-    <message>
         <source>compare the lock&apos;s remaining TTL or age with a duration in ms, s, m, h or d</source>
         <translation>将锁的剩余 TTL 或持有时长与指定时长比较，单位为 ms、s、m、h 或 d</translation>
     </message>
     <message>
         <source>compare a numeric field: waiters, renewals, missed (missed renewals) or db</source>
         <translation>比较数值字段：waiters、renewals、missed（错过的续期次数）或 db</translation>
-    </message>
-    <message>
-        <source>ACL username (the audit command has a separate --user option)</source>
-        <translation>ACL 用户名（audit 命令另有同名的 --user 选项）</translation>
     </message>
     <message>
         <source>the exact key name (\xHH escapes are supported); use this option for keys that begin with a dash</source>
@@ -7020,10 +6864,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>include only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos; (see help filter)</source>
         <translation>仅包含符合筛选条件的锁，例如 &apos;holder:web-3 held&gt;10m&apos;（参见 help filter）</translation>
-    </message>
-    <message>
-        <source>not restored: after its TTL was changed, the lock was renewed, released or acquired again</source>
-        <translation>未恢复：TTL 更改之后，该锁已被续期、释放或重新获取</translation>
     </message>
     <message>
         <source>--family plain requires a single --uri, because multiple masters are treated as a Redlock</source>
@@ -7080,16 +6920,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>防止备份任务并发运行；命令运行期间自动为锁续期，命令退出后释放锁</translation>
     </message>
     <message>
-        <source>show the locks that a silence would match, without creating the silence</source>
-        <translation>显示静默将匹配的锁，但不创建静默</translation>
-    </message>
-    <message>
         <source>The holder has not released the lock within %1.</source>
         <translation>已等待 %1，持有者仍未释放锁。</translation>
-    </message>
-    <message>
-        <source>(acquired %2 later by %1)</source>
-        <translation>（%2 后被 %1 获取）</translation>
     </message>
     <message>
         <source>list only entries whose key matches this pattern</source>
@@ -7104,32 +6936,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>仅列出最新的 N 个条目</translation>
     </message>
     <message>
-        <source>NOT INJECTED in at least one run of strategy %1: %2
-</source>
-        <translation>%1 策略至少有一次运行未注入故障：%2
-</translation>
-    </message>
-    <message>
-        <source>mark a key as a lock (lock) or not a lock (none), or remove the mark (forget); --db selects the database</source>
-        <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
-    </message>
-    <message>
-        <source>some matching locks may not be selected: %1</source>
-        <translation>部分匹配的锁可能未被选中：%1</translation>
-    </message>
-    <message>
-        <source>this dry run estimated some lock ages from idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time if the user lacks the +client|no-touch permission or the server is older than Redis 7.2 (for clusters, Redis 8.4 or Valkey 9).</source>
-        <translation>本次试运行根据空闲时间推算了部分锁的持有时长，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。在以下情况下，读取键会重置其空闲时间：用户缺少 +client|no-touch 权限，或服务器版本低于 Redis 7.2（集群为 Redis 8.4 或 Valkey 9）。</translation>
-    </message>
-    <message>
         <source>--act hand-back requires --expect-token (the token used to take over the lock) and --new-token (the token to restore)</source>
         <translation>--act hand-back 需要 --expect-token（接管锁时使用的令牌）和 --new-token（要恢复的令牌）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 more holder overlaps</source>
-        <translation>
-            <numerusform>另有 %1 处持有者的持锁时间重叠</numerusform>
-        </translation>
     </message>
     <message>
         <source>the recording shows no locks held between %1 and %2</source>
@@ -7144,16 +6952,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>监视 30 秒后列出可能卡住的锁</translation>
     </message>
     <message>
-        <source>Passing PATTERN is equivalent to using --match PATTERN. Terminal output lists possibly stuck locks first and is truncated to fit the terminal width unless you add -o wide. You can pass truncated keys and tokens (marked with …) to other commands. To see the full values, use show KEY or --json.</source>
-        <translation>指定 PATTERN 等同于使用 --match PATTERN。输出到终端时，可能卡住的锁排在最前面，内容会按终端宽度截断（添加 -o wide 时除外）。被截断的键和令牌（带有 …）可直接传给其他命令。要查看完整的值，请使用 show KEY 或 --json。</translation>
-    </message>
-    <message>
         <source>keys skipped by sampling: %1 (see --deep)</source>
         <translation>因抽样而跳过的键：%1（参见 --deep）</translation>
-    </message>
-    <message>
-        <source>keys that contain … are truncated. To see a full key, pass the truncated key to show KEY</source>
-        <translation>带有 … 的键已被截断。要查看完整的键，请将截断的键传给 show KEY</translation>
     </message>
     <message>
         <source>record events until stopped; the history command and the Lockscope window can read the file while recording continues</source>
@@ -7162,10 +6962,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>record events overnight to a separate file</source>
         <translation>通宵录制事件，并保存到单独的文件</translation>
-    </message>
-    <message>
-        <source>if the --metrics port is in use, keep recording and retry the port instead of exiting</source>
-        <translation>--metrics 端口被占用时继续录制并重试该端口，而不是退出</translation>
     </message>
     <message>
         <source>anti-pattern (%1): %2
@@ -7190,10 +6986,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>expected verdict: held (no violations; the default) or violated; exit with a nonzero code if the actual verdict differs</source>
         <translation>预期结论：held（无违规，默认值）或 violated；实际结论不符时以非零退出码退出</translation>
-    </message>
-    <message>
-        <source>%1: still held by %3 after a wait of %2</source>
-        <translation>%1：等待 %2 后仍被 %3 持有</translation>
     </message>
     <message>
         <source>the server sends no keyspace events, and --read-only prevents Lockscope from enabling them: %1</source>
@@ -7222,6 +7014,214 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Request sent. Waiting for the server…</source>
         <translation>请求已发送，正在等待服务器…</translation>
+    </message>
+    <message>
+        <source>a command is required after &apos;--&apos;</source>
+        <translation>“--”之后必须指定命令</translation>
+    </message>
+    <message>
+        <source>end time for --rehearse</source>
+        <translation>--rehearse 的结束时间</translation>
+    </message>
+    <message>
+        <source>preview which locks the silence would match, without creating it</source>
+        <translation>显示静默将匹配的锁，但不创建静默</translation>
+    </message>
+    <message>
+        <source>a silence requires a duration, such as --for 2h</source>
+        <translation>静默需要指定时长，例如 --for 2h</translation>
+    </message>
+    <message>
+        <source>no recorder is running. An open Lockscope window is evaluating the alert rules but does not run hooks</source>
+        <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
+    </message>
+    <message>
+        <source>No alerts are firing, but rule evaluation covered only some of the locks on %1.</source>
+        <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
+    </message>
+    <message>
+        <source>hook %1 at %2: %3</source>
+        <translation>钩子 %1（%2）：%3</translation>
+    </message>
+    <message>
+        <source>(acquired by %1 after %2)</source>
+        <translation>（%2 后被 %1 获取）</translation>
+    </message>
+    <message>
+        <source>whole: %1 in %2 (file %3); last hash %4</source>
+        <translation>完好：%1，共 %2（文件 %3）；最后一个哈希 %4</translation>
+    </message>
+    <message>
+        <source>Fault NOT INJECTED in at least one run of strategy %1: %2
+</source>
+        <translation>%1 策略至少有一次运行未注入故障：%2
+</translation>
+    </message>
+    <message>
+        <source>scan, watch and trace all locks, then report any problems</source>
+        <translation>扫描、监视并追踪所有锁，然后报告问题</translation>
+    </message>
+    <message>
+        <source>mark a key as a lock (&apos;lock&apos;) or not a lock (&apos;none&apos;), or remove the mark (&apos;forget&apos;); --db selects the database</source>
+        <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
+    </message>
+    <message>
+        <source>the selection may be missing some matching locks: %1</source>
+        <translation>部分匹配的锁可能未被选中：%1</translation>
+    </message>
+    <message>
+        <source>this dry run estimated some lock ages from idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time unless the user has the +client|no-touch permission and the server is Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
+        <translation>本次试运行根据空闲时间推算了部分锁的持有时长，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。读取键会重置其空闲时间，除非用户拥有 +client|no-touch 权限，且服务器为 Redis 7.2 或更高版本（集群为 Redis 8.4 或 Valkey 9）。</translation>
+    </message>
+    <message>
+        <source>evaluate age conditions in the filter using the displayed lock age, even if it is unverified</source>
+        <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
+    </message>
+    <message>
+        <source>token to restore (for hand-back)</source>
+        <translation>要恢复的令牌（用于 hand-back）</translation>
+    </message>
+    <message>
+        <source>ID of the client to disconnect (for kill-connection)</source>
+        <translation>要断开的客户端 ID（用于 kill-connection）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more overlaps between holders</source>
+        <translation>
+            <numerusform>另有 %1 处持有者的持锁时间重叠</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is a test message for hook %1. No lock is affected.</source>
+        <translation>此消息用于测试钩子 %1，不涉及任何锁。</translation>
+    </message>
+    <message>
+        <source>to catch short-lived locks, use the watch command. To inspect a specific key, run &apos;show NAME&apos;. To always list that key as a lock, run &apos;families --mark NAME lock&apos;</source>
+        <translation>要捕捉持有时间很短的锁，请使用 watch 命令。要查看某个键，请运行“show NAME”。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
+    </message>
+    <message>
+        <source>PATTERN is shorthand for --match PATTERN. Terminal output lists possibly stuck locks first. Lines are truncated to fit the terminal unless you add -o wide. You can pass truncated keys and tokens (marked with …) to other commands. To see the full values, use show KEY or --json.</source>
+        <translation>指定 PATTERN 等同于使用 --match PATTERN。输出到终端时，可能卡住的锁排在最前面，内容会按终端宽度截断（添加 -o wide 时除外）。被截断的键和令牌（带有 …）可直接传给其他命令。要查看完整的值，请使用 show KEY 或 --json。</translation>
+    </message>
+    <message>
+        <source>possibly stuck locks found: %1. Add --stuck to see the evidence</source>
+        <translation>可能卡住的锁：%1。添加 --stuck 可查看依据</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 locks as of %2</source>
+        <translation>
+            <numerusform>截至 %2，共 %1 个锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>keys that contain &apos;…&apos; are truncated. To see one in full, run show KEY with the truncated name</source>
+        <translation>带有“…”的键已被截断。要查看完整的键，请用截断后的名称运行 show KEY</translation>
+    </message>
+    <message>
+        <source>if the --metrics port is in use, keep recording and wait for the port instead of exiting</source>
+        <translation>--metrics 端口被占用时继续录制并等待该端口可用，而不是退出</translation>
+    </message>
+    <message>
+        <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked if you restore it. Type yes: </source>
+        <translation>要恢复该锁吗？其持有者可能已停止运行，恢复后等待者将继续被阻塞。请输入 yes：</translation>
+    </message>
+    <message>
+        <source>lock: marked manually</source>
+        <translation>是锁：手动标记</translation>
+    </message>
+    <message>
+        <source>cluster with masters %1
+</source>
+        <translation>集群，主节点 %1
+</translation>
+    </message>
+    <message>
+        <source>number of connections; set this equal to --clients to give each client its own connection</source>
+        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
+    </message>
+    <message>
+        <source>MONITOR slows the server down and requires confirmation, but no terminal is available; add --yes</source>
+        <translation>MONITOR 会拖慢服务器，需要确认后才能运行，但当前没有可用的终端；请添加 --yes</translation>
+    </message>
+    <message>
+        <source>%1 is free (waited %2)</source>
+        <translation>%1 已空闲（等待了 %2）</translation>
+    </message>
+    <message>
+        <source>%1 is still held by %3 (waited %2)</source>
+        <translation>%1 仍被 %3 持有（等待了 %2）</translation>
+    </message>
+    <message>
+        <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. Lockscope will use events if any arrive. For now: %1</source>
+        <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。一旦收到事件，Lockscope 就会改用事件通知。目前：%1</translation>
+    </message>
+    <message>
+        <source>open the terminal UI (press &apos;?&apos; for shortcuts, &apos;q&apos; to quit)</source>
+        <translation>打开终端界面（按“?”查看快捷键，按“q”退出）</translation>
+    </message>
+    <message>
+        <source>replay speed for --in (default: 1)</source>
+        <translation>--in 的回放速度（默认：1）</translation>
+    </message>
+    <message>
+        <source>start time of the replay (with --in)</source>
+        <translation>回放的开始时间（与 --in 配合使用）</translation>
+    </message>
+    <message>
+        <source>Run &apos;lockscope-cli help filter&apos; for the filter syntax.</source>
+        <translation>运行“lockscope-cli help filter”查看筛选语法。</translation>
+    </message>
+    <message>
+        <source>the key matches the pattern; a pattern without &apos;*&apos; or &apos;?&apos; matches any part of the key</source>
+        <translation>键与该模式匹配；不含“*”或“?”的模式可匹配键的任意部分</translation>
+    </message>
+    <message>
+        <source>match by state (likewise for &apos;family:&apos;, &apos;mode:&apos; and &apos;type:&apos;)</source>
+        <translation>按状态匹配（family:、mode: 和 type: 的用法相同）</translation>
+    </message>
+    <message>
+        <source>exclude locks that match the term</source>
+        <translation>排除匹配该条件的锁</translation>
+    </message>
+    <message>
+        <source>ignored; clusters are detected automatically</source>
+        <translation>忽略此选项；集群会被自动识别</translation>
+    </message>
+    <message>
+        <source>ACL username (in the audit command, --user has a different meaning)</source>
+        <translation>ACL 用户名（在 audit 命令中，--user 的含义不同）</translation>
+    </message>
+    <message>
+        <source>the password; prefer --askpass or --password-file</source>
+        <translation>密码；建议使用 --askpass 或 --password-file</translation>
+    </message>
+    <message>
+        <source>suppress the warning about using -a</source>
+        <translation>不显示关于 -a 的警告</translation>
+    </message>
+    <message>
+        <source>sort by this column; prefix it with &apos;-&apos; for descending order</source>
+        <translation>按此列排序；加“-”前缀表示降序</translation>
+    </message>
+    <message>
+        <source>not restored: the lock has been renewed, released or reacquired since its TTL was changed</source>
+        <translation>未恢复：TTL 更改之后，该锁已被续期、释放或重新获取</translation>
+    </message>
+    <message>
+        <source>the %1 command uses only one database, so --db must be a single number</source>
+        <translation>%1 命令只使用一个数据库，因此 --db 必须是单个数字</translation>
+    </message>
+    <message>
+        <source>the value is a lower (&gt;) or upper (&lt;) bound on the lock&apos;s age</source>
+        <translation>所示的值是该锁持有时长的下限（&gt;）或上限（&lt;）</translation>
+    </message>
+    <message>
+        <source>Left/Right seek 10 s</source>
+        <translation>左/右 跳转 10 秒</translation>
+    </message>
+    <message>
+        <source>Press y to continue without MONITOR, or F to skip the load check and run MONITOR.</source>
+        <translation>按 y 不使用 MONITOR 继续；按 F 跳过负载检查并运行 MONITOR。</translation>
     </message>
 </context>
 <context>
@@ -7435,12 +7435,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>比较结果与本次会话的运行记录</translation>
     </message>
     <message>
-        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to show only those rows in the chart.</source>
-        <translation>均值及 95% 置信区间（t 分布）。选中若干行后，图表只显示这些行。</translation>
-    </message>
-    <message>
         <source>Running test %1 of %2: %3</source>
         <translation>正在进行第 %1 次运行（共 %2 次）：%3</translation>
+    </message>
+    <message>
+        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the chart to them.</source>
+        <translation>均值及 95% 置信区间（t 分布）。选中若干行后，图表只显示这些行。</translation>
     </message>
 </context>
 <context>
@@ -7516,10 +7516,6 @@ are recorded here before any command is sent to the server.</source>
         <source>scan %1</source>
         <translation>第 %1 轮扫描</translation>
     </message>
-    <message>
-        <source>last completed %1 ago</source>
-        <translation>上次完成于 %1前</translation>
-    </message>
     <message numerus="yes">
         <source>%1 databases skipped</source>
         <translation>
@@ -7553,10 +7549,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>自上次扫描起实时更新；无法区分锁是被释放还是过期</translation>
     </message>
     <message>
-        <source>The number of locks that have changed since you paused the table. To resume, press Space in the table.</source>
-        <translation>暂停表格后发生变化的锁的数量。在表格中按空格键可恢复更新。</translation>
-    </message>
-    <message>
         <source>sampled, live</source>
         <translation>已抽样，实时</translation>
     </message>
@@ -7565,8 +7557,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>已抽样</translation>
     </message>
     <message>
-        <source>this user cannot read %1 of them</source>
-        <translation>此用户无法读取其中 %1 个</translation>
+        <source>last full scan %1 ago</source>
+        <translation>上次完整扫描于 %1前</translation>
+    </message>
+    <message>
+        <source>this user cannot read %1 of the keys</source>
+        <translation>此用户无法读取其中 %1 个键</translation>
+    </message>
+    <message>
+        <source>The number of locks that have changed since you paused the table. To resume, focus the table and press Space.</source>
+        <translation>暂停表格后发生变化的锁的数量。在表格中按空格键可恢复更新。</translation>
     </message>
 </context>
 <context>
@@ -8021,10 +8021,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>法定多数组需要多个主节点：host:port, host:port, host:port</translation>
     </message>
     <message>
-        <source>a Unix socket path must begin with /</source>
-        <translation>Unix 套接字路径必须以 / 开头</translation>
-    </message>
-    <message>
         <source>the master name configured in Sentinel, for example mymaster</source>
         <translation>Sentinel 中配置的主节点名称，例如 mymaster</translation>
     </message>
@@ -8049,12 +8045,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>Kubernetes：</translation>
     </message>
     <message>
-        <source>default: the Kubernetes target and its Redis port</source>
-        <translation>默认：Kubernetes 目标及其 Redis 端口</translation>
-    </message>
-    <message>
         <source>All traffic goes through SSH. The SSH login must work without interactive prompts. Host names and addresses are resolved on the SSH host.</source>
         <translation>所有流量都通过 SSH 传输。SSH 必须能够免交互登录。主机名和地址在 SSH 主机上解析。</translation>
+    </message>
+    <message>
+        <source>default: the Redis port of the Kubernetes target</source>
+        <translation>默认：Kubernetes 目标的 Redis 端口</translation>
+    </message>
+    <message>
+        <source>a Unix socket path must begin with &apos;/&apos;</source>
+        <translation>Unix 套接字路径必须以“/”开头</translation>
     </message>
 </context>
 <context>
@@ -8431,7 +8431,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>不是锁：此键保存版本号或序列号，删除后会被重置</translation>
     </message>
     <message>
-        <source>not a lock: this key marks a semaphore as initialized. If it is deleted, the next client recreates the semaphore, and an extra client can then acquire it</source>
+        <source>not a lock: this key marks a semaphore as initialized. If the key is deleted, the next client recreates the semaphore, which then allows one holder too many</source>
         <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个持有者</translation>
     </message>
 </context>
@@ -8873,20 +8873,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
     </message>
     <message>
-        <source>if this is a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole cluster: %2</source>
-        <translation>如果这是转发的端口，请使用 --kube 或 ssh=HOST 以访问所有节点。否则，请连接到整个集群：%2</translation>
-    </message>
-    <message>
         <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead to reach every node</source>
         <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST 以访问所有节点</translation>
-    </message>
-    <message>
-        <source>this replica has not synchronized yet, so some locks may be missing from it</source>
-        <translation>此副本尚未完成同步，其中可能缺少部分锁</translation>
-    </message>
-    <message>
-        <source>this replica is disconnected from its master, so it shows stale locks and is missing new ones</source>
-        <translation>此副本已与主节点断开，因此显示的锁已过时，也看不到新获取的锁</translation>
     </message>
     <message>
         <source>check that the master (%2) is running, and connect to it</source>
@@ -8921,24 +8909,32 @@ are recorded here before any command is sent to the server.</source>
         <translation>如需写入，请先停止正在使用该文件的程序</translation>
     </message>
     <message>
-        <source>see INFO replication for its address</source>
-        <translation>地址见 INFO replication 的输出</translation>
+        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
+        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
     </message>
     <message>
-        <source>retrying only adds load. Use an existing connection to disconnect idle clients or raise the client limit</source>
+        <source>if you connected through a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole cluster: %2</source>
+        <translation>如果您是通过转发端口连接的，请使用 --kube 或 ssh=HOST 以访问所有节点。否则，请连接到整个集群：%2</translation>
+    </message>
+    <message>
+        <source>this replica has not synchronized yet, so it may be missing some locks</source>
+        <translation>此副本尚未完成同步，其中可能缺少部分锁</translation>
+    </message>
+    <message>
+        <source>this replica is disconnected from its master, so its locks may be stale and new locks are not visible</source>
+        <translation>此副本已与主节点断开，因此显示的锁已过时，也看不到新获取的锁</translation>
+    </message>
+    <message>
+        <source>retrying only adds load. From a connection that is already open, disconnect idle clients or raise the client limit</source>
         <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
     </message>
     <message>
-        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
-        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
+        <source>whose address is shown by INFO replication</source>
+        <translation>地址见 INFO replication 的输出</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Doctor</name>
-    <message>
-        <source>notify-keyspace-events &quot;%1&quot; lacks %2</source>
-        <translation>notify-keyspace-events &quot;%1&quot; 缺少 %2</translation>
-    </message>
     <message>
         <source>keyspace notifications</source>
         <translation>键空间通知</translation>
@@ -9290,10 +9286,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>这些客户端可以获取或删除任何锁，并更改配置。</translation>
     </message>
     <message>
-        <source>%1 (count %2, max %3 ms)</source>
-        <translation>%1（%2 次，最长 %3 ms）</translation>
-    </message>
-    <message>
         <source>The server runs one command at a time, so a slow command delays every lock operation.</source>
         <translation>服务器一次只执行一条命令，因此慢命令会延迟所有锁操作。</translation>
     </message>
@@ -9378,20 +9370,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>请启用锁所需的事件类别。这会略微增加每次写入的开销。除非保存到配置文件，否则该设置会在重启后丢失。</translation>
     </message>
     <message>
-        <source>appendonly yes, appendfsync not reported</source>
-        <translation>appendonly yes，未报告 appendfsync</translation>
-    </message>
-    <message>
         <source>Persistence of locks</source>
         <translation>锁的持久化</translation>
     </message>
     <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
         <translation>appendonly no，save %1：只能恢复最近一次快照</translation>
-    </message>
-    <message>
-        <source>appendonly no, snapshot setting not reported</source>
-        <translation>appendonly no，未报告快照设置</translation>
     </message>
     <message>
         <source>%1 of %2 masters are reachable; the quorum is %3</source>
@@ -9474,20 +9458,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>此用户可以监视锁</translation>
     </message>
     <message>
-        <source>user %1, checked with ACL DRYRUN</source>
-        <translation>用户 %1，已通过 ACL DRYRUN 检查</translation>
-    </message>
-    <message>
         <source>Grant the missing permissions.</source>
         <translation>请授予缺少的权限。</translation>
     </message>
     <message>
         <source>This user lacks optional read permissions</source>
         <translation>此用户缺少可选的读取权限</translation>
-    </message>
-    <message>
-        <source>Without client|no-touch, reading a key resets its idle time. Without object|refcount, Lockscope cannot determine the age of a lock whose value is a small integer.</source>
-        <translation>没有 client|no-touch 时，读取键会重置其空闲时间。没有 object|refcount 时，Lockscope 无法确定值为小整数的锁的持有时长。</translation>
     </message>
     <message>
         <source>This user can acquire and release locks</source>
@@ -9846,10 +9822,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>过半数的主节点运行在同一台机器上</translation>
     </message>
     <message>
-        <source>Clients configured with the same addresses must rely on the other Sentinels, and this Sentinel cannot vote on a failover.</source>
-        <translation>配置了相同地址的客户端只能依赖其他 Sentinel，且此 Sentinel 无法参与故障转移投票。</translation>
-    </message>
-    <message>
         <source>if CLIENT TRACKING is also denied, Lockscope falls back to polling and may miss short-lived locks</source>
         <translation>如果 CLIENT TRACKING 也被拒绝，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
     </message>
@@ -9860,22 +9832,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>without notifications, Lockscope falls back to polling and may miss short-lived locks</source>
         <translation>没有通知时，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
-    </message>
-    <message>
-        <source>the server&apos;s clock is assumed to match the local clock, so absolute expiry times may be wrong</source>
-        <translation>假定服务器时钟与本机一致，因此绝对过期时间可能有误</translation>
-    </message>
-    <message>
-        <source>lock libraries can be identified only by their keys</source>
-        <translation>只能根据键识别锁库</translation>
-    </message>
-    <message>
-        <source>waiters cannot be notified, so you cannot force-release locks created by libraries that use Pub/Sub</source>
-        <translation>无法通知等待者，因此如果锁库使用 Pub/Sub，则无法强制释放其锁</translation>
-    </message>
-    <message>
-        <source>the deleted value cannot be saved in the audit log, so a force-release cannot be undone</source>
-        <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
     </message>
     <message>
         <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock skew also affects libraries that store timestamps in their locks.</source>
@@ -9918,16 +9874,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>根据本地时钟判断是否仍持有锁，然后不检查令牌就删除键</translation>
     </message>
     <message>
-        <source>checks the token and deletes the key in separate commands, so it may delete a lock that another client acquired between the two commands</source>
-        <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
-    </message>
-    <message>
         <source>recreates a missing lock when the holder reacquires it, so a force-released lock can reappear</source>
         <translation>持有者再次获取锁时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
-    </message>
-    <message>
-        <source>recreates a Redlock lock on any master that has lost it. A force-released lock can therefore reappear if it still exists on a majority of the masters</source>
-        <translation>会在丢失锁的主节点上重建 Redlock 锁。因此，只要过半数主节点上仍有该锁，被强制释放的锁就可能重新出现</translation>
     </message>
     <message>
         <source>has locks on this server, but none of its safeUpdate scripts are in the script cache. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
@@ -9940,10 +9888,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The operating system decides when to flush data to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
         <translation>写入磁盘的时机由操作系统决定，通常在 30 秒内。如果锁丢失，其他客户端可能在原持有者仍在运行时获取该锁。</translation>
-    </message>
-    <message>
-        <source>If a master loses a lock on restart, a second client can acquire that lock on a majority of the masters while the first client still holds it.</source>
-        <translation>如果主节点在重启时丢失了锁，即使第一个客户端仍持有该锁，第二个客户端也可能在过半数主节点上获取成功。</translation>
     </message>
     <message>
         <source>Sync every lock to disk before granting it, or delay the restart of a crashed master until the longest TTL has elapsed.</source>
@@ -9982,10 +9926,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>Redlock 部署的主节点数为偶数</translation>
     </message>
     <message>
-        <source>%1 masters provide no more fault tolerance than %2, and an even number can result in a tie.</source>
-        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
-    </message>
-    <message>
         <source>List each independent server only once.</source>
         <translation>每台独立的服务器只能指定一次。</translation>
     </message>
@@ -10012,16 +9952,8 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>The master grants a lock before replicating it. If the master fails before the lock is replicated, the promoted replica can grant the same lock to a second client.</source>
-        <translation>主节点先授予锁，再进行复制。如果主节点在复制完成前发生故障，被提升的副本可能将同一个锁授予另一个客户端。</translation>
-    </message>
-    <message>
         <source>Write behavior of an isolated master</source>
         <translation>主节点被隔离时的写入行为</translation>
-    </message>
-    <message>
-        <source>Until an isolated master learns that it has been replaced, both it and the new master can grant the same lock.</source>
-        <translation>被隔离的主节点在得知自己已被取代之前，可能与新主节点同时授予同一个锁。</translation>
     </message>
     <message>
         <source>Configure the master to refuse writes when no replica is connected. With this setting, locks can be acquired or released only while a replica is connected.</source>
@@ -10036,10 +9968,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>缺少这些权限时，Lockscope 可能遗漏锁、持有者或释放事件。</translation>
     </message>
     <message>
-        <source>Anyone who makes a mistake or steals the password could delete every lock.</source>
-        <translation>一旦误操作或密码泄露，所有锁都可能被删除。</translation>
-    </message>
-    <message>
         <source>A hung script cannot be killed until a long timeout elapses</source>
         <translation>脚本卡死后，要等待很久才能将其终止</translation>
     </message>
@@ -10052,24 +9980,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>请将时限设为 5 秒（默认值）或更短。</translation>
     </message>
     <message>
-        <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset each remaining Sentinel in turn.</source>
-        <translation>请恢复失联的 Sentinel。可访问的 Sentinel 数量必须超过已知 Sentinel 总数的一半，并达到配置的 quorum 值。要移除已停用的 Sentinel，请逐个重置其余的 Sentinel。</translation>
-    </message>
-    <message>
         <source>Some keys were not checked for a TTL</source>
         <translation>部分键未检查是否设置了 TTL</translation>
     </message>
     <message>
-        <source>All locks found so far have a TTL, but the keys that were not read may include locks without one.</source>
-        <translation>已读取的键中未发现没有 TTL 的锁，但未读取的键中可能存在这样的锁。</translation>
-    </message>
-    <message>
         <source>A lock without a TTL is never released if its holder crashes, and all waiters stay blocked.</source>
         <translation>如果持有者崩溃，没有 TTL 的锁将永远不会释放，并阻塞所有等待者。</translation>
-    </message>
-    <message>
-        <source>it is unknown whether this release branch includes fixes for %1</source>
-        <translation>不确定此版本分支是否已修复 %1</translation>
     </message>
     <message>
         <source>Upgrade to %1 or a later release in this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
@@ -10152,6 +10068,90 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 (vulnerability list as of %2)</source>
         <translation>%1（漏洞清单截至 %2）</translation>
+    </message>
+    <message>
+        <source>notify-keyspace-events &quot;%1&quot; lacks the flags %2</source>
+        <translation>notify-keyspace-events &quot;%1&quot; 缺少标志 %2</translation>
+    </message>
+    <message>
+        <source>absolute expiry times may be wrong because Lockscope assumes that the server&apos;s clock matches the local clock</source>
+        <translation>假定服务器时钟与本机一致，因此绝对过期时间可能有误</translation>
+    </message>
+    <message>
+        <source>lock libraries can be identified only from keys, not from scripts</source>
+        <translation>只能根据键识别锁库，无法根据脚本识别</translation>
+    </message>
+    <message>
+        <source>force-release is unavailable for libraries that use Pub/Sub, because their waiters cannot be notified</source>
+        <translation>无法通知等待者，因此如果锁库使用 Pub/Sub，则无法强制释放其锁</translation>
+    </message>
+    <message>
+        <source>a force-release cannot be undone, because the deleted value cannot be saved in the audit log</source>
+        <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
+    </message>
+    <message>
+        <source>%1 (slow calls: %2, max %3 ms)</source>
+        <translation>%1（慢调用 %2 次，最长 %3 ms）</translation>
+    </message>
+    <message>
+        <source>checks the token and deletes the key in separate commands, so it may delete a lock that another client acquired in between</source>
+        <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
+    </message>
+    <message>
+        <source>recreates a Redlock lock on any master where it is missing. A force-released lock can therefore reappear if it still exists on a majority of the masters</source>
+        <translation>会在丢失锁的主节点上重建 Redlock 锁。因此，只要过半数主节点上仍有该锁，被强制释放的锁就可能重新出现</translation>
+    </message>
+    <message>
+        <source>appendonly is yes; appendfsync was not reported</source>
+        <translation>appendonly 为 yes；未报告 appendfsync</translation>
+    </message>
+    <message>
+        <source>If a master loses a lock on restart, a second client can reach a quorum and acquire the lock while the first client still holds it.</source>
+        <translation>如果主节点在重启时丢失了锁，即使第一个客户端仍持有该锁，第二个客户端也可能在过半数主节点上获取成功。</translation>
+    </message>
+    <message>
+        <source>appendonly no; the server did not report its snapshot setting</source>
+        <translation>appendonly no；服务器未报告快照设置</translation>
+    </message>
+    <message>
+        <source>%1 masters tolerate no more failures than %2 masters, and an even number can result in a tie.</source>
+        <translation>%1 个主节点的容错能力并不比 %2 个主节点更高，而且偶数个节点可能出现平票。</translation>
+    </message>
+    <message>
+        <source>The master grants a lock before replicating it. If the master fails in between, the promoted replica can grant the same lock to a second client.</source>
+        <translation>主节点先授予锁，再进行复制。如果主节点在复制完成前发生故障，被提升的副本可能将同一个锁授予另一个客户端。</translation>
+    </message>
+    <message>
+        <source>An isolated master keeps granting locks until it learns that it has been replaced. Meanwhile, the new master can grant the same locks.</source>
+        <translation>被隔离的主节点在得知自己已被取代之前会继续授予锁。在此期间，新主节点也可能授予相同的锁。</translation>
+    </message>
+    <message>
+        <source>permissions of user %1 checked with ACL DRYRUN</source>
+        <translation>已通过 ACL DRYRUN 检查用户 %1 的权限</translation>
+    </message>
+    <message>
+        <source>Without the client|no-touch permission, reading a key resets its idle time. Without the object|refcount permission, Lockscope cannot determine the age of a lock whose value is a small integer.</source>
+        <translation>没有 client|no-touch 权限时，读取键会重置其空闲时间。没有 object|refcount 权限时，Lockscope 无法确定值为小整数的锁的持有时长。</translation>
+    </message>
+    <message>
+        <source>A mistake or a stolen password could wipe out every lock.</source>
+        <translation>一旦误操作或密码泄露，所有锁都可能被删除。</translation>
+    </message>
+    <message>
+        <source>Bring the missing Sentinels back online. Enough Sentinels must be reachable to form a majority and to meet the configured quorum. If some were decommissioned, reset the remaining ones, one at a time.</source>
+        <translation>请恢复失联的 Sentinel。可访问的 Sentinel 数量必须超过已知 Sentinel 总数的一半，并达到配置的 quorum 值。要移除已停用的 Sentinel，请逐个重置其余的 Sentinel。</translation>
+    </message>
+    <message>
+        <source>This Sentinel cannot vote on a failover, and clients that use the same address list must rely on the other Sentinels.</source>
+        <translation>此 Sentinel 无法参与故障转移投票，使用相同地址列表的客户端只能依赖其他 Sentinel。</translation>
+    </message>
+    <message>
+        <source>All locks found so far have a TTL, but some keys were not read and may be locks with no TTL.</source>
+        <translation>已读取的键中未发现没有 TTL 的锁，但未读取的键中可能存在这样的锁。</translation>
+    </message>
+    <message>
+        <source>Lockscope cannot tell whether this release branch includes fixes for %1</source>
+        <translation>Lockscope 无法确定此版本分支是否已修复 %1</translation>
     </message>
 </context>
 <context>
@@ -10375,20 +10375,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>从键名看不像是锁，且 TTL 远长于一般的锁</translation>
     </message>
     <message>
-        <source>the key may also be a cached flag or a rate limit counter</source>
-        <translation>该键也可能是缓存的标志或限流计数器</translation>
-    </message>
-    <message>
         <source>the key name does not indicate a lock</source>
         <translation>键名未表明这是锁</translation>
     </message>
     <message>
         <source>no field of the hash identifies a holder</source>
         <translation>哈希中没有能标识持有者的字段</translation>
-    </message>
-    <message>
-        <source>keys with similar names are too numerous or too long-lived to be locks</source>
-        <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
     </message>
     <message>
         <source>the key matches this lock format, but other data can have the same format</source>
@@ -10419,8 +10411,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
     </message>
     <message>
-        <source>similar keys are longer-lived than typical locks, so they probably store identifiers</source>
+        <source>the key could instead be a cached flag or a rate limit counter</source>
+        <translation>该键也可能是缓存的标志或限流计数器</translation>
+    </message>
+    <message>
+        <source>similar keys live longer than typical locks, so they probably store identifiers</source>
         <translation>同类键的存活时间比一般的锁更长，保存的很可能是标识符</translation>
+    </message>
+    <message>
+        <source>there are too many similarly named keys, or they live too long, so they are unlikely to be locks</source>
+        <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
     </message>
 </context>
 <context>
@@ -10521,10 +10521,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已读取的键中没有锁</translation>
     </message>
     <message>
-        <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
-        <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
-    </message>
-    <message>
         <source>This database has no locks, but %1.</source>
         <translation>此数据库中没有锁，但%1。</translation>
     </message>
@@ -10575,6 +10571,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Lockscope is polling, so it may miss locks that are held briefly between scans.</source>
         <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
+    </message>
+    <message>
+        <source>The scan is complete. To search for locks with unusual names, use “Find my locks”.</source>
+        <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
     </message>
 </context>
 <context>
@@ -11088,10 +11088,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>缺少名称</translation>
     </message>
     <message>
-        <source>the key has a different type</source>
-        <translation>键的类型不符</translation>
-    </message>
-    <message>
         <source>the token does not match the declared format</source>
         <translation>令牌与声明的格式不符</translation>
     </message>
@@ -11132,10 +11128,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>“%1”只能与 %2 一起使用</translation>
     </message>
     <message>
-        <source>the pattern ends with a \</source>
-        <translation>模式以 \ 结尾</translation>
-    </message>
-    <message>
         <source>\x must be followed by two hexadecimal digits</source>
         <translation>\x 之后必须是两位十六进制数字</translation>
     </message>
@@ -11146,10 +11138,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the placeholder &lt;%1&gt; appears twice</source>
         <translation>占位符 &lt;%1&gt; 出现了两次</translation>
-    </message>
-    <message>
-        <source>&apos;[&apos; has no closing &apos;]&apos;; write \[ for a literal bracket</source>
-        <translation>“[”缺少对应的“]”；要表示方括号本身，请写作 \[</translation>
     </message>
     <message>
         <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
@@ -11212,16 +11200,28 @@ are recorded here before any command is sent to the server.</source>
         <translation>Lockscope 启动以来声明的锁库名称过多；请重启 Lockscope</translation>
     </message>
     <message>
-        <source>the key has no holder in the place that the declaration specifies</source>
-        <translation>在该键中声明所指定的位置未找到持有者</translation>
-    </message>
-    <message>
         <source>the file declares more than %1 families</source>
         <translation>文件中声明的锁库超过 %1 个</translation>
     </message>
     <message>
         <source>this name must not resolve to the lock key itself</source>
         <translation>此名称不能解析为锁键本身</translation>
+    </message>
+    <message>
+        <source>the key has a different type than the one declared</source>
+        <translation>键的类型与声明的类型不符</translation>
+    </message>
+    <message>
+        <source>no holder was found in the key at the location declared for this family</source>
+        <translation>在该键中未找到持有者（按此锁库声明的位置查找）</translation>
+    </message>
+    <message>
+        <source>the pattern ends with a backslash</source>
+        <translation>模式以反斜杠结尾</translation>
+    </message>
+    <message>
+        <source>&apos;[&apos; has no closing &apos;]&apos;; write &apos;\[&apos; for a literal bracket</source>
+        <translation>“[”缺少对应的“]”；要表示方括号本身，请写作“\[”</translation>
     </message>
 </context>
 <context>
@@ -11527,12 +11527,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态筛选，请使用 state:%1</translation>
     </message>
     <message>
-        <source>%1 without a unit means seconds. For minutes, use %1m.</source>
-        <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, type stuck: (with the colon)</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请输入 stuck:（含冒号）</translation>
+    </message>
+    <message>
+        <source>%1 has no unit, so it means seconds. For minutes, use %1m.</source>
+        <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
     </message>
 </context>
 <context>
@@ -11548,10 +11548,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>expected a whole number</source>
         <translation>应为整数</translation>
-    </message>
-    <message>
-        <source>%1 supports the operators %2</source>
-        <translation>%1 支持的运算符：%2</translation>
     </message>
     <message>
         <source>the value is missing</source>
@@ -11588,6 +11584,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>use only spaces to separate terms</source>
         <translation>只能用空格分隔各个条件</translation>
+    </message>
+    <message>
+        <source>%1 supports only these operators: %2</source>
+        <translation>%1 仅支持以下运算符：%2</translation>
     </message>
 </context>
 <context>
@@ -11702,10 +11702,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Copy the commands: %1</source>
-        <translation>复制命令：%1</translation>
-    </message>
-    <message>
         <source>How to fix it</source>
         <translation>修复方法</translation>
     </message>
@@ -11724,6 +11720,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>Copy the commands for this finding: %1</source>
+        <translation>复制此检查结果的命令：%1</translation>
     </message>
 </context>
 <context>
@@ -11886,10 +11886,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>持有者不会收到通知，并会像仍持有这些锁一样继续运行。</translation>
     </message>
     <message>
-        <source>Reads the lock again and asks for confirmation before sending anything</source>
-        <translation>重新读取锁，并在发送任何命令之前请求确认</translation>
-    </message>
-    <message>
         <source>Server: %1</source>
         <translation>服务器：%1</translation>
     </message>
@@ -11914,24 +11910,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>不检查令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是该客户端的锁。</translation>
     </message>
     <message>
-        <source>The holder has changed. Release the new holder&apos;s lock instead, or cancel.</source>
-        <translation>持有者已变更。请改为释放新持有者的锁，或取消操作。</translation>
-    </message>
-    <message>
-        <source>Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).</source>
-        <translation>第 %1 批，共 %2 批：所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
-    </message>
-    <message>
         <source>&amp;Force-release %1 keys</source>
         <translation>强制释放 %1 个键(&amp;F)</translation>
     </message>
     <message>
         <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
         <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
-    </message>
-    <message>
-        <source>The safety limit is one lock per action until you fix this setting: %1</source>
-        <translation>修正以下设置之前，安全上限为每次操作 1 个锁：%1</translation>
     </message>
     <message>
         <source>Restores the previous token if you still hold the lock</source>
@@ -11944,6 +11928,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Some matching locks may not be selected.</source>
         <translation>部分匹配的锁可能未被选中。</translation>
+    </message>
+    <message>
+        <source>Batch %1 of %2 covers %3 of the %4 selected locks (%5 remaining).</source>
+        <translation>第 %1 批（共 %2 批）包含所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
+    </message>
+    <message>
+        <source>Only one lock per action is allowed until you fix the safety limit setting: %1</source>
+        <translation>修正安全上限设置之前，每次操作只能处理 1 个锁：%1</translation>
+    </message>
+    <message>
+        <source>Rereads the lock and asks for confirmation before making any changes</source>
+        <translation>重新读取锁，并在进行任何更改之前请求确认</translation>
+    </message>
+    <message>
+        <source>The holder has changed. Release the new holder&apos;s lock, or cancel.</source>
+        <translation>持有者已变更。请释放新持有者的锁，或取消操作。</translation>
     </message>
 </context>
 <context>
@@ -12392,16 +12392,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>部分锁未能释放。</translation>
     </message>
     <message>
-        <source>If you release the locks, other clients can acquire them immediately. If you keep the locks, renewal stops and they expire within %1.</source>
-        <translation>如果释放这些锁，其他客户端可以立即获取。如果保留这些锁，续期将停止，锁会在 %1 内过期。</translation>
-    </message>
-    <message>
         <source>&amp;Keep until they expire</source>
         <translation>保留至过期(&amp;K)</translation>
     </message>
     <message>
         <source>Try again, or keep the locks until they expire.</source>
         <translation>请重试，或保留这些锁直到过期。</translation>
+    </message>
+    <message>
+        <source>If you release the locks, other clients can acquire them immediately. If you keep them, they are no longer renewed and will expire within %1.</source>
+        <translation>如果释放这些锁，其他客户端可以立即获取。如果保留这些锁，续期将停止，锁会在 %1 内过期。</translation>
     </message>
 </context>
 <context>
@@ -12425,10 +12425,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Built with Qt %1.</source>
         <translation>使用 Qt %1 构建。</translation>
-    </message>
-    <message>
-        <source>In the table and filter</source>
-        <translation>在表格和筛选框中</translation>
     </message>
     <message>
         <source>Pause or resume the table</source>
@@ -12457,6 +12453,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Switch to saved views 1 to 9</source>
         <translation>切换到第 1 至 9 个已保存的视图</translation>
+    </message>
+    <message>
+        <source>Table and filter box</source>
+        <translation>表格和筛选框</translation>
     </message>
 </context>
 <context>
@@ -12706,10 +12706,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>录制令牌前缀(&amp;P)…</translation>
     </message>
     <message>
-        <source>Tokens are recorded as #fingerprints. To find a holder, paste its full token above.</source>
-        <translation>令牌以 #指纹 的形式记录。要查找持有者，请在上方粘贴其完整令牌。</translation>
-    </message>
-    <message>
         <source>Opens Preferences, where you can enable recording of token prefixes. You can then search application logs for a prefix</source>
         <translation>打开首选项以启用令牌前缀录制，之后即可在应用日志中搜索该前缀</translation>
     </message>
@@ -12728,6 +12724,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No locks were recorded as held at that time.</source>
         <translation>当时没有锁被持有的记录。</translation>
+    </message>
+    <message>
+        <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above.</source>
+        <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请在上方粘贴其完整令牌。</translation>
     </message>
 </context>
 <context>
@@ -12749,7 +12749,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>因清空数据库而丢失</translation>
     </message>
     <message>
-        <source>lost by the server</source>
+        <source>lost on the server</source>
         <translation>在服务器端丢失</translation>
     </message>
 </context>
@@ -13051,10 +13051,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>防护计数器当前为 %1。校验防护令牌的资源会拒绝原持有者的请求。</translation>
     </message>
     <message>
-        <source>The token check cannot tell a dead holder from a new one, because every holder of this lock writes the same token. Make sure that no other client has acquired the lock.</source>
-        <translation>此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。请确认没有其他客户端获取了该锁。</translation>
-    </message>
-    <message>
         <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. The keys will be left unchanged, and waiters will not be notified.</source>
         <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。这些键将保持不变，等待者也不会收到通知。</translation>
     </message>
@@ -13065,6 +13061,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)</source>
         <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
+    </message>
+    <message>
+        <source>Make sure that no other client has acquired the lock. Every holder of this lock writes the same token, so the token check cannot distinguish a dead holder from a new one.</source>
+        <translation>请确认没有其他客户端获取了该锁。此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。</translation>
     </message>
 </context>
 <context>
@@ -13173,10 +13173,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>%1, %2: %3 (%4).</source>
-        <translation>%1，%2：%3 (%4)。</translation>
-    </message>
-    <message>
         <source>Reason: %1.</source>
         <translation>原因：%1。</translation>
     </message>
@@ -13249,10 +13245,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 内没有客户端获取该锁。</translation>
     </message>
     <message>
-        <source>Holder at the time: token %1.</source>
-        <translation>当时的持有者：令牌 %1。</translation>
-    </message>
-    <message>
         <source>the server did not reply at %1; this note shows the last known state</source>
         <translation>服务器在 %1 未响应；此记录显示的是最后已知的状态</translation>
     </message>
@@ -13295,6 +13287,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Environment:</source>
         <translation>环境：</translation>
+    </message>
+    <message>
+        <source>%1, by %2: %3 (%4).</source>
+        <translation>%1，操作者 %2：%3（%4）。</translation>
+    </message>
+    <message>
+        <source>Holder&apos;s token at the time: %1.</source>
+        <translation>当时持有者的令牌：%1。</translation>
     </message>
 </context>
 <context>
@@ -13370,10 +13370,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有匹配的键。将原样使用输入的文本。</translation>
     </message>
     <message>
-        <source>The key could not be looked up. The text is used exactly as typed.</source>
-        <translation>无法查找该键。将原样使用输入的文本。</translation>
-    </message>
-    <message>
         <source>Interpreted as %1</source>
         <translation>解析为 %1</translation>
     </message>
@@ -13383,15 +13379,19 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>有 %Ln 个锁与此截断的名称匹配。请输入完整的键。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>No lock matches this truncated name. The text is used exactly as typed.</source>
-        <translation>没有锁与此截断的名称匹配。将原样使用输入的文本。</translation>
-    </message>
     <message numerus="yes">
         <source>Matched an existing key by its display name (%Ln bytes).</source>
         <translation>
             <numerusform>已按显示名称匹配到现有的键（%Ln 字节）。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The key could not be looked up. Its name will be used exactly as typed.</source>
+        <translation>无法查找该键。将原样使用输入的键名。</translation>
+    </message>
+    <message>
+        <source>No lock matches this truncated name. The name will be used exactly as typed.</source>
+        <translation>没有锁与此截断的名称匹配。将原样使用输入的名称。</translation>
     </message>
 </context>
 <context>
@@ -13421,7 +13421,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>svc/NAME 或 Pod</translation>
     </message>
     <message>
-        <source>Secret with the password: NAME[:KEY]</source>
+        <source>Password Secret: NAME[:KEY]</source>
         <translation>存放密码的 Secret：NAME[:KEY]</translation>
     </message>
 </context>
@@ -13500,7 +13500,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>Jain 公平性指数（按各客户端的临界区数量计算）；1 表示所有客户端的份额相同</translation>
     </message>
     <message>
-        <source>Shows values for the last second during a run, and values for the whole run after it ends</source>
+        <source>Covers the last second while a run is in progress, and the whole run once it ends</source>
         <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
     </message>
 </context>
@@ -13745,10 +13745,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>用于启动适配器的命令。该命令不通过 shell 执行。含空格的参数请加双引号。示例见 /usr/share/lockscope/adapters。</translation>
     </message>
     <message>
-        <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client starts a new section as soon as its previous section ends.</source>
-        <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后立即开始新的临界区。</translation>
-    </message>
-    <message>
         <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. Enabling this option slows the run.</source>
         <translation>让客户端通过代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中，此选项还会添加一个副本。启用后运行速度会变慢。</translation>
     </message>
@@ -13759,6 +13755,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Run length unit (seconds or sections)</source>
         <translation>运行长度的单位（秒或临界区数）</translation>
+    </message>
+    <message>
+        <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client starts the next one as soon as it finishes the previous one.</source>
+        <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后立即开始新的临界区。</translation>
     </message>
 </context>
 <context>
@@ -13913,12 +13913,6 @@ are recorded here before any command is sent to the server.</source>
         <source>During a run, each client has a lane that shows when the client is waiting for a lock or holding one.</source>
         <translation>运行期间，每个客户端都有一条泳道，显示该客户端何时在等待锁或持有锁。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln clients, from %1 to %2</source>
-        <translation>
-            <numerusform>%Ln 个客户端，从 %1 到 %2</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 at %2, involving clients %3 and %4</source>
         <translation>%1（%2），涉及客户端 %3 和 %4</translation>
@@ -13926,6 +13920,12 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Client %1 at time %2</source>
         <translation>客户端 %1，时间 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln clients, time range %1 to %2</source>
+        <translation>
+            <numerusform>%Ln 个客户端，时间范围 %1 至 %2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13954,12 +13954,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>%2 个主节点中有 %1 个在线；无法访问：%3。正在重新连接…</translation>
     </message>
     <message>
-        <source>Only %1 of %2 masters up, but the quorum is %3; unreachable: %4. Reconnecting…</source>
-        <translation>%2 个主节点中只有 %1 个在线，未达到法定多数（%3 个）；无法访问：%4。正在重新连接…</translation>
-    </message>
-    <message>
         <source>Changes since %1 may be missing. Rescanning…</source>
         <translation>%1 之后的变更可能有遗漏。正在重新扫描…</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 masters up (quorum: %3); unreachable: %4. Reconnecting…</source>
+        <translation>%2 个主节点中只有 %1 个在线，未达到法定多数（%3 个）；无法访问：%4。正在重新连接…</translation>
     </message>
 </context>
 <context>
@@ -14001,16 +14001,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器不支持客户端跟踪，或此用户无权使用该功能。</translation>
     </message>
     <message>
-        <source>This user is not receiving keyspace notifications, or the server&apos;s notification setting cannot be read.</source>
-        <translation>此用户收不到键空间通知，或无法读取服务器的通知设置。</translation>
-    </message>
-    <message>
         <source>releases and expirations are inferred</source>
         <translation>释放和过期事件由推断得出</translation>
-    </message>
-    <message>
-        <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it expired, was released or was evicted.</source>
-        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断该锁是已过期、被释放还是被淘汰。</translation>
     </message>
     <message>
         <source>FLUSHDB and FLUSHALL send no notifications, so a flush is not detected until the next scan.</source>
@@ -14029,8 +14021,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>可能漏掉短暂持有的锁</translation>
     </message>
     <message>
-        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select these locks with --match, or declare their family.</source>
+        <source>The server does not report why a lock disappeared. Lockscope infers from the expiry time whether the lock expired, was released or was evicted.</source>
+        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断该锁是已过期、被释放还是被淘汰。</translation>
+    </message>
+    <message>
+        <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks without a lock-like name may be missed. To include these locks, use --match or declare their family.</source>
         <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
+    </message>
+    <message>
+        <source>Either this user is not receiving keyspace notifications, or Lockscope cannot read the server&apos;s notification setting.</source>
+        <translation>此用户收不到键空间通知，或 Lockscope 无法读取服务器的通知设置。</translation>
     </message>
 </context>
 <context>
@@ -14214,10 +14214,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未确认</translation>
     </message>
     <message>
-        <source>The lock&apos;s state. Sorts by severity, then by age.</source>
-        <translation>锁的状态。先按严重程度排序，再按持有时长排序。</translation>
-    </message>
-    <message>
         <source>The lock&apos;s key in Redis. Sorts in byte order.</source>
         <translation>锁在 Redis 中的键。按字节顺序排序。</translation>
     </message>
@@ -14226,16 +14222,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>锁库</translation>
     </message>
     <message>
-        <source>The recognized lock library.</source>
-        <translation>识别出的锁库。</translation>
-    </message>
-    <message>
         <source>The value that identifies the lock&apos;s holder.</source>
         <translation>用于标识锁持有者的值。</translation>
-    </message>
-    <message>
-        <source>Renewals observed for the current holder.</source>
-        <translation>已观察到的续期次数（仅限当前持有者）。</translation>
     </message>
     <message>
         <source>The Redis database number.</source>
@@ -14244,10 +14232,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The server that stores the lock.</source>
         <translation>存储该锁的服务器。</translation>
-    </message>
-    <message>
-        <source>The renewal interval and the number of missed renewals. Sorts overdue locks first.</source>
-        <translation>续期间隔和错过的续期次数。续期逾期的锁排在最前。</translation>
     </message>
     <message>
         <source>will never expire</source>
@@ -14300,6 +14284,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>How strongly the evidence suggests that the lock is stuck, from 0 to 100. Sorts by score.</source>
         <translation>锁已卡住的证据强度（0 到 100）。按分数排序。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s state. This column sorts by severity, then by age.</source>
+        <translation>锁的状态。此列先按严重程度排序，再按持有时长排序。</translation>
+    </message>
+    <message>
+        <source>The lock library that Lockscope detected.</source>
+        <translation>Lockscope 识别出的锁库。</translation>
+    </message>
+    <message>
+        <source>The number of renewals observed for the current holder.</source>
+        <translation>已观察到的续期次数（仅限当前持有者）。</translation>
+    </message>
+    <message>
+        <source>The renewal interval and the number of missed renewals. Sorting by this column lists overdue locks first.</source>
+        <translation>续期间隔和错过的续期次数。按此列排序时，续期逾期的锁排在最前。</translation>
     </message>
 </context>
 <context>
@@ -14413,7 +14413,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>无法根据令牌确定持有者。</translation>
     </message>
     <message>
-        <source>This client no longer holds the lock. The lock was acquired again at %1. Select the new row to see the current holder.</source>
+        <source>This client no longer holds the lock, which was acquired again at %1. Select the new row to see the current holder.</source>
         <translation>此客户端已不再持有该锁。该锁于 %1 被再次获取。选择新的一行可查看当前持有者。</translation>
     </message>
 </context>
@@ -14624,16 +14624,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 的故障记录已复制到剪贴板。</translation>
     </message>
     <message>
-        <source>The server did not reply, so the note shows the last known state.</source>
-        <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
-    </message>
-    <message>
         <source>You cannot link to a sandbox, because the sandbox stops when its tab closes.</source>
         <translation>无法链接到沙箱，因为沙箱会随标签页关闭而停止。</translation>
     </message>
     <message>
         <source>The audit log could not be read, so the note does not include manual actions.</source>
         <translation>无法读取审计日志，因此故障记录不包含人工操作。</translation>
+    </message>
+    <message>
+        <source>The server did not reply, so the incident note shows the last known state.</source>
+        <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
     </message>
 </context>
 <context>
@@ -14801,16 +14801,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>可能已到期</translation>
     </message>
     <message>
-        <source>%1 of %2 masters report this holder; %3 are required.</source>
-        <translation>%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
-    </message>
-    <message>
         <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
         <translation>该键没有 TTL，永不过期。如果持有者已终止，锁将一直保留，直到被删除。</translation>
-    </message>
-    <message>
-        <source>The server last confirmed this lock %1 ago, before the connection was interrupted or the server became unavailable. Checking again.</source>
-        <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
     </message>
     <message>
         <source>No lock library was recognized. The key is listed because it matches your pattern.</source>
@@ -14845,20 +14837,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>已释放，或%1</translation>
     </message>
     <message>
-        <source>Lost by the server</source>
-        <translation>在服务器端丢失</translation>
-    </message>
-    <message>
         <source>This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.</source>
         <translation>这些依据并非定论。释放锁之前，请联系负责该持有者的团队。</translation>
     </message>
     <message>
         <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
         <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
-    </message>
-    <message>
-        <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
-        <translation>上次检查时，%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -14888,6 +14872,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Other masters report a different holder. No holder has a majority, and no client can acquire the lock until some of the keys expire or are released.</source>
         <translation>其他主节点报告了不同的持有者。没有持有者获得多数，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters report this holder; the quorum is %3.</source>
+        <translation>%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>Some masters are unreachable, so it is unknown whether the lock is held. At the last check, %1 of %2 masters reported this holder; the quorum is %3.</source>
+        <translation>部分主节点无法访问，因此无法确定该锁是否被持有。上次检查时，%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>The server last confirmed this lock %1 ago. Then the connection was interrupted or the server became unavailable. Checking again.</source>
+        <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
+    </message>
+    <message>
+        <source>Lost on the server</source>
+        <translation>在服务器端丢失</translation>
     </message>
 </context>
 <context>
@@ -14964,10 +14964,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>来自 %1 的 MONITOR 输出延迟超过 %2，说明服务器正在缓冲输出。</translation>
     </message>
     <message>
-        <source>%1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.</source>
-        <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
-    </message>
-    <message>
         <source>a failover occurred during the trace, and the new master was not traced</source>
         <translation>追踪期间发生了故障转移，新的主节点未被追踪</translation>
     </message>
@@ -14980,16 +14976,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>Lockscope 无法解析 %1 的 MONITOR 输出。</translation>
     </message>
     <message>
-        <source>%1 is a replica, so clients and failed attempts are not visible there; trace its master instead</source>
-        <translation>%1 是副本，在其上看不到客户端和失败的加锁尝试；请改为追踪其主节点</translation>
-    </message>
-    <message>
         <source>cluster slots moved during the trace, so results may be incomplete for locks in those slots</source>
         <translation>追踪期间集群槽位发生了迁移，这些槽位中的锁的结果可能不完整</translation>
     </message>
     <message>
         <source>%1 did not reply within %2.</source>
         <translation>%1 在 %2 内未响应。</translation>
+    </message>
+    <message>
+        <source>Server %1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.</source>
+        <translation>服务器 %1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
+    </message>
+    <message>
+        <source>%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts; trace its master instead</source>
+        <translation>%1 是副本，在其上看不到客户端和失败的加锁尝试；请改为追踪其主节点</translation>
     </message>
 </context>
 <context>
@@ -15102,10 +15102,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请求在服务器响应之前被取消</translation>
     </message>
     <message>
-        <source>; the lock is not held with this request&apos;s token</source>
-        <translation>；该锁当前未以此请求的令牌持有</translation>
-    </message>
-    <message>
         <source>the key that stores the lock&apos;s expiry time is in another cluster slot</source>
         <translation>保存锁过期时间的键位于其他集群槽位</translation>
     </message>
@@ -15116,10 +15112,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this action requires the holder&apos;s token</source>
         <translation>此操作需要持有者的令牌</translation>
-    </message>
-    <message>
-        <source>closing a connection requires its ID and address</source>
-        <translation>关闭连接需要其 ID 和地址</translation>
     </message>
     <message>
         <source>the connection with this ID and address no longer exists</source>
@@ -15190,10 +15182,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>；锁已获取，随后被释放</translation>
     </message>
     <message>
-        <source>the TTL of this key is shared by %1 holders, so changing it would affect all of them</source>
-        <translation>此键的 TTL 由 %1 个持有者共用，更改它会影响所有持有者</translation>
-    </message>
-    <message>
         <source>this holder is a reader, so taking over its lock would block writers but not other readers</source>
         <translation>此持有者是读者，接管其锁只能阻止写者，无法阻止其他读者</translation>
     </message>
@@ -15224,10 +15212,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from the application that holds it</source>
         <translation>此操作需要 Lua 脚本，但服务器不允许执行 EVAL。无法使用脚本时，Lockscope 只能释放字符串类型的锁（值为令牌）。请启用 EVAL（ACL 用户需授予 +eval），或在持有锁的应用中释放该锁</translation>
-    </message>
-    <message>
-        <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
-        <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
     </message>
     <message>
         <source>the token contains the client&apos;s name or address</source>
@@ -15266,10 +15250,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>无法以原子方式检查令牌：服务器不允许使用脚本，且因内存已满而拒绝事务。请释放部分内存、允许 EVAL，或跳过令牌检查直接释放该锁（--any-token --yes）</translation>
     </message>
     <message>
-        <source>the lock changed during every release attempt, which means that its holder is still running. Nothing was deleted</source>
-        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
-    </message>
-    <message>
         <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys just as the library would</source>
         <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会按锁库的方式更新辅助键</translation>
     </message>
@@ -15282,20 +15262,40 @@ are recorded here before any command is sent to the server.</source>
         <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
     </message>
     <message>
-        <source>the lock may be unchanged on the new master, because the master that confirmed this action is being replaced in a failover</source>
-        <translation>确认此操作的主节点正在进行故障转移，因此新主节点上的锁可能仍未改变</translation>
-    </message>
-    <message>
-        <source>this key is not a lock: its name or related keys indicate that its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
-        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
-    </message>
-    <message>
         <source>the lock was reacquired or renewed with the same token after you selected it</source>
         <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
     </message>
     <message>
         <source>the age of the lock cannot be verified: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
         <translation>无法验证锁的持有时长：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
+    </message>
+    <message>
+        <source>; the lock is not held by this request</source>
+        <translation>；此请求未持有该锁</translation>
+    </message>
+    <message>
+        <source>the lock changed during every release attempt, so its holder is still running. Nothing was deleted</source>
+        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
+    </message>
+    <message>
+        <source>%1 holders share this key&apos;s TTL, so changing it would affect all of them</source>
+        <translation>此键的 TTL 由 %1 个持有者共用，更改它会影响所有持有者</translation>
+    </message>
+    <message>
+        <source>this key is not a lock: judging by its name or related keys, its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
+        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
+    </message>
+    <message>
+        <source>the client ID and address are required to close a connection</source>
+        <translation>关闭连接需要客户端 ID 和地址</translation>
+    </message>
+    <message>
+        <source>the master that confirmed this action is being replaced in a failover, so the lock may be unchanged on the new master</source>
+        <translation>确认此操作的主节点正在进行故障转移，因此新主节点上的锁可能仍未改变</translation>
+    </message>
+    <message>
+        <source>the token cannot be checked atomically because the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC). Enable scripts or transactions, or release the lock from the application that holds it</source>
+        <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
     </message>
 </context>
 <context>
@@ -15321,7 +15321,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 是审计日志或其他数据库的一部分。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is the recording file for a connection. Choose another file</source>
+        <source>%1 stores a connection&apos;s recording. Choose another file</source>
         <translation>%1 是某个连接的录制文件。请选择其他文件</translation>
     </message>
 </context>
@@ -15500,10 +15500,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>这是录制内容，因此无法更改锁。</translation>
     </message>
     <message>
-        <source>History: %1, %2 ago.</source>
-        <translation>历史：%1，%2 前。</translation>
-    </message>
-    <message>
         <source>Show periods when an exclusive lock had several holders at once</source>
         <translation>显示独占锁同时有多个持有者的时段</translation>
     </message>
@@ -15522,6 +15518,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>This connection is not being recorded. To start recording, click the recording indicator in the status bar.</source>
         <translation>当前未录制此连接。点击状态栏中的录制指示器即可开始录制。</translation>
+    </message>
+    <message>
+        <source>History: viewing %1 (%2 ago).</source>
+        <translation>历史：正在查看 %1（%2 前）。</translation>
     </message>
 </context>
 <context>
@@ -15649,10 +15649,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>负载预算(&amp;B)：</translation>
     </message>
     <message>
-        <source>The maximum rate at which keys are read for scans and verification, per deployment.</source>
-        <translation>扫描和校验时读取键的最大速率（按每个部署计算）。</translation>
-    </message>
-    <message>
         <source>&amp;Safety limit:</source>
         <translation>安全上限(&amp;S)：</translation>
     </message>
@@ -15671,6 +15667,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.</source>
         <translation>单次可强制释放的锁数量上限。此上限也适用于 lockscope-cli。</translation>
+    </message>
+    <message>
+        <source>The maximum rate at which Lockscope reads keys from each deployment during scans and verification.</source>
+        <translation>扫描和校验时读取键的最大速率（按每个部署计算）。</translation>
     </message>
 </context>
 <context>
@@ -15729,8 +15729,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障报告已保存为 %1。</translation>
     </message>
     <message>
-        <source>The file does not include manual actions: %1</source>
-        <translation>文件中缺少人工操作记录：%1</translation>
+        <source>Manual actions could not be included in the file: %1</source>
+        <translation>未能将人工操作记录写入文件：%1</translation>
     </message>
 </context>
 <context>
@@ -15881,10 +15881,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
     </message>
     <message>
-        <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
-        <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
-    </message>
-    <message>
         <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file.</source>
         <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库定义文件中的声明唤醒等待者。</translation>
     </message>
@@ -15929,10 +15925,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果此主机仍持有锁，则删除字段 `lock` 和 `hostname`。神经网络数据会保留。</translation>
     </message>
     <message>
-        <source>In a declared family, a lock can be modified only if it stores its token in a string key. Other locks can be released but not modified.</source>
-        <translation>在自定义锁库中，只有字符串类型的锁（值为令牌）可以修改。其他锁只能释放，不能修改。</translation>
-    </message>
-    <message>
         <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job by the second check. If the worker is still running, the job runs twice.</source>
         <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，最迟会在第二次检查时将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
     </message>
@@ -15949,40 +15941,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入一个元素以唤醒一个等待者。在集群中，只有锁和该列表位于同一槽位时才会唤醒等待者。</translation>
     </message>
     <message>
-        <source>Deletes the lock and empties its queue if the holder has not changed, as the library does when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
-        <translation>如果持有者未变，则删除锁并清空其队列，与该锁库按名称释放锁的做法相同。等待者会自动重新排队，但顺序可能改变。</translation>
-    </message>
-    <message>
-        <source>An expiry time cannot be set, because only the application knows the lease length. The key stores only the time when each holder acquired or renewed its permit.</source>
-        <translation>无法设置过期时间，因为只有应用程序知道租约时长。该键只保存各持有者获取或续期许可的时间。</translation>
-    </message>
-    <message>
         <source>The key already stores a separate expiry time for each holder.</source>
         <translation>该键已为每个持有者分别保存了过期时间。</translation>
     </message>
     <message>
-        <source>Unlocks one value in the group if that value&apos;s holder has not changed, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
-        <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
-    </message>
-    <message>
-        <source>This lock has no holder, only queued waiters, so there is no TTL to change.</source>
-        <translation>此锁没有持有者，只有排队中的等待者，因此没有可更改的 TTL。</translation>
-    </message>
-    <message>
-        <source>Removes the first waiter from the queue and notifies that waiter. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
-        <translation>将第一个等待者移出队列并向其发送通知。如果跳过令牌校验，则移出并通知所有等待者。仍在运行的等待者会重新排队。如果在此期间已有客户端获取该锁，则不做任何更改。</translation>
-    </message>
-    <message>
-        <source>For a reader, removes the reader regardless of its reentrancy count. For the writer, removes the write lock and any read locks held by the same thread. If no holders remain, deletes the lock and wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
-        <translation>对于读者，无论重入多少次都将其移除。对于写者，移除写锁及同一线程持有的所有读锁。如果不再有持有者，则像 Redisson 那样删除锁并唤醒等待者。持有者会继续运行，但其 unlock() 将失败。</translation>
-    </message>
-    <message>
         <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns the permit later, the semaphore will have one permit too many.</source>
         <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
-    </message>
-    <message>
-        <source>This key must not have a TTL, because it stores the tokens that are in use. If the semaphore&apos;s keys expired, the semaphore would be recreated while clients still held its tokens.</source>
-        <translation>该键保存正在使用的令牌，因此不能设置 TTL。如果信号量的键过期，信号量会在客户端仍持有令牌时被重建。</translation>
     </message>
     <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. With version 8 of the gem, a waiting job is also woken. The removed job keeps running.</source>
@@ -15991,10 +15955,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal.</source>
         <translation>如果键仍保存此令牌，则删除该键，并在锁注册表（LockRegistry）的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。</translation>
-    </message>
-    <message>
-        <source>The library is unknown, so Lockscope can release this lock but cannot change its TTL or holder.</source>
-        <translation>锁库未知，因此 Lockscope 可以释放此锁，但无法更改其 TTL 或持有者。</translation>
     </message>
     <message>
         <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the specified time, unless you hand it back earlier. The original holder keeps running and does not detect the change until it tries to renew or release the lock.</source>
@@ -16025,8 +15985,48 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果字段 `index` 的值仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
     <message>
-        <source>This lock cannot be taken over: every 600 s, the gem removes locks that have no matching job.</source>
-        <translation>无法接管此锁：该 gem 每 600 秒清除一次没有对应作业的锁。</translation>
+        <source>A lock in a declared family can be modified only if its token is stored in a string key. Otherwise, the lock can only be released.</source>
+        <translation>在自定义锁库中，只有字符串类型的锁（值为令牌）可以修改。其他锁只能释放，不能修改。</translation>
+    </message>
+    <message>
+        <source>If the holder has not changed, deletes the lock and empties its queue, just as the library does when releasing a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
+        <translation>如果持有者未变，则删除锁并清空其队列，与该锁库按名称释放锁的做法相同。等待者会自动重新排队，但顺序可能改变。</translation>
+    </message>
+    <message>
+        <source>An expiry time cannot be set, because only the application knows the lease length. The key only records when each holder acquired or renewed its permit.</source>
+        <translation>无法设置过期时间，因为只有应用程序知道租约时长。该键只保存各持有者获取或续期许可的时间。</translation>
+    </message>
+    <message>
+        <source>Unlocks one value in the group and wakes the waiters, as Redisson does, provided that the holder has not changed. The rest of the group remains locked.</source>
+        <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
+    </message>
+    <message>
+        <source>There is no TTL to change, because this lock has only queued waiters and no holder.</source>
+        <translation>此锁没有持有者，只有排队中的等待者，因此没有可更改的 TTL。</translation>
+    </message>
+    <message>
+        <source>Removes and notifies the first waiter in the queue (or all waiters, if you skip the token check). Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
+        <translation>将第一个等待者移出队列并向其发送通知。如果跳过令牌校验，则移出并通知所有等待者。仍在运行的等待者会重新排队。如果在此期间已有客户端获取该锁，则不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Releasing a read lock removes that reader, regardless of its reentrancy count. Releasing the write lock also removes any read locks held by the same thread. If no holders remain, Lockscope deletes the lock and wakes waiters, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
+        <translation>释放读锁时，无论重入多少次都会移除该读者。释放写锁时，还会移除同一线程持有的所有读锁。如果不再有持有者，Lockscope 会像 Redisson 那样删除锁并唤醒等待者。持有者会继续运行，但其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>This key must not have a TTL, because it stores the tokens that are in use. If the semaphore expired, it would be recreated while clients still held those tokens.</source>
+        <translation>该键保存正在使用的令牌，因此不能设置 TTL。如果信号量过期，它会在客户端仍持有这些令牌时被重建。</translation>
+    </message>
+    <message>
+        <source>This lock cannot be taken over, because the sidekiq-unique-jobs gem removes locks without a matching job every 600 s.</source>
+        <translation>无法接管此锁，因为 sidekiq-unique-jobs 每 600 秒清除一次没有对应作业的锁。</translation>
+    </message>
+    <message>
+        <source>Lockscope can release this lock, but cannot change its TTL or holder because the lock library is unknown.</source>
+        <translation>Lockscope 可以释放此锁，但由于锁库未知，无法更改其 TTL 或持有者。</translation>
+    </message>
+    <message>
+        <source>This lock&apos;s value is its expiry time. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
+        <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
     </message>
 </context>
 <context>
@@ -16090,10 +16090,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>force-released</source>
         <translation>被强制释放</translation>
-    </message>
-    <message>
-        <source>lost by the server</source>
-        <translation>在服务器端丢失</translation>
     </message>
     <message>
         <source>passed to another holder</source>
@@ -16160,10 +16156,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>文件已被截断</translation>
     </message>
     <message>
-        <source>other holders are not shown because this export contains only the selected holders</source>
-        <translation>此导出文件仅包含选定的持有者，因此不显示其他持有者</translation>
-    </message>
-    <message>
         <source>recorded databases: %1; locks in other databases were not recorded</source>
         <translation>已录制的数据库：%1；其他数据库中的锁未录制</translation>
     </message>
@@ -16227,6 +16219,14 @@ are recorded here before any command is sent to the server.</source>
         <source>recording file %1: %2</source>
         <translation>录制文件 %1：%2</translation>
     </message>
+    <message>
+        <source>lost on the server</source>
+        <translation>在服务器端丢失</translation>
+    </message>
+    <message>
+        <source>other holders are not shown because they were not selected for this export</source>
+        <translation>此导出文件仅包含选定的持有者，因此不显示其他持有者</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RecordingSign</name>
@@ -16271,8 +16271,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>另一个窗口或程序正在录制此连接。这里显示的历史来自该录制。</translation>
     </message>
     <message>
-        <source>Lock events are being recorded. This window has been recording since %1.</source>
-        <translation>正在录制锁事件。此窗口自 %1 起一直在录制。</translation>
+        <source>This window has been recording lock events since %1.</source>
+        <translation>此窗口自 %1 起一直在录制锁事件。</translation>
     </message>
 </context>
 <context>
@@ -16300,10 +16300,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the URI has no scheme; use redis://HOST:PORT</source>
         <translation>URI 缺少协议前缀；请使用 redis://HOST:PORT</translation>
-    </message>
-    <message>
-        <source>the URI scheme must be followed by ://</source>
-        <translation>URI 的协议之后必须是 ://</translation>
     </message>
     <message>
         <source>the URI scheme must be redis, rediss, unix, redis-sentinel, redis-cluster or sandbox</source>
@@ -16414,10 +16410,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>redis-cli 命令包含 shell 变量。请将变量替换为其值，或省略密码并在提示时输入</translation>
     </message>
     <message>
-        <source>the username or password appears to contain / or ?. Encode these characters as %2F and %3F, or use --password-file</source>
-        <translation>用户名或密码似乎包含 / 或 ?。请将其编码为 %2F 和 %3F，或使用 --password-file</translation>
-    </message>
-    <message>
         <source>only options in the form ?NAME=VALUE can follow &apos;sandbox:&apos;</source>
         <translation>“sandbox:”之后只能是 ?NAME=VALUE 形式的选项</translation>
     </message>
@@ -16470,16 +16462,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 被指定了两次；Redlock 节点组中的主节点不能重复</translation>
     </message>
     <message>
-        <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode these characters as %2F and %3F</source>
-        <translation>端口必须是 1 到 65535 之间的数字。如果密码包含 / 或 ?，请将其编码为 %2F 和 %3F</translation>
-    </message>
-    <message>
         <source>%1 must be &apos;required&apos; or &apos;none&apos; (&apos;none&apos; is equivalent to insecure=true)</source>
         <translation>%1 必须为“required”或“none”（“none”等同于 insecure=true）</translation>
-    </message>
-    <message>
-        <source>the text contains several independent servers. Connect to one server at a time</source>
-        <translation>文本中包含多台独立的服务器。请每次只连接一台服务器</translation>
     </message>
     <message>
         <source>the &apos;ssh&apos; and &apos;kube&apos; options cannot be used together</source>
@@ -16534,16 +16518,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务 %1 未匹配到任何 Pod。请指定一个 Pod 作为目标，并在 URI 中填写该服务的地址</translation>
     </message>
     <message>
-        <source>this redis-cli command runs in a container or on another machine, so the address in it may not be reachable from here. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
-        <translation>此 redis-cli 命令在容器或其他机器上运行，其中的地址可能无法从本机访问。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
-    </message>
-    <message>
         <source>the URI contains an option that is not supported for this scheme</source>
         <translation>URI 中含有此协议不支持的选项</translation>
-    </message>
-    <message>
-        <source>the option %1 is followed by text that is not a URI option. If you meant to specify another server, connect to one server at a time</source>
-        <translation>选项 %1 后面的文本不是 URI 选项。如果您想指定另一台服务器，请分别连接，每次只连接一台</translation>
     </message>
     <message>
         <source>you are not logged in to Kubernetes, or your login has expired: %1</source>
@@ -16554,10 +16530,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该地址不属于此命名空间中的 Pod 或服务，因此必须由目标 Pod 中继连接。但缺少 Kubernetes 权限：%1</translation>
     </message>
     <message>
-        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh, plus socat, bash or nc</source>
-        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请另行指定一个 Pod（需装有 sh，以及 socat、bash 或 nc 中的任意一个）</translation>
-    </message>
-    <message>
         <source>these settings describe several servers: paste only the lines for one server</source>
         <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
     </message>
@@ -16566,15 +16538,43 @@ are recorded here before any command is sent to the server.</source>
         <translation>多个 URI 会组成 Redlock 节点组，因此每个 URI 都必须指向单机服务器，而不能是 Sentinel、集群或沙箱</translation>
     </message>
     <message>
-        <source>only production connections require enabling writes</source>
-        <translation>只有生产连接才需要启用写入</translation>
-    </message>
-    <message>
         <source>kubectl did not return a list of pods</source>
         <translation>kubectl 未返回 Pod 列表</translation>
     </message>
     <message>
-        <source>%1 has several ports, and no port name indicates Redis. Specify the port in a URI, such as redis://%2:%3</source>
+        <source>the address in this redis-cli command may not be reachable from here, because the command runs in a container or on another machine. Use redis://HOST:PORT with a reachable address. If you need SSH, add ?ssh=USER@MACHINE</source>
+        <translation>此 redis-cli 命令在容器或其他机器上运行，其中的地址可能无法从本机访问。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
+    </message>
+    <message>
+        <source>you only need to enable writes on production connections</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>the URI scheme must be followed by &apos;://&apos;</source>
+        <translation>URI 的协议名后必须紧跟“://”</translation>
+    </message>
+    <message>
+        <source>the username or password appears to contain &apos;/&apos; or &apos;?&apos;. Encode these characters as %2F and %3F, or use --password-file</source>
+        <translation>用户名或密码似乎包含“/”或“?”。请将其编码为 %2F 和 %3F，或使用 --password-file</translation>
+    </message>
+    <message>
+        <source>the port must be a number from 1 to 65535. If the password contains &apos;/&apos; or &apos;?&apos;, encode these characters as %2F and %3F</source>
+        <translation>端口必须是 1 到 65535 之间的数字。如果密码包含“/”或“?”，请将其编码为 %2F 和 %3F</translation>
+    </message>
+    <message>
+        <source>the text lists several independent servers. Connect to one server at a time</source>
+        <translation>文本中包含多台独立的服务器。请每次只连接一台服务器</translation>
+    </message>
+    <message>
+        <source>the option %1 is followed by text that is not a URI option. If that text is another server address, remove it and connect to one server at a time</source>
+        <translation>选项 %1 后面的文本不是 URI 选项。如果该文本是另一台服务器的地址，请将其删除，每次只连接一台服务器</translation>
+    </message>
+    <message>
+        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh and at least one of socat, bash or nc</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请另行指定一个 Pod（需装有 sh，以及 socat、bash 或 nc 中的任意一个）</translation>
+    </message>
+    <message>
+        <source>%1 has several ports, and none of their names suggests Redis. Specify the port in a URI, such as redis://%2:%3</source>
         <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
     </message>
 </context>
@@ -16912,16 +16912,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
     </message>
     <message>
-        <source>only a minimum or maximum age is known</source>
-        <translation>仅知道持有时长的下限或上限</translation>
-    </message>
-    <message>
         <source>these locks were skipped because their renewals or waiters cannot be counted in a single scan: %1</source>
         <translation>以下锁已被跳过，因为单次扫描无法统计其续期次数或等待者：%1</translation>
-    </message>
-    <message>
-        <source>these locks have too many holders to read in full, and any holders that were not read are not released: %1</source>
-        <translation>以下锁的持有者过多，无法全部读取；未读取到的持有者不会被释放：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n locks were skipped because their age could not be verified (%1): %2</source>
@@ -16932,6 +16924,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The age of this lock could not be verified: %1. To release it anyway, remove the age condition from the filter.</source>
         <translation>无法核实此锁的持有时长：%1。如仍要释放，请从筛选条件中移除持有时长条件。</translation>
+    </message>
+    <message>
+        <source>these locks have too many holders to read, so only the holders that were read will be released: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取，因此只会释放已读取到的持有者：%1</translation>
+    </message>
+    <message>
+        <source>only an upper or lower bound on the age is known</source>
+        <translation>仅知道持有时长的下限或上限</translation>
     </message>
 </context>
 <context>
@@ -16949,7 +16949,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 持有 %2，且仍在运行。</translation>
     </message>
     <message>
-        <source>Other locks with a live holder: %1</source>
+        <source>Additional locks whose holder is still alive: %1</source>
         <translation>持有者仍在运行的其他锁：%1</translation>
     </message>
 </context>
@@ -17034,16 +17034,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有可恢复的值</translation>
     </message>
     <message>
-        <source>entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the original server, or allow restoring on another server (--on-other-server)</source>
-        <translation>条目 %1 属于 %2 的数据库 %3，但当前连接的是 %4 的数据库 %5。请连接原服务器，或允许在其他服务器上恢复（--on-other-server）</translation>
-    </message>
-    <message>
         <source>entry %1 has already been restored by entry %2</source>
         <translation>条目 %1 已由条目 %2 恢复</translation>
-    </message>
-    <message>
-        <source>entry %1 may already have been restored by entry %2, whose outcome is unknown</source>
-        <translation>条目 %1 可能已由条目 %2 恢复，但后者的执行结果未知</translation>
     </message>
     <message>
         <source>the lock&apos;s expiry time is stored in a separate key, which was not saved</source>
@@ -17054,20 +17046,28 @@ are recorded here before any command is sent to the server.</source>
         <translation>每个读者的持锁记录保存在单独的键中，而这些键未被保存</translation>
     </message>
     <message>
-        <source>this lock spans several keys and requires a majority of them, but only one key was saved</source>
-        <translation>此锁由多个键组成，需要持有其中过半数，但只保存了一个键</translation>
-    </message>
-    <message>
-        <source>this action did not remove the lock, and the holder may have released the lock since then. Restoring it could create a lock with no holder</source>
-        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复操作可能会产生一个没有持有者的锁</translation>
-    </message>
-    <message>
         <source>this release cannot be undone: %1. To proceed, release this lock individually and acknowledge the warning</source>
         <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
     </message>
     <message>
         <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
         <translation>写入条目 %2 之后，服务器 %1 已被替换或重启（run_id 和复制 ID 已改变），因此该锁可能从未存在于这台服务器上。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
+    </message>
+    <message>
+        <source>this lock must be held on a majority of its keys, but only one key was saved</source>
+        <translation>此锁需要持有其过半数的键，但只保存了一个键</translation>
+    </message>
+    <message>
+        <source>entry %1 may already have been restored: the outcome of an earlier attempt (entry %2) is unknown</source>
+        <translation>条目 %1 可能已恢复：先前一次恢复尝试（条目 %2）的结果未知</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock. The holder may have released it since then, so restoring it could create a lock with no holder</source>
+        <translation>此操作没有移除锁。持有者此后可能已将其释放，因此恢复操作可能会产生一个没有持有者的锁</translation>
+    </message>
+    <message>
+        <source>entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the original server, or use --on-other-server to restore the lock here</source>
+        <translation>条目 %1 属于 %2（数据库 %3），但当前连接的是 %4（数据库 %5）。请连接原服务器，或使用 --on-other-server 在当前服务器上恢复该锁</translation>
     </message>
 </context>
 <context>
@@ -17091,10 +17091,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Key:</source>
         <translation>键：</translation>
-    </message>
-    <message>
-        <source>%1 by %2: %3</source>
-        <translation>%1，%2：%3</translation>
     </message>
     <message>
         <source>Server:</source>
@@ -17148,6 +17144,10 @@ are recorded here before any command is sent to the server.</source>
         <source>Restores the lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holder is not notified and may no longer be running.</source>
         <translation>如果没有其他客户端获取该锁，则以原值和剩余 TTL 恢复它。原持有者不会收到通知，且可能已不在运行。</translation>
     </message>
+    <message>
+        <source>%1 by %2, reason: %3</source>
+        <translation>%1，操作者 %2，原因：%3</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RhythmStrip</name>
@@ -17194,7 +17194,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>从 %1 到 %2 未监视该锁，因此其在此期间的状态未知。</translation>
     </message>
     <message>
-        <source>The previous renewal was %1 earlier.</source>
+        <source>Time since the previous renewal: %1.</source>
         <translation>距上次续期 %1。</translation>
     </message>
 </context>
@@ -17252,10 +17252,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>信号列表</translation>
     </message>
     <message>
-        <source>index of all digests</source>
-        <translation>所有摘要的索引</translation>
-    </message>
-    <message>
         <source>auxiliary key, deleted with the lock</source>
         <translation>辅助键，随锁删除</translation>
     </message>
@@ -17296,24 +17292,24 @@ are recorded here before any command is sent to the server.</source>
         <translation>同一个锁的另一个副本；客户端必须持有过半数副本</translation>
     </message>
     <message>
-        <source>identifies the purpose of this key</source>
-        <translation>标识此键的用途</translation>
-    </message>
-    <message>
         <source>marker indicating that the semaphore is initialized</source>
         <translation>表示信号量已初始化的标记</translation>
     </message>
     <message>
-        <source>the writer, or a marker for a waiting writer</source>
-        <translation>写者，或表示有写者在等待的标记</translation>
+        <source>the current writer, or a marker indicating that a writer is waiting</source>
+        <translation>当前的写者，或表示有写者在等待的标记</translation>
+    </message>
+    <message>
+        <source>index of all job digests</source>
+        <translation>所有作业摘要的索引</translation>
+    </message>
+    <message>
+        <source>identifies what the inspected key is used for</source>
+        <translation>标识所查看的键的用途</translation>
     </message>
 </context>
 <context>
     <name>lockscope::RuleForm</name>
-    <message>
-        <source>Any lock matches the filter</source>
-        <translation>有锁符合筛选条件</translation>
-    </message>
     <message>
         <source>A lock is held much longer than usual</source>
         <translation>锁的持有时间远超平常</translation>
@@ -17474,6 +17470,10 @@ are recorded here before any command is sent to the server.</source>
         <source>The server loses a lock that is in use</source>
         <translation>服务器丢失仍在使用的锁</translation>
     </message>
+    <message>
+        <source>At least one lock matches the filter</source>
+        <translation>至少有一个锁符合筛选条件</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
@@ -17496,10 +17496,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the name, type and value match this library</source>
         <translation>名称、类型和值与此锁库匹配</translation>
-    </message>
-    <message>
-        <source>the Huey lock name in the field</source>
-        <translation>字段中的 Huey 锁名称</translation>
     </message>
     <message>
         <source>a lock-like name</source>
@@ -17994,10 +17990,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>名称和值符合锁的特征，但没有 TTL</translation>
     </message>
     <message>
-        <source>the value records who acquired a lock or when it was acquired</source>
-        <translation>值记录了加锁者或加锁时间</translation>
-    </message>
-    <message>
         <source>a flag value with a short TTL</source>
         <translation>值为标志位，且 TTL 较短</translation>
     </message>
@@ -18054,10 +18046,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该键由用户指定，且有 TTL</translation>
     </message>
     <message>
-        <source>the key was specified by the user, and it has a TTL and a token-like value</source>
-        <translation>该键由用户指定，有 TTL，且值形似令牌</translation>
-    </message>
-    <message>
         <source>the key was specified by the user and looks like a semaphore: it stores a number and has no TTL</source>
         <translation>该键由用户指定，且看起来像信号量：保存一个数字，没有 TTL</translation>
     </message>
@@ -18072,6 +18060,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a cache entry with a nopCommerce task type as both its name and its value</source>
         <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
+    </message>
+    <message>
+        <source>the user-specified key has a TTL and a token-like value</source>
+        <translation>该键由用户指定，有 TTL，且值形似令牌</translation>
+    </message>
+    <message>
+        <source>the value records who acquired the lock, or when</source>
+        <translation>值记录了加锁者或加锁时间</translation>
+    </message>
+    <message>
+        <source>the field contains a Huey lock name</source>
+        <translation>字段中包含 Huey 锁名称</translation>
     </message>
 </context>
 <context>
@@ -18209,10 +18209,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>适配器出错：%1</translation>
     </message>
     <message>
-        <source>Safety violation: %1 in %2.</source>
-        <translation>发现安全性违规：%2中出现 %1。</translation>
-    </message>
-    <message>
         <source>No ordering of these operations is consistent with the lock service&apos;s replies: %1.</source>
         <translation>以下操作无论如何排序，都与锁服务的响应不一致：%1。</translation>
     </message>
@@ -18229,16 +18225,20 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
 实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和性能。</translation>
     </message>
     <message>
-        <source>Clients waiting: %1 of %2. Holding a lock: %3.</source>
-        <translation>等待中的客户端：%1 / %2。持有锁的客户端：%3。</translation>
-    </message>
-    <message>
         <source>The run was stopped before any load was generated.</source>
         <translation>运行在产生负载之前已停止。</translation>
     </message>
     <message>
         <source>Anti-pattern: %1 %2</source>
         <translation>反模式：%1 %2</translation>
+    </message>
+    <message>
+        <source>Clients waiting: %1 of %2. Clients holding a lock: %3.</source>
+        <translation>等待中的客户端：%1 / %2。持有锁的客户端：%3。</translation>
+    </message>
+    <message>
+        <source>Safety violation: %1 detected in %2.</source>
+        <translation>发现安全性违规：%2中出现 %1。</translation>
     </message>
 </context>
 <context>
@@ -18360,16 +18360,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>在副本 %1 上扫描（%2）</translation>
     </message>
     <message>
-        <source>to be scanned on a replica</source>
-        <translation>将在副本上扫描</translation>
-    </message>
-    <message>
         <source>scanned on the MASTER: %1</source>
         <translation>在主节点上扫描：%1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 scanned on the MASTER: %3</source>
-        <translation>%2 个中有 %1 个在主节点上扫描：%3</translation>
     </message>
     <message numerus="yes">
         <source>scanned on %1 replicas (worst lag: %2)</source>
@@ -18384,6 +18376,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>lag %1, last contact %2 s ago</source>
         <translation>落后 %1，上次通信是在 %2 秒前</translation>
+    </message>
+    <message>
+        <source>scan will run on a replica</source>
+        <translation>将在副本上扫描</translation>
+    </message>
+    <message>
+        <source>%1 of %2 shards scanned on the MASTER: %3</source>
+        <translation>%2 个分片中有 %1 个在主节点上扫描：%3</translation>
     </message>
 </context>
 <context>
@@ -18702,10 +18702,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>scan %1: %2 in %3</source>
-        <translation>第 %1 次扫描：%2，用时 %3</translation>
-    </message>
-    <message>
         <source>currently unlimited</source>
         <translation>目前没有限制</translation>
     </message>
@@ -18794,20 +18790,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>已过时：已有 %1 未收到响应</translation>
     </message>
     <message>
-        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). Scripts do not identify the library version.</source>
-        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
-    </message>
-    <message>
         <source>locks may be evicted when memory is full</source>
         <translation>内存已满时锁可能被淘汰</translation>
     </message>
     <message>
         <source>polling only: locks held for less than %1 may be missed</source>
         <translation>仅轮询：可能遗漏持有时间短于 %1 的锁</translation>
-    </message>
-    <message>
-        <source>clients are listed every few seconds to identify holders</source>
-        <translation>每隔几秒获取一次客户端列表，用于识别持有者</translation>
     </message>
     <message>
         <source>Pause the plots without stopping data collection (Space)</source>
@@ -18826,8 +18814,20 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>Lockscope 每秒收发的字节数</translation>
     </message>
     <message>
-        <source>verify up to %1 keys/s and %2/s</source>
+        <source>the client list is polled every few seconds to identify holders</source>
+        <translation>每隔几秒获取一次客户端列表，用于识别持有者</translation>
+    </message>
+    <message>
+        <source>scan %1: %2, took %3</source>
+        <translation>第 %1 次扫描：%2，用时 %3</translation>
+    </message>
+    <message>
+        <source>verification limited to %1 keys/s and %2/s</source>
         <translation>校验速率上限：%1 个键/秒，%2/秒</translation>
+    </message>
+    <message>
+        <source>Libraries are detected from the scripts that the server has cached since it started (SCRIPT EXISTS). Library versions cannot be determined this way.</source>
+        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
     </message>
 </context>
 <context>
@@ -18966,12 +18966,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>当前数据自上次更新以来经过的时间</translation>
     </message>
     <message>
-        <source>Events merged into a pending read: %1</source>
-        <translation>已合并到待处理读取中的事件：%1</translation>
-    </message>
-    <message>
         <source>Events deferred to the next scan because of high traffic: %1</source>
         <translation>因流量过大而推迟到下次扫描的事件：%1</translation>
+    </message>
+    <message>
+        <source>Events coalesced (key already queued for reading): %1</source>
+        <translation>已合并的事件（键已在等待读取）：%1</translation>
     </message>
 </context>
 <context>
@@ -19129,20 +19129,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>副本没有与主节点同步</translation>
     </message>
     <message>
-        <source>this fault requires a direct connection and does not work over SSH</source>
-        <translation>此故障需要直接连接，不支持 SSH</translation>
-    </message>
-    <message>
         <source>Linearizability was checked for the first %1 operations only.</source>
         <translation>仅检查了前 %1 个操作的线性一致性。</translation>
-    </message>
-    <message>
-        <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
-        <translation>检测到锁已易主：原持有者会延长新持有者的租约并继续工作</translation>
-    </message>
-    <message>
-        <source>one holder at a time as long as no client is slow</source>
-        <translation>只要没有客户端变慢，同一时间就只有一个持有者</translation>
     </message>
     <message>
         <source>one holder at a time as long as the server keeps its data</source>
@@ -19186,16 +19174,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
             <numerusform>%2 个临界区中出现 %1 次违规。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 errors, %2 writes with unknown outcome</source>
-        <translation>%1 个错误，%2 次写入结果未知</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
-        <translation>
-            <numerusform>%1 次成功，%2 次被防护令牌阻止，%3 次更新丢失</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
         <translation>
@@ -19235,10 +19213,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>计划</translation>
     </message>
     <message>
-        <source>%1 sections per second (latency is measured from the scheduled start)</source>
-        <translation>每秒 %1 个临界区（延迟从计划开始时间算起）</translation>
-    </message>
-    <message>
         <source>sections per second</source>
         <translation>每秒临界区数</translation>
     </message>
@@ -19271,10 +19245,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>适配器未能获取空闲的锁。</translation>
     </message>
     <message>
-        <source>The adapter acquires a free lock.</source>
-        <translation>适配器能够获取空闲的锁。</translation>
-    </message>
-    <message>
         <source>The adapter uses only %1 of the %2 servers.</source>
         <translation>适配器只使用了 %2 台服务器中的 %1 台。</translation>
     </message>
@@ -19297,10 +19267,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The adapter failed to extend a lock that it held.</source>
         <translation>适配器未能为其持有的锁续期。</translation>
-    </message>
-    <message>
-        <source>The adapter extends a lock that it holds.</source>
-        <translation>适配器能够为其持有的锁续期。</translation>
     </message>
     <message>
         <source>The adapter failed to release a lock that it held.</source>
@@ -19391,10 +19357,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>响应必须带有对应请求的数字 &quot;id&quot;</translation>
     </message>
     <message>
-        <source>whatever your library guarantees</source>
-        <translation>以您的锁库提供的保证为准</translation>
-    </message>
-    <message>
         <source>support Cluster, TLS, SSH or the clock-jump fault</source>
         <translation>支持 Cluster、TLS、SSH 或 clock-jump 故障</translation>
     </message>
@@ -19405,10 +19367,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>pauses a client inside its critical section, like a GC pause (default duration: twice the TTL)</source>
         <translation>在临界区内暂停一个客户端，类似 GC 停顿（默认时长：TTL 的两倍）</translation>
-    </message>
-    <message>
-        <source>delays replication, kills the master and promotes the replica (for= sets the replication lag; default: 50ms)</source>
-        <translation>延迟复制，终止主节点并提升副本（for= 设置复制延迟；默认：50ms）</translation>
     </message>
     <message>
         <source>adds latency in each direction (default: add=20ms and jitter=0 for the rest of the run)</source>
@@ -19435,20 +19393,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>每次获取锁时都发放递增的防护令牌</translation>
     </message>
     <message>
-        <source>prevent two clients from running at the same time, or survive the loss of the fencing counter</source>
-        <translation>阻止两个客户端同时运行，也无法应对防护计数器丢失</translation>
-    </message>
-    <message>
         <source>provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in use</source>
         <translation>提供比 set-nx 更强的保证：脚本是原子的，但锁仍可能在使用期间过期</translation>
     </message>
     <message>
         <source>allows many readers or one writer; each reader has its own TTL</source>
         <translation>允许多个读者或一个写者；每个读者有各自的 TTL</translation>
-    </message>
-    <message>
-        <source>prevent writer starvation, because new readers can always join existing ones</source>
-        <translation>防止写者饥饿，因为只要已有读者持有锁，新的读者就总能加入</translation>
     </message>
     <message>
         <source>stores the lock as a hash in Redisson&apos;s format; each release publishes a message that wakes one waiter</source>
@@ -19475,16 +19425,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>忽略 SETNX 的响应，假定已获取锁</translation>
     </message>
     <message>
-        <source>provide mutual exclusion: every client enters the critical section</source>
-        <translation>提供互斥：每个客户端都会进入临界区</translation>
-    </message>
-    <message>
         <source>acquires the lock with SET NX and sets no TTL</source>
         <translation>用 SET NX 获取锁，不设置 TTL</translation>
-    </message>
-    <message>
-        <source>recover from a crashed holder: the lock is never released</source>
-        <translation>在持有者崩溃后恢复：锁永远不会释放</translation>
     </message>
     <message>
         <source>acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command</source>
@@ -19493,10 +19435,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>the same safety as set-nx, as long as no client crashes between the two commands</source>
         <translation>只要没有客户端在两条命令之间崩溃，安全性就与 set-nx 相同</translation>
-    </message>
-    <message>
-        <source>recover from a holder that crashes before it sends EXPIRE: the lock is never released</source>
-        <translation>应对持有者在发送 EXPIRE 前崩溃的情况：锁永远不会释放</translation>
     </message>
     <message>
         <source>enter the command that starts the adapter</source>
@@ -19554,10 +19492,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>%1: &apos;%2&apos; must have the form NAME=VALUE</source>
         <translation>%1：“%2”的格式必须为 NAME=VALUE</translation>
     </message>
-    <message>
-        <source>clock-jump only shifts simulated clocks, so it cannot affect an adapter process</source>
-        <translation>clock-jump 只改变模拟时钟，无法影响适配器进程</translation>
-    </message>
     <message numerus="yes">
         <source>%1: no such node; there are %2 servers, numbered from node=0</source>
         <translation>
@@ -19567,10 +19501,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>unknown strategy &apos;%1&apos;; valid strategies: %2</source>
         <translation>未知的策略“%1”；有效的策略：%2</translation>
-    </message>
-    <message>
-        <source>Not tested: no critical section was checked.</source>
-        <translation>未测试：没有检查任何临界区。</translation>
     </message>
     <message numerus="yes">
         <source>No violations in %1 critical sections.</source>
@@ -19609,14 +19539,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>每次尝试都成功了，说明锁从未发生争用。请增加客户端数、减少键数或延长持有时间。</translation>
     </message>
     <message>
-        <source>%1 of %2 scheduled critical sections never acquired their lock. The rate was too high, or there were too few clients.</source>
-        <translation>计划的 %2 个临界区中有 %1 个始终未获取到锁。原因是速率太高或客户端太少。</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx; waiters also acquire the lock in order of arrival</source>
-        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
-    </message>
-    <message>
         <source>provides a fixed number of permits, each with its own TTL</source>
         <translation>提供固定数量的许可，每个许可有各自的 TTL</translation>
     </message>
@@ -19625,20 +19547,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>与 set-nx 类似，但锁从不续期，且会在工作完成之前过期</translation>
     </message>
     <message>
-        <source>protect work that continues after the lock expires, because the next holder can then enter the critical section</source>
-        <translation>保护锁过期后仍在继续的工作，因为此时下一个持有者可以进入临界区</translation>
-    </message>
-    <message>
         <source>The lock was still unavailable after it was released.</source>
         <translation>锁释放后仍然无法获取。</translation>
     </message>
     <message>
         <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; value from the init request.</source>
         <translation>适配器写入了键 %1。所有键都必须以 init 请求中 &quot;prefix&quot; 的值开头。</translation>
-    </message>
-    <message>
-        <source>to renew locks, the adapter must support the extend request. %1</source>
-        <translation>续期需要适配器支持 extend 请求。%1</translation>
     </message>
     <message>
         <source>the adapter must send exactly one reply to each request, with the same id as the request</source>
@@ -19669,10 +19583,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>适配器报告成功，但服务器上锁的 TTL 并未延长。请在响应前将 TTL 重置为 &quot;ttl_ms&quot;。</translation>
     </message>
     <message>
-        <source>The fault %1 was never injected, because the run ended first. Use a longer run or an earlier at= time.</source>
-        <translation>故障 %1 未注入，因为运行在注入前就已结束。请延长运行时间，或将 at= 时间提前。</translation>
-    </message>
-    <message>
         <source>The fault %1 was never injected, because its target client did not acquire a lock before the run ended. Use a longer run or fewer clients.</source>
         <translation>故障 %1 未注入，因为目标客户端在运行结束前没有获取到锁。请延长运行时间或减少客户端数量。</translation>
     </message>
@@ -19691,18 +19601,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>buffers all traffic, then delivers it (default: for=1s)</source>
         <translation>缓冲所有流量，随后再转发（默认：for=1s）</translation>
-    </message>
-    <message>
-        <source>No ordering of these operations is consistent with the server&apos;s replies:</source>
-        <translation>以下操作无论如何排序，都与服务器的响应不一致：</translation>
-    </message>
-    <message>
-        <source>The adapter wrote no keys to the server and database specified in the init request. Network and server faults may therefore not affect its lock. Connect to the address in &quot;servers&quot;, and select the database given in that entry&apos;s &quot;db&quot; field.</source>
-        <translation>适配器没有向 init 请求指定的服务器和数据库写入任何键，因此网络故障和服务器故障可能不会影响它的锁。请连接 &quot;servers&quot; 中的地址，并选择其 &quot;db&quot; 字段指定的数据库。</translation>
-    </message>
-    <message>
-        <source>The adapter was asked for a TTL of %1, but set a TTL of about %2. Use the request&apos;s &quot;ttl_ms&quot; value, or set --ttl to the TTL that your code uses.</source>
-        <translation>请求的 TTL 为 %1，但适配器实际设置的 TTL 约为 %2。请使用请求中的 &quot;ttl_ms&quot; 值，或将 --ttl 设为代码实际使用的 TTL。</translation>
     </message>
     <message>
         <source>After the lock is released, another process can acquire it.</source>
@@ -19753,68 +19651,24 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 次（%2 次被拒绝，%3 次超时）</translation>
     </message>
     <message>
-        <source>%1 (%2 outlived their TTL); longest time for a lock to become available: %3 ms</source>
-        <translation>%1 个（%2 个在 TTL 到期后仍然存在）；锁恢复可用的最长耗时：%3 毫秒</translation>
-    </message>
-    <message>
         <source>The linearizability check was inconclusive: there were too many concurrent operations.</source>
         <translation>线性一致性检查没有得出结论：并发的操作太多。</translation>
-    </message>
-    <message>
-        <source>a holder cannot write after its lock has expired, as long as the resource rejects older tokens</source>
-        <translation>只要资源拒绝较旧的令牌，持有者在锁过期后就无法写入</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx; waiters are also told the lock&apos;s remaining TTL</source>
-        <translation>与 set-nx 相同的安全性；等待者还能得知锁的剩余 TTL</translation>
     </message>
     <message>
         <source>a writer never runs alongside a reader or another writer, as long as all holders finish before their locks expire</source>
         <translation>只要所有持有者都在锁过期前完成，写者就不会与读者或其他写者同时运行</translation>
     </message>
     <message>
-        <source>the same safety as set-nx; a waiter acquires a released lock within two round trips, without waiting for its next poll</source>
-        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
-    </message>
-    <message>
         <source>preserve the order of waiters. If a release message is lost, waiters sleep until the lock&apos;s TTL elapses</source>
         <translation>保证等待者的顺序。如果释放消息丢失，等待者会一直休眠到锁的 TTL 到期</translation>
-    </message>
-    <message>
-        <source>stop a client from continuing after its lock has expired (there is no fencing token), or tolerate data loss when masters restart</source>
-        <translation>阻止客户端在锁过期后继续运行（没有防护令牌），也无法应对主节点重启后丢失数据</translation>
     </message>
     <message>
         <source>there are never more holders than permits, as long as all holders finish before their permits expire</source>
         <translation>只要所有持有者都在许可过期前完成，持有者数就不会超过许可数</translation>
     </message>
     <message>
-        <source>tolerate a jump in the server&apos;s clock, because permit expiry depends on that clock</source>
-        <translation>应对服务器时钟跳变，因为许可的过期时间取决于该时钟</translation>
-    </message>
-    <message>
-        <source>stop a paused holder from continuing after its lock has expired, or survive the loss of the key</source>
-        <translation>阻止暂停的持有者在锁过期后继续运行，也无法应对键丢失</translation>
-    </message>
-    <message>
-        <source>one holder at a time as long as every renewal is on time</source>
-        <translation>只要每次都按时续期，同一时间就只有一个持有者</translation>
-    </message>
-    <message>
-        <source>detect that the lock expired between GET and DEL, so a client may delete the next holder&apos;s lock</source>
-        <translation>检测到锁在 GET 和 DEL 之间过期，因此客户端可能删除下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>%1 requires the proxy; enable it before starting the run</source>
-        <translation>%1 需要代理；请在运行开始前启用代理</translation>
-    </message>
-    <message>
         <source>The anti-pattern check stopped because a server went down.</source>
         <translation>反模式检查因服务器宕机而停止。</translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; override with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
     </message>
     <message>
         <source>kills a server with SIGKILL, then restarts it with no data (default: for=1s)</source>
@@ -19839,10 +19693,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>等待锁的总时间</translation>
     </message>
     <message>
-        <source>%1, %2, TTL %3 ms, held %4 to %5 ms</source>
-        <translation>%1，%2，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
-    </message>
-    <message>
         <source>The adapter reported an error during %1</source>
         <translation>适配器在以下操作中报告了错误：%1</translation>
     </message>
@@ -19851,16 +19701,166 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时锁可能已经过期。请使用更长的 TTL 或更少的客户端。</translation>
     </message>
     <message>
-        <source>one holder at a time even if a minority of masters fail, as long as clock drift and pauses stay within bounds</source>
-        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
-    </message>
-    <message>
         <source>renews the lock with PEXPIRE without checking the token, and sends one more renewal after releasing it</source>
         <translation>用 PEXPIRE 续期而不校验令牌，且在释放锁后还会多发送一次续期命令</translation>
     </message>
     <message>
-        <source>none after the lock expires</source>
+        <source>The adapter can acquire a free lock.</source>
+        <translation>适配器能够获取空闲的锁。</translation>
+    </message>
+    <message>
+        <source>Network and server faults may not affect the adapter&apos;s lock. The adapter wrote no keys to the server and database specified in the init request. Connect to the address in &quot;servers&quot;, and select the database given in that entry&apos;s &quot;db&quot; field.</source>
+        <translation>网络故障和服务器故障可能不会影响适配器的锁：适配器没有向 init 请求指定的服务器和数据库写入任何键。请连接 &quot;servers&quot; 中的地址，并选择其 &quot;db&quot; 字段指定的数据库。</translation>
+    </message>
+    <message>
+        <source>The adapter set a TTL of about %2 instead of the requested %1. Use the request&apos;s &quot;ttl_ms&quot; value, or set --ttl to match your code.</source>
+        <translation>请求的 TTL 为 %1，但适配器实际设置的 TTL 约为 %2。请使用请求中的 &quot;ttl_ms&quot; 值，或将 --ttl 设为代码实际使用的 TTL。</translation>
+    </message>
+    <message>
+        <source>The adapter can extend a lock that it holds.</source>
+        <translation>适配器能够为其持有的锁续期。</translation>
+    </message>
+    <message>
+        <source>the adapter must support the &apos;extend&apos; request to renew locks. %1</source>
+        <translation>适配器必须支持 &apos;extend&apos; 请求才能为锁续期。%1</translation>
+    </message>
+    <message>
+        <source>the same as your lock library&apos;s</source>
+        <translation>与您的锁库提供的保证相同</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (by default, sets them back by twice the TTL for the rest of the run; override with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>delays replication, kills the master and promotes the replica (&apos;for&apos; sets the replication lag; default: for=50ms)</source>
+        <translation>延迟复制，终止主节点并提升副本（“for”设置复制延迟；默认：for=50ms）</translation>
+    </message>
+    <message>
+        <source>The fault %1 was never injected, because the run ended first. Run the test for longer, or set &apos;at=&apos; to an earlier time.</source>
+        <translation>故障 %1 未注入，因为运行在注入前就已结束。请延长运行时间，或将 at= 时间提前。</translation>
+    </message>
+    <message>
+        <source>the clock-jump fault shifts only simulated clocks, so it cannot affect an adapter process</source>
+        <translation>clock-jump 故障只改变模拟时钟，无法影响适配器进程</translation>
+    </message>
+    <message>
+        <source>Not tested: no critical sections were checked.</source>
+        <translation>未测试：没有检查任何临界区。</translation>
+    </message>
+    <message>
+        <source>%1 errors, %2 writes with an unknown outcome</source>
+        <translation>%1 个错误，%2 次写入结果未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 writes succeeded, %2 blocked by fencing, %3 updates lost</source>
+        <translation>
+            <numerusform>%1 次写入成功，%2 次被防护令牌阻止，%3 次更新丢失</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2 outlived their TTL); slowest lock recovery: %3 ms</source>
+        <translation>%1 个（%2 个在 TTL 到期后仍然存在）；锁恢复可用的最长耗时：%3 毫秒</translation>
+    </message>
+    <message>
+        <source>The server&apos;s replies cannot be explained by any ordering of these operations:</source>
+        <translation>以下操作无论如何排序，都无法解释服务器的响应：</translation>
+    </message>
+    <message>
+        <source>%1, %2, TTL %3 ms, hold time %4 to %5 ms</source>
+        <translation>%1，%2，TTL %3 毫秒，持有时长 %4 到 %5 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 critical sections per second (latency is measured from the scheduled start time)</source>
+        <translation>每秒 %1 个临界区（延迟从计划开始时间算起）</translation>
+    </message>
+    <message>
+        <source>The lock was never acquired for %1 of %2 scheduled critical sections. The rate was too high, or there were too few clients.</source>
+        <translation>计划的 %2 个临界区中有 %1 个始终未获取到锁。原因是速率太高或客户端太少。</translation>
+    </message>
+    <message>
+        <source>injecting this fault requires a direct connection, not an SSH tunnel</source>
+        <translation>注入此故障需要直接连接，不能通过 SSH 隧道</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; in addition, waiters acquire the lock in order of arrival</source>
+        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
+    </message>
+    <message>
+        <source>writes from a holder whose lock has expired are blocked, as long as the protected resource rejects older tokens</source>
+        <translation>只要受保护的资源拒绝较旧的令牌，持有者在锁过期后就无法写入</translation>
+    </message>
+    <message>
+        <source>prevent two clients from running concurrently or tolerate the loss of the fencing counter</source>
+        <translation>阻止两个客户端同时运行，也无法应对防护计数器丢失</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; in addition, waiters receive the lock&apos;s remaining TTL</source>
+        <translation>与 set-nx 相同的安全性；等待者还能得知锁的剩余 TTL</translation>
+    </message>
+    <message>
+        <source>prevent writer starvation (new readers can always acquire the lock while other readers hold it)</source>
+        <translation>防止写者饥饿（只要已有读者持有锁，新的读者就总能获取该锁）</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; waiters acquire a released lock within two round trips instead of at their next poll</source>
+        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
+    </message>
+    <message>
+        <source>only one holder at a time, even if a minority of masters fail (assuming bounded clock drift and pauses)</source>
+        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
+    </message>
+    <message>
+        <source>protect against clients that keep working after their lock has expired (there is no fencing token), or against data loss when masters restart</source>
+        <translation>阻止客户端在锁过期后继续运行（没有防护令牌），也无法应对主节点重启后丢失数据</translation>
+    </message>
+    <message>
+        <source>tolerate server clock jumps (permits expire according to the server&apos;s clock)</source>
+        <translation>应对服务器时钟跳变（许可按服务器时钟过期）</translation>
+    </message>
+    <message>
+        <source>protect against a paused holder that resumes after its lock has expired, or against the loss of the key</source>
+        <translation>防止暂停的持有者在锁过期后继续运行，也无法应对键丢失</translation>
+    </message>
+    <message>
+        <source>mutual exclusion, provided that no renewal is late</source>
+        <translation>只要每次都按时续期，就能保证互斥</translation>
+    </message>
+    <message>
+        <source>check the token when renewing (a previous holder can extend the new holder&apos;s lease and keep working)</source>
+        <translation>在续期时校验令牌（原持有者可能延长新持有者的租约并继续工作）</translation>
+    </message>
+    <message>
+        <source>one holder at a time, as long as no client is delayed</source>
+        <translation>只要没有客户端出现延迟，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>release the lock atomically (if the lock expires between GET and DEL, a client may delete the next holder&apos;s lock)</source>
+        <translation>以原子方式释放锁（如果锁在 GET 和 DEL 之间过期，客户端可能删除下一个持有者的锁）</translation>
+    </message>
+    <message>
+        <source>provide mutual exclusion, because every client enters the critical section</source>
+        <translation>提供互斥，因为每个客户端都会进入临界区</translation>
+    </message>
+    <message>
+        <source>recover from a holder crash, because the lock is never released</source>
+        <translation>在持有者崩溃后恢复，因为锁永远不会释放</translation>
+    </message>
+    <message>
+        <source>recover if a holder crashes before sending EXPIRE (the lock is never released)</source>
+        <translation>应对持有者在发送 EXPIRE 前崩溃的情况（锁永远不会释放）</translation>
+    </message>
+    <message>
+        <source>nothing once the lock expires</source>
         <translation>锁过期后没有任何保证</translation>
+    </message>
+    <message>
+        <source>protect work that outlasts the lock (once the lock expires, another client can enter the critical section)</source>
+        <translation>保护锁过期后仍在继续的工作（锁一旦过期，其他客户端即可进入临界区）</translation>
+    </message>
+    <message>
+        <source>the %1 fault requires the proxy; enable the proxy before starting the run</source>
+        <translation>%1 故障需要代理；请在运行开始前启用代理</translation>
     </message>
 </context>
 <context>
@@ -19908,10 +19908,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Granted twice</source>
         <translation>授予了两次</translation>
-    </message>
-    <message>
-        <source>The work took longer than the lease.</source>
-        <translation>工作耗时超过了租约时长。</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -20032,10 +20028,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>两个客户端同时处于临界区内。</translation>
     </message>
     <message>
-        <source>Another client had deleted the lock without checking the token.</source>
-        <translation>其他客户端此前未校验令牌就删除了该锁。</translation>
-    </message>
-    <message>
         <source>A client renewed another client&apos;s lock because it did not check the token.</source>
         <translation>某个客户端未校验令牌，误为其他客户端的锁续期。</translation>
     </message>
@@ -20054,6 +20046,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The server restarted and lost its data, or a replica without the lock was promoted.</source>
         <translation>服务器重启后丢失了数据，或者尚未同步该锁的副本被提升为主节点。</translation>
+    </message>
+    <message>
+        <source>The critical section outlasted the lease.</source>
+        <translation>临界区的耗时超过了租约时长。</translation>
+    </message>
+    <message>
+        <source>Another client deleted the lock earlier without checking the token.</source>
+        <translation>其他客户端此前未校验令牌就删除了该锁。</translation>
     </message>
 </context>
 <context>
@@ -20186,7 +20186,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（样本数：%2）。</translation>
     </message>
     <message>
-        <source>The token refers to connection %1 (%2), which is now gone. It was last seen %3 ago.</source>
+        <source>The token refers to connection %1 (%2), which was last seen %3 ago and is now gone.</source>
         <translation>令牌指向的连接 %1（%2）现已不存在，最后一次出现是在 %3前。</translation>
     </message>
 </context>
@@ -20459,14 +20459,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>未知：无法向服务器确认此锁的状态。</translation>
     </message>
     <message>
-        <source>The lock is now held by %1. The lock will be released regardless of who holds it.</source>
-        <translation>该锁现由 %1 持有。无论持有者是谁，该锁都会被释放。</translation>
-    </message>
-    <message>
-        <source>The holder changed after you selected the lock. The holder is now %1. The lock will be released only if you select the new holder.</source>
-        <translation>您选择该锁之后，持有者已变为 %1。只有选择新持有者，才会释放该锁。</translation>
-    </message>
-    <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds again.</source>
         <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
     </message>
@@ -20475,8 +20467,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>您选择该锁之后，锁已被续期，说明持有者或其看门狗仍在运行。</translation>
     </message>
     <message>
-        <source>This holder acquired the lock after you selected it. If you continue, the new holder&apos;s lock will be released.</source>
-        <translation>此持有者是在您选择之后获取该锁的。如果继续，将释放新持有者的锁。</translation>
+        <source>The lock changed holders after you selected it. If you continue, the new holder&apos;s lock will be released.</source>
+        <translation>在您选中此锁之后，其持有者已变更。如果继续，将释放新持有者的锁。</translation>
+    </message>
+    <message>
+        <source>The lock is now held by %1. It will be released regardless of who holds it.</source>
+        <translation>该锁现由 %1 持有。无论持有者是谁，该锁都会被释放。</translation>
+    </message>
+    <message>
+        <source>The holder changed after you selected the lock and is now %1. To release the lock, select the new holder.</source>
+        <translation>您选择该锁之后，持有者已变为 %1。要释放该锁，请选择新持有者。</translation>
     </message>
 </context>
 <context>
@@ -20557,10 +20557,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>按持有者</translation>
     </message>
     <message>
-        <source>visible: %1 to %2</source>
-        <translation>可见：%1 到 %2</translation>
-    </message>
-    <message>
         <source>master: %1</source>
         <translation>主节点：%1</translation>
     </message>
@@ -20604,19 +20600,23 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>No recorded locks match the filter.</source>
         <translation>没有符合筛选条件的锁记录。</translation>
     </message>
-    <message>
-        <source>%1 held the lock for %2 starting at %3: %4</source>
-        <translation>%1 自 %3 起持有该锁 %2：%4</translation>
-    </message>
-    <message>
-        <source>Possibly held throughout, but part of this period was not recorded.</source>
-        <translation>可能一直被持有，但此时段有一部分未被录制。</translation>
-    </message>
     <message numerus="yes">
         <source>up to %Ln waiters</source>
         <translation>
             <numerusform>最多 %Ln 个等待者</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>visible range: %1 to %2</source>
+        <translation>可见范围：%1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1 held the lock for %2, starting at %3. Outcome: %4</source>
+        <translation>%1 自 %3 起持有该锁 %2。结果：%4</translation>
+    </message>
+    <message>
+        <source>Possibly held the whole time, but part of this period was not recorded.</source>
+        <translation>可能一直被持有，但此时段有一部分未被录制。</translation>
     </message>
 </context>
 <context>
@@ -20722,10 +20722,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1：负载未知（%2）</translation>
     </message>
     <message>
-        <source>INFO does not report it</source>
-        <translation>INFO 未提供此信息</translation>
-    </message>
-    <message>
         <source>%1 commands/s</source>
         <translation>%1 条命令/秒</translation>
     </message>
@@ -20786,10 +20782,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>续期次数：%1</translation>
     </message>
     <message>
-        <source>subscribed or queued: %1</source>
-        <translation>已订阅或排队：%1</translation>
-    </message>
-    <message>
         <source>holder %1</source>
         <translation>持有者 %1</translation>
     </message>
@@ -20822,16 +20814,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>已订阅</translation>
     </message>
     <message>
-        <source>waiter %1, waiting for at least %2, %3</source>
-        <translation>等待者 %1，已等待至少 %2，%3</translation>
-    </message>
-    <message>
         <source>Additional locks: %1. The JSON output lists all of them.</source>
         <translation>另有 %1 个锁。JSON 输出会列出所有锁。</translation>
-    </message>
-    <message>
-        <source>MONITOR did not run. Locks: %1.</source>
-        <translation>MONITOR 未运行。锁：%1。</translation>
     </message>
     <message>
         <source>Traced for %1. Commands: %2. Locks: %3. Problems: %4.</source>
@@ -20942,24 +20926,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 删除了由 %3 获取的锁 %2。应用可能是有意移交此锁，作业队列通常会这样做。</translation>
     </message>
     <message>
-        <source>%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR could saturate the server&apos;s CPU.</source>
-        <translation>%1 每秒收到 %2 条命令（入站流量：每秒 %3）。MONITOR 可能使服务器的 CPU 饱和。</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of free memory, but a stalled trace could force the server to buffer %3. The server would then reject writes or evict keys, including locks.</source>
-        <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
-    </message>
-    <message>
         <source>the capture ends in the middle of its first command</source>
         <translation>捕获内容在第一条命令结束之前被截断</translation>
     </message>
     <message>
         <source>Locks that were not accessed during the trace may be missing from the report.</source>
         <translation>追踪期间未被访问的锁可能不会出现在报告中。</translation>
-    </message>
-    <message>
-        <source>a trace must be confirmed before it starts</source>
-        <translation>追踪必须经确认后才能开始</translation>
     </message>
     <message>
         <source>line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
@@ -20982,20 +20954,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>如果本机卡死或网络中断，服务器可能会持续缓冲 MONITOR 输出。</translation>
     </message>
     <message>
-        <source>Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
-        <translation>已省略 %1 个键，因为它们可能是一次性令牌而不是锁。这些键从创建到删除，没有发生任何争用、续期或令牌校验。如需包含其中某个键，请按键名追踪。</translation>
-    </message>
-    <message>
         <source>Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.</source>
         <translation>为限制内存占用，已省略 %1 个锁。存在争用或问题的锁已优先保留。</translation>
     </message>
     <message>
         <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
         <translation>请重启其中一个客户端，或强制释放其中一个锁。为避免死锁，请始终按相同顺序获取锁，并为每次等待设置超时。</translation>
-    </message>
-    <message>
-        <source>Use a unique token for each acquisition, and release the lock only after acquiring it successfully. Release it with a script that checks the token before deleting the key.</source>
-        <translation>每次获取锁时请使用唯一的令牌，并且只在获取成功后才释放锁。释放时请使用脚本，先校验令牌再删除键。</translation>
     </message>
     <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
@@ -21108,16 +21072,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
-        <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed or been suspended, or it may be working without renewing the lock.</source>
-        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
-    </message>
-    <message>
         <source>The lock was last acquired or renewed %1 ago, assuming that the holder uses the same TTL as the waiters.</source>
         <translation>假设持有者与等待者使用相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
-    </message>
-    <message>
-        <source>The holder of %1 is also inactive, so this may be a deadlock: each holder may be waiting for the other&apos;s lock. A trace can confirm a deadlock only if the holders renew their locks. To check, take thread dumps of the waiters.</source>
-        <translation>%1 的持有者同样不活跃，因此可能发生了死锁：双方可能都在等待对方的锁。只有持有者为锁续期时，追踪才能确认死锁。请获取等待者的线程转储进行核实。</translation>
     </message>
     <message>
         <source>the capture uses times of day (as shown by profilers) instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
@@ -21138,6 +21094,50 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>This finding assumes that, in each process, the same thread holds one lock and waits for the other. Confirm the finding with thread dumps.</source>
         <translation>此结论假定在每个进程中，都是同一个线程持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
+    </message>
+    <message>
+        <source>a trace requires confirmation before it can start</source>
+        <translation>追踪必须经确认后才能开始</translation>
+    </message>
+    <message>
+        <source>Use a unique token for each acquisition, and release the lock only if the acquisition succeeded. To release it, use a script that checks the token before deleting the key.</source>
+        <translation>每次获取锁时请使用唯一的令牌，并且只在获取成功后才释放锁。释放时请使用脚本，先校验令牌再删除键。</translation>
+    </message>
+    <message>
+        <source>not reported by INFO</source>
+        <translation>INFO 未提供此信息</translation>
+    </message>
+    <message>
+        <source>clients subscribed or queued: %1</source>
+        <translation>已订阅或排队的客户端：%1</translation>
+    </message>
+    <message>
+        <source>waiter %1 has waited at least %2 (%3)</source>
+        <translation>等待者 %1 已等待至少 %2（%3）</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run. Locks found: %1.</source>
+        <translation>MONITOR 未运行。发现的锁：%1。</translation>
+    </message>
+    <message>
+        <source>Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
+        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
+    </message>
+    <message>
+        <source>This may be a deadlock: the holder of %1 is also inactive, and each holder may be waiting for the other&apos;s lock. To check, take thread dumps of the waiters. A trace can confirm a deadlock only if the holders renew their locks.</source>
+        <translation>可能发生了死锁：%1 的持有者同样不活跃，双方可能都在等待对方的锁。请获取等待者的线程转储进行核实。只有持有者为锁续期时，追踪才能确认死锁。</translation>
+    </message>
+    <message>
+        <source>Keys omitted: %1. They may be one-time tokens rather than locks, because they were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
+        <translation>已省略 %1 个键。这些键从创建到删除，没有发生任何争用、续期或令牌校验，因此可能是一次性令牌而不是锁。如需包含其中某个键，请按键名追踪。</translation>
+    </message>
+    <message>
+        <source>%1 receives %2 commands per second (%3/s of incoming traffic). MONITOR could saturate the server&apos;s CPU.</source>
+        <translation>%1 每秒收到 %2 条命令（入站流量：每秒 %3）。MONITOR 可能使服务器的 CPU 饱和。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but may need to buffer %3 if the trace stalls. The server would then reject writes or evict keys, including locks.</source>
+        <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
     </message>
 </context>
 <context>
@@ -21321,10 +21321,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 及其等待链的结果，追踪时间：%2。</translation>
     </message>
     <message>
-        <source>Results for all locks, traced at %1.</source>
-        <translation>所有锁的结果，追踪时间：%1。</translation>
-    </message>
-    <message>
         <source>Times are relative to the end of the trace.</source>
         <translation>所示时间以追踪结束时刻为基准。</translation>
     </message>
@@ -21333,6 +21329,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>
             <numerusform>“锁”页面还列出了本次追踪未显示的 %n 个问题。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Results of the trace of all locks, started at %1.</source>
+        <translation>所有锁的追踪结果，开始时间：%1。</translation>
     </message>
 </context>
 <context>
@@ -21366,15 +21366,15 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>未启动 MONITOR，因为无法通过 INFO 检查服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
     </message>
     <message>
-        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. The report cannot show locking bugs or polling waiters.</source>
-        <translation>未运行 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST，无法显示加锁缺陷或采用轮询方式的等待者。</translation>
-    </message>
-    <message>
         <source>This report is incomplete because the following ACL permissions are missing: %1</source>
         <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
     </message>
     <message>
-        <source>Lockscope stopped the trace before being suspended, so that the server would not keep buffering MONITOR output.</source>
+        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST, so it cannot show locking bugs or waiters that poll.</source>
+        <translation>未运行 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST，无法显示加锁缺陷或采用轮询方式的等待者。</translation>
+    </message>
+    <message>
+        <source>Lockscope stopped the trace because its process was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
         <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
     </message>
 </context>
@@ -21422,16 +21422,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>已强制释放：%1。</translation>
     </message>
     <message>
-        <source>A lock can be restored until it is acquired again or its TTL elapses.</source>
-        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
-    </message>
-    <message>
         <source>TTL changed: %1.</source>
         <translation>TTL 已更改：%1。</translation>
     </message>
     <message>
-        <source>The previous TTL can be restored until the lock is renewed or released.</source>
+        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
         <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
+    </message>
+    <message>
+        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
+        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 <context>
@@ -21710,16 +21710,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>租约过期</translation>
     </message>
     <message>
-        <source>Client %1 had deleted the lock.</source>
-        <translation>客户端 %1 此前删除了该锁。</translation>
-    </message>
-    <message>
         <source>The violation lasted %1.</source>
         <translation>违规持续了 %1。</translation>
     </message>
     <message>
-        <source>Select a violation to show it in the lanes.</source>
-        <translation>选择一项违规，即可在泳道中查看。</translation>
+        <source>Select a violation to show it on the client timeline.</source>
+        <translation>选择一项违规，即可在客户端时间线上查看。</translation>
+    </message>
+    <message>
+        <source>The lock was deleted by client %1.</source>
+        <translation>该锁是被客户端 %1 删除的。</translation>
     </message>
 </context>
 <context>
@@ -21752,16 +21752,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>此类型的锁没有等待队列</translation>
     </message>
     <message>
-        <source>Waiters block on the signal list, and Redis does not report which list a client is blocked on.</source>
-        <translation>等待者阻塞在信号列表上，而 Redis 不报告客户端阻塞在哪个列表上。</translation>
-    </message>
-    <message>
         <source>Waiters block on the list of free tokens, and Redis does not report which list a client is blocked on.</source>
         <translation>等待者阻塞在空闲令牌列表上，而 Redis 不报告客户端阻塞在哪个列表上。</translation>
-    </message>
-    <message>
-        <source>Waiters are notified through client-side caching, and Redis does not report which key they track.</source>
-        <translation>等待者通过客户端缓存接收通知，而 Redis 不报告它们跟踪的是哪个键。</translation>
     </message>
     <message>
         <source>There are no waiters: duplicate tasks are rejected while the key exists.</source>
@@ -21780,20 +21772,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>此锁库未声明等待队列或频道。</translation>
     </message>
     <message>
-        <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
-        <translation>在该 gem 的第 8 版中，作业阻塞在 BLMOVE 上，而 CLIENT LIST 不显示它们等待的键。第 9 版不记录等待者。</translation>
-    </message>
-    <message>
         <source>Waiting requests poll the key every 6 seconds.</source>
         <translation>等待中的请求每 6 秒轮询一次该键。</translation>
     </message>
     <message>
         <source>Waiters poll the key or ask the holder to rerun its task.</source>
         <translation>等待者轮询该键，或请求持有者重新运行任务。</translation>
-    </message>
-    <message>
-        <source>Waiters cannot be counted per lock, because they either use polling or subscribe to the entire registry.</source>
-        <translation>等待者采用轮询或订阅整个注册表的方式，因此无法按锁统计。</translation>
     </message>
     <message>
         <source>There are no waiters: a job is skipped if its lock is already held.</source>
@@ -21826,6 +21810,22 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>There are no waiters: a workflow run is requeued if its lock is already held.</source>
         <translation>没有等待者：如果锁已被持有，该次工作流运行会重新入队。</translation>
+    </message>
+    <message>
+        <source>Waiters are blocked on the signal list, but Redis does not report which key a blocked client is waiting on.</source>
+        <translation>等待者阻塞在信号列表上，但 Redis 不报告被阻塞的客户端正在等待哪个键。</translation>
+    </message>
+    <message>
+        <source>Waiters are notified through client-side caching, and Redis does not report which key each waiter tracks.</source>
+        <translation>等待者通过客户端缓存接收通知，而 Redis 不报告各等待者跟踪的是哪个键。</translation>
+    </message>
+    <message>
+        <source>Version 9 of the gem does not store waiters. In version 8, jobs block in BLMOVE, but CLIENT LIST does not show which key they are waiting for.</source>
+        <translation>该 gem 的第 9 版不记录等待者。在第 8 版中，作业阻塞在 BLMOVE 上，但 CLIENT LIST 不显示它们等待的键。</translation>
+    </message>
+    <message>
+        <source>Waiters cannot be counted per lock, because they either poll or subscribe to a channel shared by all locks in the registry.</source>
+        <translation>等待者采用轮询，或订阅注册表中所有锁共用的频道，因此无法按锁统计。</translation>
     </message>
 </context>
 <context>
@@ -21928,7 +21928,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>the masters of a cluster do not form a Redlock</source>
+        <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
     </message>
 </context>
