@@ -26,7 +26,7 @@ ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
     pages.addWindow(ActionId::FindLocks, [this] { return makeFindDialog(); });
     pages.addPage(ActionId::ShowStressLab, [this] { return makeStressLab(); });
     pages.addPage(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
-    connect(&context.session, &Session::deploymentChanged, this, [this] { m_rates.clear(); });
+    connect(&context.session, &Session::deploymentChanged, this, [this] { m_rates = {}; });
     connect(&context.session, &Session::statusChanged, this, &ServerWindows::followStatus);
 }
 
