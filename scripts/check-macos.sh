@@ -6,7 +6,7 @@
 set -euo pipefail
 script=$(readlink -f "${BASH_SOURCE[0]}")
 root=$(dirname "$(dirname "$script")")
-folder=$root/build/macos
+output=$root/build/macos
 
 # As CMake's compiler launcher: keeps the options that do not depend on the compiler or the target.
 if [[ ${1:-} == --compile ]]; then
@@ -19,7 +19,7 @@ if [[ ${1:-} == --compile ]]; then
         esac
         shift
     done
-    export ZIG_GLOBAL_CACHE_DIR=$folder/cache ZIG_LOCAL_CACHE_DIR=$folder/cache
+    export ZIG_GLOBAL_CACHE_DIR=$output/cache ZIG_LOCAL_CACHE_DIR=$output/cache
     exec "$root/build/zig-env/bin/zig" c++ -target aarch64-macos -O0 -g0 -fno-sanitize=all -Wall -Wextra -Werror "${options[@]}"
 fi
 
@@ -37,12 +37,12 @@ if [[ ! -x $root/build/zig-env/bin/zig ]]; then
 fi
 
 cd "$root"
-cmake --preset conda -B "$folder" --log-level=ERROR -DLOCKSCOPE_TESTS=$tests -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
+cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TESTS="$tests" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
     -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile" >/dev/null
 # Test objects wait for the programs, which cannot be linked, so the compile commands are run without ninja's ordering.
-ninja -C "$folder" --quiet moc
-mapfile -t objects < <(ninja -C "$folder" -t targets all | sed -n '/_resources_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')
+ninja -C "$output" --quiet moc
+mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/_resources_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')
 say "compiling ${#objects[@]} batches of sources for aarch64-macos"
-cd "$folder"
+cd "$output"
 ninja -t commands -s "${objects[@]}" | xargs -d '\n' -n 1 -P "$(nproc)" sh -c || { complain "there are errors" && exit 1; }
 say "no errors"

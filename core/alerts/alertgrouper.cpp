@@ -123,7 +123,8 @@ void AlertGrouper::makeReady(AlertSubject& subject, AlertFinding& finding, const
     enter(*told, subject, finding, moment);
 }
 
-void AlertGrouper::repeat(AlertSubject& subject, AlertFinding& finding, AlertFinding incident, const AlertMoment& moment)
+void AlertGrouper::repeat(
+    AlertSubject& subject, AlertFinding& finding, AlertFinding incident, const AlertMoment& moment)
 {
     const AlertCause cause = causeOf(subject, incident, moment);
     const AlertCause& before = finding.group->cause;
@@ -191,7 +192,8 @@ const Silence* AlertGrouper::silenceOf(
     return found == m_silences.end() ? nullptr : &found->silence;
 }
 
-Notice AlertGrouper::noticeOf(const AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, bool namesJoined) const
+Notice AlertGrouper::noticeOf(
+    const AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, bool namesJoined) const
 {
     Notice notice = group.last;
     notice.state = group.state;
@@ -355,7 +357,8 @@ void AlertGrouper::tell(AlertGroup& group, const WatchStatus& status, const Aler
 }
 
 /// Only what has to wait for its time: the others fire at once.
-void AlertGrouper::tellPending(AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, QList<Notice>& told) const
+void AlertGrouper::tellPending(
+    AlertGroup& group, const WatchStatus& status, const AlertMoment& moment, QList<Notice>& told) const
 {
     const auto isWaiting = [&](const AlertSubject* subject) {
         return std::any_of(subject->findings.begin(), subject->findings.end(),

@@ -99,7 +99,7 @@ Status AlertKeeper::begin()
     if (const Status taken = m_lock.take(500ms); !taken) {
         if (m_lock.isTakenElsewhere())
             return fail(fileInUseError(
-                AlertText::tr("another process is already evaluating alerts for %1").arg(m_options.setting.server)));
+                AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server)));
         return taken;
     }
     if (const Result<bool> read = readRules(); !read)

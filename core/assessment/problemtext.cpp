@@ -118,7 +118,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
         return ProblemText::tr("Not identified. %1").arg(liveness);
     const QString token
         = showsToken ? displayText(lock->token, widestProblemToken) : QString(u'#' + tokenFingerprint(lock->token));
-    return ProblemText::tr("Held by an unknown client with token %1. %2").arg(token, liveness);
+    return ProblemText::tr("Token %1 (client unknown). %2").arg(token, liveness);
 }
 
 /// Empty unless two clients form the cycle.

@@ -165,7 +165,8 @@ QString ConnectionProbe::passedText(ProbeStep::Kind kind) const
     if (const std::optional<KubeTarget> target = kubeTargetOf(m_server.spec.endpoint()))
         return ConnectionText::tr("connected to %1 using kubectl").arg(target->text());
     const QString via = m_server.spec.endpoint().via;
-    return via.isEmpty() ? ConnectionText::tr("connected") : ConnectionText::tr("connected over SSH via %1").arg(via);
+    return via.isEmpty() ? ConnectionText::tr("connected")
+                         : ConnectionText::tr("connected over SSH through %1").arg(via);
 }
 
 void ConnectionProbe::showState(Connection::State state)

@@ -35,8 +35,8 @@ std::optional<ConnectionSpec> followedAddress(const QList<ConnectionSpec>& given
 
 QString followedText(const ConnectionSpec& followed, const Error& error)
 {
-    return QCoreApplication::translate("lockscope::Deployment",
-        "%1: %2; connecting to %3 instead (add follow=no to the URI to stay on the original server)")
+    return QCoreApplication::translate(
+        "lockscope::Deployment", "%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)")
         .arg(followed.followedFrom, diagnose(error).what, followed.redactedUri());
 }
 

@@ -324,7 +324,7 @@ void JumpDialog::addKey(const QString& typed)
     add({ displayText(typed.toUtf8(), longestJumpText),
         !m_heard.isEmpty()  ? tr("exact key: %1").arg(m_heard)
             : m_isAnswering ? tr("look up this exact key on the server")
-                            : tr("look up this exact key once connected"),
+                            : tr("look up this exact key when the server responds"),
         {}, themedIcon(QStringLiteral("search")), true, [this, typed] { Q_EMIT keyChosen(typed); } });
 }
 

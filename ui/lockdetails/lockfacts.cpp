@@ -12,7 +12,7 @@
 #include "families/familyregistry.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/leasebar.h"
-#include "locks/lockidle.h"
+#include "locks/evidence/lockidle.h"
 
 #include <QFormLayout>
 #include <QLabel>

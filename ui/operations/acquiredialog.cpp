@@ -43,7 +43,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_database(new QComboBox(this))
     , m_ttl(new DurationEdit(tr("TTL"), Milliseconds(1), locks->masters() > 1 ? defaultRedlockTtl : defaultTtl, this))
     , m_wait(new DurationEdit(tr("Wait"), Milliseconds(0), Milliseconds(0), this))
-    , m_fence(new QCheckBox(tr("Issue a &fencing token"), this))
+    , m_fence(new QCheckBox(tr("With a &fencing token"), this))
     , m_renew(new QCheckBox(tr("Rene&w automatically until released"), this))
     , m_waiting(new QWidget(this))
     , m_progress(new QProgressBar(m_waiting))

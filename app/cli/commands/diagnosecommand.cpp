@@ -59,7 +59,7 @@ private:
 
 DiagnoseCommand::DiagnoseCommand()
     : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
-        Cli::tr("find the lock that is causing a problem, identify its holder, and suggest a fix"),
+        Cli::tr("find the problem lock, its holder, and what to do"),
         { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
               Cli::tr("scan, watch and trace all locks, then report any problems") },
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),

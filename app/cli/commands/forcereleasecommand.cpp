@@ -99,7 +99,7 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
     const Coverage& coverage = selection.coverage();
     for (const BlindSpot& spot : coverage.blindSpots()) {
         if (spot.couldChangeAnswer)
-            session.complain(Cli::tr("the selection may be missing some matching locks: %1").arg(spot.message));
+            session.complain(Cli::tr("the selection is incomplete: %1").arg(spot.message));
         else if (spot.kind == BlindSpot::Kind::SampledKeys)
             session.note(Cli::tr("%1 (use --deep to read these keys)").arg(spot.message));
         else

@@ -70,7 +70,7 @@ private:
         Finding& finding = findings.add(severity,
             severity == Severity::Ok ? DoctorText::tr("The server clocks match")
                                      : DoctorText::tr("The server clocks differ"),
-            DoctorText::tr("the clock on %1 is %2 ms ± %3 ms ahead of the clock on %4")
+            DoctorText::tr("%1 is ahead of %4 by %2 ms ± %3 ms")
                 .arg(late.name(), offsetText(skew.offsetUs), offsetText(skew.uncertaintyUs), early.name()));
         if (severity == Severity::Ok)
             return;

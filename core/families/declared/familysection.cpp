@@ -516,7 +516,7 @@ std::optional<NameTemplate> FamilySection::templateOf(int line, QByteArrayView v
     std::optional<NameTemplate> result = NameTemplate::parse(value, commonPlaceholders(), fault);
     if (result && result->isKeyItself()) {
         result.reset();
-        fault = FamilyFileText::tr("this name must not resolve to the lock key itself");
+        fault = FamilyFileText::tr("this name must refer to a key other than the lock's own key");
     }
     if (!result)
         addFault(line, fault);

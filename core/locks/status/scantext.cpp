@@ -15,7 +15,7 @@ QString lagText(const ScanSource& scan)
     const QString bytes = dataSizeText(scan.lagBytes.value_or(0));
     if (!scan.lagSeconds)
         return QCoreApplication::translate("lockscope::Scan", "%1 behind").arg(bytes);
-    return QCoreApplication::translate("lockscope::Scan", "lag %1, last contact %2 s ago")
+    return QCoreApplication::translate("lockscope::Scan", "%1 behind, last contact %2 s ago")
         .arg(bytes)
         .arg(*scan.lagSeconds);
 }

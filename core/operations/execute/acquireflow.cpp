@@ -320,7 +320,7 @@ void AcquireFlow::tryAgainOrReport()
 Error AcquireFlow::unsettled(Error error) const
 {
     if (error.kind == ErrorKind::OutcomeUnknown && m_isOwnToken)
-        error.detail += OperationText::tr("; if the request did succeed, the lock's token is %1")
+        error.detail += OperationText::tr("; if the lock was acquired anyway, its token is %1")
                             .arg(QString::fromLatin1(m_request.token));
     return error;
 }

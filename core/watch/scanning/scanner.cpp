@@ -115,7 +115,7 @@ void Scanner::sendTime(bool isEnd)
 bool Scanner::isWanted(QByteArrayView key) const
 {
     return m_globs.isEmpty() || std::any_of(m_globs.cbegin(), m_globs.cend(), [&](const QByteArray& glob) {
-        return globMatches(glob, key);
+        return globMatchesAll(glob) || globMatches(glob, key);
     });
 }
 

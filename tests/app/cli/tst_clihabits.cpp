@@ -264,6 +264,8 @@ void CliHabitsTest::listTakesPatternAndOutputFormat()
         const QJsonArray locks = run(QString::fromLatin1(line)).json().value(u"locks").toArray();
         QVERIFY2(locks.size() == 1 && locks[0][u"key"].toString() == u"lock:orders:1", line);
     }
+    // An unset variable must not make every lock disappear.
+    QVERIFY(m_cli->run({ QStringLiteral("list"), QStringLiteral("--match"), QString() }).out.contains("lock:a"));
     QVERIFY(run(QStringLiteral("list orders")).err.contains("'*orders*'"));
     QCOMPARE(run(QStringLiteral("list --bogus -o json")).error().value(u"code").toString(), u"usage");
 }
@@ -398,7 +400,6 @@ void CliHabitsTest::pipedListIsPlain()
     QVERIFY2(table.contains(expected), qPrintable(table));
     const CliResult stuck = run(QStringLiteral("list --stuck"));
     static const QRegularExpression suspect(QStringLiteral("^ *\\d+  lock:z  .*\n     no_ttl: .*\n$"));
-    QTest::newRow("ask") << QStringLiteral("ask lock:a --reason r --wait 5m") << QStringLiteral("Waiting for lock:a (");
     QVERIFY2(QString::fromUtf8(stuck.out).contains(suspect), stuck.out.constData());
     QVERIFY2(stuck.err.startsWith("lockscope-cli: 1 possibly stuck (total: 2 locks, complete"), stuck.err.constData());
 }
@@ -409,6 +410,7 @@ void CliHabitsTest::waitingShowsProgress_data()
     QTest::addColumn<QString>("status");
     QTest::newRow("list") << QStringLiteral("list --stuck --duration 5m") << QStringLiteral("Watching locks (");
     QTest::newRow("wait") << QStringLiteral("wait lock:a") << QStringLiteral("Waiting for lock:a (");
+    QTest::newRow("ask") << QStringLiteral("ask lock:a --reason r --wait 5m") << QStringLiteral("Waiting for lock:a (");
     QTest::newRow("acquire") << QStringLiteral("acquire lock:a --wait 5m") << QStringLiteral("Waiting for lock:a (");
 }
 

@@ -266,10 +266,9 @@ void CliWatchTest::eventsThatMayNotBeHeardAreNotOff()
     const QString uri = m_cli->uri().replace(QStringLiteral("://"), QStringLiteral("://deaf:pw@"));
     const auto process = m_cli->start({ QStringLiteral("--uri"), uri, QStringLiteral("watch") });
     QByteArray said;
-    QTRY_VERIFY_WITH_TIMEOUT((said += process->readAllStandardError()).contains('\n'), 20000);
+    QTRY_VERIFY_WITH_TIMEOUT((said += process->readAllStandardError()).contains("not permitted to subscribe"), 20000);
     process->terminate();
     said += CliFixture::finish(*process).err;
-    QVERIFY2(said.contains("not permitted to subscribe"), said.constData());
     QVERIFY2(!said.contains("sends no keyspace events"), said.constData());
 }
 

@@ -88,7 +88,7 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     board.lock.stop();
     board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
     QVERIFY(board.terminal.waitUntilGone(holder));
-    QVERIFY(board.press("\x1b", "g groups") && board.shows("successor"));
+    QVERIFY(board.press("\x1b", "/ filter") && board.shows("successor"));
     QVERIFY(!board.terminal.picture().text().contains(holder));
     QCOMPARE(board.quit(), 0);
 }
