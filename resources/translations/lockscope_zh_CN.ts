@@ -472,10 +472,6 @@
         <translation>已通过 kubectl 连接到 %1</translation>
     </message>
     <message>
-        <source>connected over SSH via %1</source>
-        <translation>已通过 SSH（%1）连接</translation>
-    </message>
-    <message>
         <source>no password was found in Secret %1. Use NAME:KEY with one of these keys: %2</source>
         <translation>在 Secret %1 中未找到密码。请使用 NAME:KEY 并指定以下键之一：%2</translation>
     </message>
@@ -538,6 +534,10 @@
     <message>
         <source>Some settings were not recognized: %1. The connection is read-only until you review its settings.</source>
         <translation>部分设置无法识别：%1。在您核对设置之前，该连接保持只读。</translation>
+    </message>
+    <message>
+        <source>connected over SSH through %1</source>
+        <translation>已通过 SSH（%1）连接</translation>
     </message>
 </context>
 <context>
@@ -607,10 +607,6 @@
         <translation>正在等待服务器…</translation>
     </message>
     <message>
-        <source>Issue a &amp;fencing token</source>
-        <translation>发放防护令牌(&amp;F)</translation>
-    </message>
-    <message>
         <source>A fencing token is a number that increases each time the lock is acquired. The protected resource can use it to reject writes from a previous holder.</source>
         <translation>防护令牌是一个数字，每次获取锁时递增。受保护的资源可以据此拒绝先前持有者的写入。</translation>
     </message>
@@ -629,6 +625,10 @@
     <message>
         <source>While this window is open, renews the lock each time a third of its TTL has elapsed. Without renewal, the lock expires after its TTL.</source>
         <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>With a &amp;fencing token</source>
+        <translation>发放防护令牌(&amp;F)</translation>
     </message>
 </context>
 <context>
@@ -2269,10 +2269,6 @@
         <translation>当前匹配此静默规则的锁（共 %1 个）：%2</translation>
     </message>
     <message>
-        <source>another process is already evaluating alerts for %1</source>
-        <translation>另一个进程已在评估 %1 的告警</translation>
-    </message>
-    <message>
         <source>%1 was written by a newer version of Lockscope</source>
         <translation>%1 由更高版本的 Lockscope 生成</translation>
     </message>
@@ -2293,6 +2289,10 @@
     <message>
         <source>Without a trace, Lockscope cannot determine whether the holder is stuck or just busy. Run a trace before you release the lock.</source>
         <translation>未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。释放锁之前请先运行追踪。</translation>
+    </message>
+    <message>
+        <source>another program is already evaluating alerts for %1</source>
+        <translation>另一个进程已在评估 %1 的告警</translation>
     </message>
 </context>
 <context>
@@ -2900,12 +2900,12 @@
         <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
     </message>
     <message>
-        <source>Held by an unknown client with token %1. %2</source>
-        <translation>由未知客户端持有，令牌为 %1。%2</translation>
-    </message>
-    <message>
         <source>This command releases only the first batch of locks. Use --verbose to show all batches.</source>
         <translation>此命令仅释放第一批锁。使用 --verbose 可显示所有批次。</translation>
+    </message>
+    <message>
+        <source>Token %1 (client unknown). %2</source>
+        <translation>由未知客户端持有，令牌为 %1。%2</translation>
     </message>
 </context>
 <context>
@@ -6583,10 +6583,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>截至 %1 本会触发的告警：%2</translation>
     </message>
     <message>
-        <source>find the lock that is causing a problem, identify its holder, and suggest a fix</source>
-        <translation>找出导致问题的锁，确定其持有者，并给出处理建议</translation>
-    </message>
-    <message>
         <source>maximum observation time (default: 45s; at most 5m)</source>
         <translation>最长观察时间（默认：45s；最多 5m）</translation>
     </message>
@@ -6944,10 +6940,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 至 %2 期间没有持锁记录</translation>
     </message>
     <message>
-        <source>show who held each lock, when, and whether it was released or expired</source>
-        <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
-    </message>
-    <message>
         <source>watch for 30 seconds, then list possibly stuck locks</source>
         <translation>监视 30 秒后列出可能卡住的锁</translation>
     </message>
@@ -7064,10 +7056,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>mark a key as a lock (&apos;lock&apos;) or not a lock (&apos;none&apos;), or remove the mark (&apos;forget&apos;); --db selects the database</source>
         <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
-    </message>
-    <message>
-        <source>the selection may be missing some matching locks: %1</source>
-        <translation>部分匹配的锁可能未被选中：%1</translation>
     </message>
     <message>
         <source>this dry run estimated some lock ages from idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time unless the user has the +client|no-touch permission and the server is Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
@@ -7222,6 +7210,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Press y to continue without MONITOR, or F to skip the load check and run MONITOR.</source>
         <translation>按 y 不使用 MONITOR 继续；按 F 跳过负载检查并运行 MONITOR。</translation>
+    </message>
+    <message>
+        <source>find the problem lock, its holder, and what to do</source>
+        <translation>找出导致问题的锁，确定其持有者，并给出处理建议</translation>
+    </message>
+    <message>
+        <source>the selection is incomplete: %1</source>
+        <translation>部分匹配的锁可能未被选中：%1</translation>
+    </message>
+    <message>
+        <source>show who held each lock, when, and how each hold ended</source>
+        <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
     </message>
 </context>
 <context>
@@ -8596,7 +8596,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
     </message>
     <message>
-        <source>%1: %2; connecting to %3 instead (add follow=no to the URI to stay on the original server)</source>
+        <source>%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)</source>
         <translation>%1：%2；将改为连接 %3（在 URI 中添加 follow=no 可保持使用原服务器）</translation>
     </message>
 </context>
@@ -10004,10 +10004,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>pubsub：硬限制 %1，软限制 %2 持续 %3 秒</translation>
     </message>
     <message>
-        <source>the clock on %1 is %2 ms ± %3 ms ahead of the clock on %4</source>
-        <translation>%1 的时钟比 %4 快 %2 毫秒 ± %3 毫秒</translation>
-    </message>
-    <message>
         <source>Configure the slow log to record commands that take longer than 10 ms.</source>
         <translation>请配置慢日志，记录耗时超过 10 毫秒的命令。</translation>
     </message>
@@ -10152,6 +10148,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Lockscope cannot tell whether this release branch includes fixes for %1</source>
         <translation>Lockscope 无法确定此版本分支是否已修复 %1</translation>
+    </message>
+    <message>
+        <source>%1 is ahead of %4 by %2 ms ± %3 ms</source>
+        <translation>%1 的时钟比 %4 快 %2 毫秒 ± %3 毫秒</translation>
     </message>
 </context>
 <context>
@@ -11204,10 +11204,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>文件中声明的锁库超过 %1 个</translation>
     </message>
     <message>
-        <source>this name must not resolve to the lock key itself</source>
-        <translation>此名称不能解析为锁键本身</translation>
-    </message>
-    <message>
         <source>the key has a different type than the one declared</source>
         <translation>键的类型与声明的类型不符</translation>
     </message>
@@ -11222,6 +11218,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>&apos;[&apos; has no closing &apos;]&apos;; write &apos;\[&apos; for a literal bracket</source>
         <translation>“[”缺少对应的“]”；要表示方括号本身，请写作“\[”</translation>
+    </message>
+    <message>
+        <source>this name must refer to a key other than the lock&apos;s own key</source>
+        <translation>此名称不能解析为锁键本身</translation>
     </message>
 </context>
 <context>
@@ -11531,7 +11531,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请输入 stuck:（含冒号）</translation>
     </message>
     <message>
-        <source>%1 has no unit, so it means seconds. For minutes, use %1m.</source>
+        <source>%1 means seconds. For minutes, use %1m.</source>
         <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
     </message>
 </context>
@@ -13340,15 +13340,15 @@ are recorded here before any command is sent to the server.</source>
         <comment>a tab</comment>
         <translation>%1后</translation>
     </message>
-    <message>
-        <source>look up this exact key once connected</source>
-        <translation>连接后精确查找此键</translation>
-    </message>
     <message numerus="yes">
         <source>holds %Ln locks</source>
         <translation>
             <numerusform>持有 %Ln 个锁</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>look up this exact key when the server responds</source>
+        <translation>连接后精确查找此键</translation>
     </message>
 </context>
 <context>
@@ -14087,12 +14087,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>该锁可能已用同一令牌重新获取</translation>
     </message>
     <message>
-        <source>before Redis 7.2, a key created by a script may report an outdated idle time</source>
-        <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
-    </message>
-    <message>
         <source>the idle time may be inaccurate because the server previously used an LFU eviction policy</source>
         <translation>服务器此前使用过 LFU 淘汰策略，因此空闲时间可能不准确</translation>
+    </message>
+    <message>
+        <source>before Redis 7.2, scripts can give a new key an old idle time</source>
+        <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
     </message>
 </context>
 <context>
@@ -15218,10 +15218,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>令牌包含该客户端的名称或地址</translation>
     </message>
     <message>
-        <source>; if the request did succeed, the lock&apos;s token is %1</source>
-        <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
-    </message>
-    <message>
         <source>Lockscope could count subscribers on only %1 of %2 masters.</source>
         <translation>%2 个主节点中，只有 %1 个能统计到订阅者数量。</translation>
     </message>
@@ -15296,6 +15292,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the token cannot be checked atomically because the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC). Enable scripts or transactions, or release the lock from the application that holds it</source>
         <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
+    </message>
+    <message>
+        <source>; if the lock was acquired anyway, its token is %1</source>
+        <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
     </message>
 </context>
 <context>
@@ -18374,16 +18374,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>在副本上找到的锁会先在主节点上确认再显示。尚未复制到副本的锁会通过主节点的通知或后续扫描发现。</translation>
     </message>
     <message>
-        <source>lag %1, last contact %2 s ago</source>
-        <translation>落后 %1，上次通信是在 %2 秒前</translation>
-    </message>
-    <message>
         <source>scan will run on a replica</source>
         <translation>将在副本上扫描</translation>
     </message>
     <message>
         <source>%1 of %2 shards scanned on the MASTER: %3</source>
         <translation>%2 个分片中有 %1 个在主节点上扫描：%3</translation>
+    </message>
+    <message>
+        <source>%1 behind, last contact %2 s ago</source>
+        <translation>落后 %1，上次通信是在 %2 秒前</translation>
     </message>
 </context>
 <context>
@@ -18970,8 +18970,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>因流量过大而推迟到下次扫描的事件：%1</translation>
     </message>
     <message>
-        <source>Events coalesced (key already queued for reading): %1</source>
-        <translation>已合并的事件（键已在等待读取）：%1</translation>
+        <source>Merged with an already pending read: %1</source>
+        <translation>已合并到待处理读取中的事件：%1</translation>
     </message>
 </context>
 <context>
