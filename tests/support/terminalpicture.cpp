@@ -99,6 +99,9 @@ void TerminalPicture::control(char command, const std::vector<int>& numbers, boo
     if (isPrivate) {
         if (first == 1049)
             m_isAlternate = command == 'h';
+        // curses turns wrapping off to write the last cell of the screen, so the cursor stays in that cell.
+        if (first == 7)
+            m_column = std::min(m_column, m_size.width() - 1);
         return;
     }
     switch (command) {
