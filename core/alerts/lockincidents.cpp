@@ -122,7 +122,7 @@ QString LockIncidents::checkFence(const LockEvent& event)
     const auto known = m_fences.find(name);
     if (known == m_fences.end()) {
         if (m_fences.size() >= mostFences)
-            m_fences.erase(m_fences.begin());
+            m_fences.erase(m_fences.cbegin());
         m_fences.insert(name, { *number, event.token });
         return {};
     }

@@ -36,7 +36,8 @@ QString upheavalText(LossCause cause, const QString& server)
 void ServerUpheavals::noteStatus(
     const WatchStatus& status, const ServerVisibility& visibility, const AlertMoment& moment)
 {
-    for (quint16 node = 0; node < status.nodes.size(); ++node) {
+    const auto nodeCount = quint16(status.nodes.size());
+    for (quint16 node = 0; node < nodeCount; ++node) {
         const QString& name = status.nodes[node].name;
         const QString earlier = m_seenAs.value(node);
         if (!earlier.isEmpty() && !name.isEmpty() && name != earlier)

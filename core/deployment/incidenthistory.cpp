@@ -4,6 +4,8 @@
 #include "deployment/auditbook.h"
 #include "deployment/recordingplace.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -23,8 +25,8 @@ QList<std::pair<int, QByteArray>> timelineLocks(const Incident& incident)
             add(problem.database, key, mostProblemKeys);
     }
     // A released lock is no longer a problem, but it is part of the incident.
-    for (auto entry = incident.actions.crbegin(); entry != incident.actions.crend(); ++entry)
-        add(entry->database, entry->key, mostTimelineKeys);
+    std::for_each(incident.actions.crbegin(), incident.actions.crend(),
+        [&](const auto& entry) { add(entry.database, entry.key, mostTimelineKeys); });
     return locks;
 }
 

@@ -145,6 +145,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .sortText = tokenSortText },
     { .column = LockColumn::Owner,
         .id = "owner",
+        .alias = "holder",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "OWNER"),
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HOLDER"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),

@@ -240,11 +240,11 @@ void LockRowOrder::carryOut(LockViewPlan& plan, RowObserver* observer)
 void LockRowOrder::carryOutRuns(const LockViewPlan& plan, RowObserver& observer)
 {
     // From the end, so that the earlier runs keep their planned rows.
-    for (auto run = plan.removals.crbegin(); run != plan.removals.crend(); ++run) {
-        observer.beforeRemoval(*run);
-        m_slots.erase(m_slots.begin() + run->first, m_slots.begin() + run->first + run->count);
+    std::for_each(plan.removals.crbegin(), plan.removals.crend(), [&](const RowRun& run) {
+        observer.beforeRemoval(run);
+        m_slots.erase(m_slots.begin() + run.first, m_slots.begin() + run.first + run.count);
         observer.afterRemoval();
-    }
+    });
     auto entering = plan.entering.begin();
     for (const RowRun& run : plan.insertions) {
         observer.beforeInsertion(run);

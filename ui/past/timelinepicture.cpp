@@ -196,10 +196,8 @@ QImage TimelinePicture::laneImage(const LaneFrame& frame) const
                 pixels[x] = forced;
             else if (isWaitLine && (mark & WaitedFor) != 0)
                 pixels[x] = waited;
-            else if (isHoldLine && (mark & HeldThroughout) != 0)
-                pixels[x] = held;
-            else if (isHoldLine && (mark & HeldForAPart) != 0)
-                pixels[x] = partly;
+            else if (isHoldLine && (mark & (HeldThroughout | HeldForAPart)) != 0)
+                pixels[x] = (mark & HeldThroughout) != 0 ? held : partly;
             else if (isHoldLine && (mark & PossiblyHeld) != 0 && (isRim || (x + line) % 4 == 0))
                 pixels[x] = held;
         }

@@ -23,7 +23,8 @@ void LockColumnTest::everyColumnIsComplete()
         QVERIFY2(spec.terminal.cells > 0 || spec.terminal.share > 0, spec.id);
         QVERIFY2(lockColumnByName(QString::fromLatin1(spec.id).toUpper()) == spec.column, spec.id);
     }
-    QCOMPARE(lockColumnNames().removeDuplicates(), 0);
+    QStringList names = lockColumnNames();
+    QCOMPARE(names.removeDuplicates(), 0);
 }
 
 void LockColumnTest::namesAndHeadersAreStable()
