@@ -3,13 +3,17 @@
 
 #include "families/familyregistry.h"
 
+#include <string_view>
+#include <unordered_map>
+
 namespace lockscope {
 
 std::optional<LeaseDefaults> leaseDefaultsOf(FamilyId family)
 {
     using namespace std::chrono_literals;
     // Families that are recognized by a generic token alone are left out, because the library is then only a guess.
-    static constexpr std::pair<const char*, LeaseDefaults> known[] {
+    // A hash table, because the window asks for every changed lock.
+    static const std::unordered_map<std::string_view, LeaseDefaults> known {
         { "bull", { 30s, 15s } },
         { "bullmq", { 30s, 15s } },
         { "distributedlock", { 30s, 9s } },
@@ -26,11 +30,8 @@ std::optional<LeaseDefaults> leaseDefaultsOf(FamilyId family)
         { "rueidislock", { 5s, 2500ms } },
     };
     const QLatin1StringView name = FamilyRegistry::instance().name(family);
-    for (const auto& [library, defaults] : known) {
-        if (name == QLatin1StringView(library))
-            return defaults;
-    }
-    return {};
+    const auto found = known.find({ name.data(), size_t(name.size()) });
+    return found == known.end() ? std::nullopt : std::optional(found->second);
 }
 
 } // namespace lockscope
