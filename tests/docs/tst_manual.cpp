@@ -203,7 +203,8 @@ QStringList ManualTest::typedArguments(const QString& command) const
     environment.insert(QStringLiteral("TYPED"), typed);
     environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C.UTF-8"));
     shell.setProcessEnvironment(environment);
-    shell.start(QStringLiteral("/bin/sh"), { QStringLiteral("-c"), command });
+    shell.start(QStringLiteral("/bin/sh"),
+        { QStringLiteral("-c"), command + QStringLiteral("\nwait") }); // for a command that ends in &
     if (!QTest::qWaitFor([&shell] { return shell.state() == QProcess::NotRunning; }, 30000))
         return {};
     QFile file(typed);
