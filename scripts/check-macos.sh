@@ -20,7 +20,8 @@ if [[ ${1:-} == --compile ]]; then
         shift
     done
     export ZIG_GLOBAL_CACHE_DIR=$output/cache ZIG_LOCAL_CACHE_DIR=$output/cache
-    exec "$root/build/zig-env/bin/zig" c++ -target aarch64-macos -O0 -g0 -fno-sanitize=all -Wall -Wextra -Werror "${options[@]}"
+    exec "$root/build/zig-env/bin/zig" c++ -target aarch64-macos -O0 -g0 -fno-sanitize=all -Wall -Wextra -Werror "${options[@]}" \
+        -idirafter "$root/build/conda-env/include" # conda's own compiler searches this folder without being told
 fi
 
 source "$root/scripts/packages.sh"
@@ -37,8 +38,8 @@ if [[ ! -x $root/build/zig-env/bin/zig ]]; then
 fi
 
 cd "$root"
-cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TESTS="$tests" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
-    -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile" >/dev/null
+run_quietly cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TESTS="$tests" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
+    -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
 # Test objects wait for the programs, which cannot be linked, so the compile commands are run without ninja's ordering.
 ninja -C "$output" --quiet moc
 mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/_resources_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')
