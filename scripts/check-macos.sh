@@ -42,7 +42,7 @@ run_quietly cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TEST
     -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
 # Test objects wait for the programs, which cannot be linked, so the compile commands are run without ninja's ordering.
 ninja -C "$output" --quiet moc
-mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/_resources_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')
+mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/qrc_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')
 say "compiling ${#objects[@]} batches of sources for aarch64-macos"
 cd "$output"
 ninja -t commands -s "${objects[@]}" | xargs -d '\n' -n 1 -P "$(nproc)" sh -c || { complain "there are errors" && exit 1; }

@@ -10,6 +10,7 @@
 #include "watch/listening/notifyflags.h"
 #include "watch/scanning/passinterval.h"
 
+#include <QCoreApplication>
 #include <QPointer>
 
 #include <algorithm>
