@@ -22,6 +22,10 @@
 #include <functional>
 #include <map>
 
+#ifdef Q_OS_LINUX
+#include <sched.h>
+#endif
+
 using namespace lockscope;
 
 namespace {
@@ -148,10 +152,31 @@ private:
     std::map<QString, std::vector<double>> m_values;
 };
 
-double otherP99(const QString& socket, const std::function<bool()>& work)
+/// Restricts a process (0: this thread, and those that it starts) to the first CPU, to the others, or to all.
+enum class Cpus : quint8 { First, Others, All };
+
+void runOn([[maybe_unused]] qint64 process, [[maybe_unused]] Cpus cpus)
 {
-    bench::OtherClient other(socket);
+#ifdef Q_OS_LINUX
+    cpu_set_t set {};
+    for (unsigned cpu = 0; cpu < std::thread::hardware_concurrency(); ++cpu) {
+        if (cpus == Cpus::All || (cpu == 0) == (cpus == Cpus::First))
+            CPU_SET(cpu, &set);
+    }
+    sched_setaffinity(pid_t(process), sizeof set, &set);
+#endif
+}
+
+/// The scanning client is on another machine, so it must not take a CPU from the server or from the other client.
+double otherP99(const SandboxServer& server, const std::function<bool()>& work)
+{
+    runOn(server.processId(), Cpus::First);
+    runOn(0, Cpus::First);
+    bench::OtherClient other(server.socketPath());
+    runOn(0, Cpus::Others);
     const bool isDone = work();
+    runOn(0, Cpus::All);
+    runOn(server.processId(), Cpus::All);
     const double p99 = bench::percentile(other.end(), 0.99);
     return isDone ? p99 : HUGE_VAL;
 }
@@ -181,8 +206,8 @@ bool measureSpeed(const SandboxServer& server, BlockingClient& client)
         runs.add(QStringLiteral("list_commands"), commandsSoFar(client) - before);
         runs.time("match_s", [&] { return listedLocks(uri, { QStringLiteral("--match"), glob }).size() == lockCount; });
         runs.time("first_table_s", [&spec] { return firstTable(spec); });
-        runs.add(QStringLiteral("other_p99_ms_bare_scan"), otherP99(socket, scan));
-        runs.add(QStringLiteral("other_p99_ms_list"), otherP99(socket, list));
+        runs.add(QStringLiteral("other_p99_ms_bare_scan"), otherP99(server, scan));
+        runs.add(QStringLiteral("other_p99_ms_list"), otherP99(server, list));
     }
     const QStringList scanArguments { QStringLiteral("-s"), socket, QStringLiteral("--scan"),
         QStringLiteral("--pattern"), glob };

@@ -70,13 +70,15 @@ ScanStep MeasuredPace::next(int count, Duration roundTrip, Duration waited, Dura
     m_delays[m_calls++ % m_delays.size()] = waited - work - m_network;
     // Over a slow link the server is idle between calls anyway, and their number decides how long the scan takes.
     const bool isFar = m_network >= slowLinkRoundTrip;
-    const auto fitting = qint64((isFar ? 1200us : 700us) / perKey);
+    const auto fitting = qint64((isFar ? 1200us : 1000us) / perKey);
     const int nextCount = int(std::clamp<qint64>(fitting, isFar ? autoCountMost : autoCountLeast, mostCount));
     // One late reply is jitter. Several in a row mean that other clients keep the server busy.
     const Duration delay = *std::min_element(m_delays.begin(), m_delays.end());
     if (delay > 1ms + m_network / 4)
         return { nextCount, std::min(std::chrono::ceil<Milliseconds>(2 * delay), longestPause) };
-    m_owed = std::clamp<Duration>(m_owed + work * 4 / 3 - cycle, -2ms, longestPause);
+    // A pause helps only the clients that compete for the server. Shorter delays are errors of the estimate.
+    const bool isShared = delay > work / 8;
+    m_owed = std::clamp<Duration>(m_owed + (isShared ? work * 4 / 3 : work) - cycle, -2ms, longestPause);
     return { nextCount, std::max(std::chrono::floor<Milliseconds>(m_owed), 0ms) };
 }
 

@@ -32,8 +32,8 @@ struct ScanTimes {
 [[nodiscard]] ScanStep nextScan(Pace pace, quint64 keysExpected, const ScanTimes& times);
 
 /// The pace of a scan at Pace::Auto that a user is waiting for. It follows measurements: each call is sized to occupy
-/// the server for under a millisecond, a quarter of the server's time stays free, and the scan backs off while other
-/// clients delay its replies.
+/// the server for about a millisecond. If other clients use the server, a quarter of its time stays free, and the scan
+/// backs off further while they delay its replies by a millisecond or more.
 class MeasuredPace {
 public:
     using Duration = SteadyTime::duration;

@@ -26,7 +26,7 @@ private Q_SLOTS:
     void gentleAndFull();
     void measuredCallsFitTheServersSpeed();
     void onlyASlowLinkIsSplitIntoShortCalls();
-    void measuredScanLeavesAQuarterFree();
+    void measuredScanLeavesAQuarterToOtherClients();
     void measuredScanBacksOffFromABusyServer();
 };
 
@@ -79,8 +79,8 @@ void TestScanPace::measuredCallsFitTheServersSpeed()
         const auto trip = network + perKey * 500;
         return pace.next(500, trip, trip, trip).count;
     };
-    QCOMPARE(countAt(500ns, 100us), 1400);
-    QCOMPARE(countAt(2us, 100us), 350);
+    QCOMPARE(countAt(500ns, 100us), 2000);
+    QCOMPARE(countAt(2us, 100us), 500);
     QCOMPARE(countAt(2us, 30ms), 1000);
 }
 
@@ -98,17 +98,23 @@ void TestScanPace::onlyASlowLinkIsSplitIntoShortCalls()
     QVERIFY(!pace.isLinkSlow());
 }
 
-void TestScanPace::measuredScanLeavesAQuarterFree()
+void TestScanPace::measuredScanLeavesAQuarterToOtherClients()
 {
-    MeasuredPace pace;
-    pace.noteWork(700us, 1000);
-    Milliseconds pause = 0ms;
-    Milliseconds paused = 0ms;
-    for (int call = 0; call < 1000; ++call) {
-        pause = pace.next(1000, 700us, 700us, 700us + pause).pause;
-        paused += pause;
-    }
-    QVERIFY2(paused > 220ms && paused < 250ms, QByteArray::number(paused.count()).constData());
+    const auto pausesWith = [](SteadyTime::duration delay) {
+        MeasuredPace pace;
+        pace.noteWork(1ms, 1000);
+        Milliseconds pause = pace.next(1000, 1ms, 1ms, 1ms).pause;
+        Milliseconds paused = 0ms;
+        for (int call = 0; call < 1000; ++call) {
+            pause = pace.next(1000, 1ms + delay, 1ms + delay, 1ms + delay + pause).pause;
+            paused += pause;
+        }
+        return paused;
+    };
+    QCOMPARE(pausesWith(50us), 0ms);
+    // The other clients' 200 ms and the pauses together are a third of the scan's own 1,000 ms.
+    const Milliseconds shared = pausesWith(200us);
+    QVERIFY2(shared > 120ms && shared < 145ms, QByteArray::number(shared.count()).constData());
 }
 
 void TestScanPace::measuredScanBacksOffFromABusyServer()
