@@ -259,6 +259,13 @@ void ProblemFinder::take(const LockDelta& delta)
     m_status = delta.status;
 }
 
+ProblemFinder ProblemFinder::snapshot() const
+{
+    ProblemFinder copy = *this;
+    copy.m_candidates.detach(); // diagnose() writes to the candidates' caches
+    return copy;
+}
+
 ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMoment& now) const
 {
     const qint64 traceEndMs = trace ? trace->startedMs + trace->durationMs : 0;

@@ -21,6 +21,10 @@ public:
     [[nodiscard]] ProblemReport diagnose(const TraceReport* trace, const EvidenceMoment& now) const;
     /// False if diagnose() cannot find a problem in the watch's locks until the next delta.
     [[nodiscard]] bool hasCandidates() const { return !m_candidates.isEmpty(); }
+    /// The time that diagnose() takes is proportional to this number.
+    [[nodiscard]] qsizetype candidateCount() const { return m_candidates.size(); }
+    /// A copy that shares only immutable records with this object, so another thread may use it.
+    [[nodiscard]] ProblemFinder snapshot() const;
 
     struct Candidate {
         SharedLock lock;

@@ -2,18 +2,34 @@
 #include "deployment/problemwatch.h"
 
 #include "assessment/observation.h"
+#include "base/async/workerpool.h"
 
 namespace lockscope {
 
 namespace {
 
 constexpr Milliseconds problemUpdateInterval { 1000 };
+/// Assessing more locks than this would delay a frame of the window.
+constexpr qsizetype mostForegroundCandidates = 200;
+
+struct DiagnosisJob {
+    ProblemFinder finder;
+    std::optional<TraceReport> trace;
+    ProblemReport result;
+};
+
+void runDiagnosisJob(DiagnosisJob& job)
+{
+    job.result = std::exchange(job.finder, {})
+                     .diagnose(job.trace ? &*job.trace : nullptr, EvidenceMoment::of(SystemClock::instance()));
+}
 
 } // namespace
 
 ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
     : QObject(parent)
     , m_trace(trace)
+    , m_update(this)
 {
     m_update.setSingleShot(true);
     connect(&m_update, &QTimer::timeout, this, &ProblemWatch::update);
@@ -32,6 +48,7 @@ void ProblemWatch::clear()
     m_finder = {};
     m_diagnosis = {};
     m_update.stop();
+    ++m_latestUpdate;
     Q_EMIT changed();
 }
 
@@ -42,14 +59,48 @@ void ProblemWatch::scheduleUpdate()
         m_update.start(std::max(problemUpdateInterval - sinceLast, Milliseconds(0)));
 }
 
+// Displaying a problem also takes time for each of its locks.
+Milliseconds ProblemWatch::updateInterval() const
+{
+    const qsizetype surplus
+        = std::clamp<qsizetype>(m_finder.candidateCount() - mostForegroundCandidates, 0, ProblemFinder::mostCandidates);
+    return problemUpdateInterval + Milliseconds(isDiagnosing() ? 0 : surplus);
+}
+
+// A trace of one key says nothing about the other locks.
+const TraceReport* ProblemWatch::traceOfAllLocks() const
+{
+    const std::optional<TraceReport>& report = m_trace.report();
+    return report && !m_trace.reportKey() ? &*report : nullptr;
+}
+
 void ProblemWatch::update()
 {
-    // A trace of one key says nothing about the other locks.
-    const bool hasTrace = m_trace.report() && !m_trace.reportKey();
-    const ProblemReport before = std::exchange(m_diagnosis,
-        m_finder.diagnose(hasTrace ? &*m_trace.report() : nullptr, EvidenceMoment::of(SystemClock::instance())));
+    if (m_finder.candidateCount() <= mostForegroundCandidates)
+        return updateNow();
+    m_update.start(updateInterval());
+    if (std::exchange(m_isUpdating, true))
+        return;
+    const TraceReport* trace = traceOfAllLocks();
+    runInPool<DiagnosisJob>(this, { m_finder.snapshot(), trace ? std::optional(*trace) : std::nullopt, {} },
+        &runDiagnosisJob, [this, number = ++m_latestUpdate](DiagnosisJob job) {
+            m_isUpdating = false;
+            if (number == m_latestUpdate)
+                show(std::move(job.result));
+        });
+}
+
+void ProblemWatch::updateNow()
+{
+    ++m_latestUpdate;
+    show(m_finder.diagnose(traceOfAllLocks(), EvidenceMoment::of(SystemClock::instance())));
+}
+
+void ProblemWatch::show(ProblemReport diagnosis)
+{
+    const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
     if (m_finder.hasCandidates() || m_diagnosis.wasTraced)
-        m_update.start(problemUpdateInterval);
+        m_update.start(updateInterval());
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
         || before.otherSuspects != m_diagnosis.otherSuspects || isDiagnosing())
         Q_EMIT changed();
@@ -73,7 +124,7 @@ void ProblemWatch::onTraceChanged()
     if (!m_previousDuration || !isOver)
         return;
     m_trace.setDuration(*std::exchange(m_previousDuration, std::nullopt));
-    update();
+    updateNow();
     Q_EMIT changed();
 }
 

@@ -27,12 +27,17 @@ public:
     [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
 
 Q_SIGNALS:
-    /// diagnosis() or isDiagnosing() has changed. While there are problems, this is emitted once a second.
+    /// diagnosis() or isDiagnosing() has changed. While there are problems, this is emitted once a second, or
+    /// up to every three seconds if thousands of locks may have a problem.
     void changed();
 
 private:
     void scheduleUpdate();
     void update();
+    void updateNow();
+    void show(ProblemReport diagnosis);
+    [[nodiscard]] Milliseconds updateInterval() const;
+    [[nodiscard]] const TraceReport* traceOfAllLocks() const;
     void onTraceChanged();
     void onReport();
 
@@ -40,6 +45,8 @@ private:
     ProblemFinder m_finder;
     ProblemReport m_diagnosis;
     QTimer m_update;
+    quint64 m_latestUpdate = 0; // the result of an earlier one is outdated
+    bool m_isUpdating = false; // in the background
     std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
 };
 

@@ -9,6 +9,7 @@
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
+#include "locks/changes/lockprefetch.h"
 #include "recording/recording.h"
 #include "watch/holds/holdhistory.h"
 #include "watch/watchoptions.h"
@@ -59,6 +60,18 @@ void readEarlierHolds(const QString& file, qint64 openedMs, EarlierHolds& earlie
         if (lock.acquiredAt != unknownTime)
             lock.acquiredAt += shift;
         earlier.add(std::move(lock));
+    }
+}
+
+/// Each consumer would otherwise wait for the records one by one. A larger delta does not fit the CPU cache.
+void prefetchChangedLocks(std::span<const SharedLock> changed)
+{
+    constexpr size_t mostPrefetchedLocks = 4096;
+    for (size_t i = 0; changed.size() <= mostPrefetchedLocks && i < changed.size(); i += LockPrefetch::batchSize) {
+        LockPrefetch batch;
+        for (const SharedLock& lock : firstPrefetchBatch(changed.subspan(i)))
+            batch.add(lock ? &*lock : nullptr);
+        batch.finish();
     }
 }
 
@@ -167,6 +180,7 @@ void WatchSession::pull()
         return;
     if (m_options.hasMetrics)
         m_meter.take(*delta);
+    prefetchChangedLocks(delta->changed);
     if (m_alerts)
         m_alerts->take(*delta);
     if (m_options.windowAlerts)

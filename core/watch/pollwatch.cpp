@@ -124,7 +124,7 @@ void PollWatch::observe(const LockRecord& record, const KeyReading& reading, con
     const bool isLate = hints.routine == Routine::Polled && record.firstSeen < reading.receivedAt;
     if (hasTouched && !hints.byEvent && (reading.isRepeat || isLate || (hints.byPass && hints.routine == Routine::No)))
         announceRead(record.key);
-    auto found = m_followed.find(record.id.slot);
+    auto found = mayFollow(record.id) ? m_followed.find(record.id.slot) : m_followed.end();
     if (found != m_followed.end() && !recordOf(found->second)) {
         m_followed.erase(found);
         found = m_followed.end();
@@ -186,6 +186,7 @@ void PollWatch::follow(const LockRecord& record, SteadyTime now, bool hadAccess)
     if (followed.wasPolled)
         followed.evidence.assumePolled(record.extras->doubts->polledSince, record.extras->doubts->lastPolled);
     m_followed.insert_or_assign(record.id.slot, std::move(followed));
+    m_followedHint.set(record.id.slot % m_followedHint.size());
     if (hasIntegerToken(record) && canObserve(record))
         askRefCount(record);
     if (now - m_countedAt > baselineAge)
@@ -324,6 +325,9 @@ void PollWatch::sample()
         isUnattributed = isUnattributed || next->second.evidence.unattributed();
         next = review(next->second, now, allowance) ? std::next(next) : m_followed.erase(next);
     }
+    m_followedHint.reset();
+    for (const auto& [slot, followed] : m_followed)
+        m_followedHint.set(slot % m_followedHint.size());
     if (m_isInfoRefused)
         attribute(now);
     else if (isUnattributed || (m_isEager && (!m_followed.empty() || !m_otherAnnouncements)))

@@ -7,6 +7,7 @@
 
 #include <QObject>
 
+#include <bitset>
 #include <map>
 
 namespace lockscope {
@@ -44,7 +45,7 @@ public:
     /// Whether a lock should be verified ahead of its turn, to learn its idle time. Each `true` uses up an allowance.
     [[nodiscard]] bool takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now);
 
-    [[nodiscard]] bool follows(LockId id) const { return m_followed.contains(id.slot); }
+    [[nodiscard]] bool follows(LockId id) const { return mayFollow(id) && m_followed.contains(id.slot); }
     /// Whether the idle time of this lock can show its waiters.
     [[nodiscard]] bool canObserve(const LockRecord& record) const;
     /// Whether the lock is being renewed, or was accessed shortly before it was found.
@@ -63,6 +64,7 @@ private:
         bool awaitsRefCount = false;
     };
 
+    [[nodiscard]] bool mayFollow(LockId id) const { return m_followedHint[id.slot % m_followedHint.size()]; }
     void announceRead(const QByteArray& key);
     void consider(const LockRecord& record, const KeyReading& reading);
     void follow(const LockRecord& record, SteadyTime now, bool hadAccess);
@@ -81,6 +83,9 @@ private:
     VerifyQueue& m_queue;
     const bool m_isEager;
     std::map<quint32, Followed> m_followed; // by slot
+    // Set for every followed slot, modulo its size. It spares most readings a search of the map, which is rarely
+    // cached.
+    std::bitset<16384> m_followedHint;
     quint32 m_nextSlot = 0; // where sample() continues
     Routine m_routine = Routine::Polled;
     SteadyTime m_sampledAt {};
