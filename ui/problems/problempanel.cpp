@@ -228,9 +228,11 @@ void ProblemPanel::showStatusLine(qsizetype shownProblems)
     const SessionTrace& trace = m_session.trace();
     const ProblemReport& report = trace.problems().diagnosis();
     const auto others = qsizetype(report.problems.size()) - shownProblems;
+    // A trace that has just started has no report yet.
+    const bool isTracing = trace.problems().isDiagnosing() && trace.flow().step() == TraceFlow::Step::Running;
     QStringList limits; // they can name servers
     for (const BlindSpot& spot : Presentation::isOn() ? QList<BlindSpot>() : report.coverage.blindSpots()) {
-        if (spot.kind != BlindSpot::Kind::NotAssessed)
+        if (spot.kind != BlindSpot::Kind::NotAssessed && !(isTracing && spot.kind == BlindSpot::Kind::TraceNotRun))
             limits += spot.message;
     }
     const bool isDoubtful = !report.problems.empty() || report.otherSuspects > 0

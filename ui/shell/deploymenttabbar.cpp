@@ -90,7 +90,7 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     TabTail* tail = tailOfTab(*this, index);
     TabSummary shown = summary;
     // These change with every frame, and the bar does not show them.
-    shown.locks = shown.stuck = std::nullopt;
+    shown.locks = shown.problems = std::nullopt;
     if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
         return;
     const qsizetype alerts = summary.alerts.value_or(0);

@@ -30,7 +30,7 @@ constexpr int overviewLogoSize = 56;
 constexpr int overviewIconSize = 16;
 constexpr int overviewRowPadding = 12;
 
-enum OverviewColumn : quint8 { OpenName, OpenEnvironment, OpenHealth, OpenLocks, OpenStuck, OpenAlerts };
+enum OverviewColumn : quint8 { OpenName, OpenEnvironment, OpenHealth, OpenLocks, OpenProblems, OpenAlerts };
 
 /// A list below a heading, as high as its rows where there is room. Hiding the list's parent hides both.
 QWidget* overviewSection(const QString& title, QTreeWidget* list)
@@ -206,8 +206,8 @@ QWidget* OverviewPage::buildOpener()
 void OverviewPage::buildLists()
 {
     m_open->setObjectName(QStringLiteral("openDeployments"));
-    m_open->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Status"), tr("Locks"), tr("Stuck"), tr("Alerts") });
-    for (const int column : { OpenLocks, OpenStuck, OpenAlerts })
+    m_open->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Status"), tr("Locks"), tr("Problems"), tr("Alerts") });
+    for (const int column : { OpenLocks, OpenProblems, OpenAlerts })
         m_open->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     m_known->setObjectName(QStringLiteral("knownConnections"));
     m_known->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Address") });
@@ -280,7 +280,7 @@ void OverviewPage::fillDeployments()
             OpenHealth, Qt::DecorationRole, tintedPixmap(look.icon, color, overviewIconSize, devicePixelRatioF()));
         const bool isExact = tab.health == TabHealth::Live;
         showOverviewCount(row, OpenLocks, tab.locks, isExact, Tone::Neutral);
-        showOverviewCount(row, OpenStuck, tab.stuck, isExact, Tone::Danger);
+        showOverviewCount(row, OpenProblems, tab.problems, isExact, Tone::Danger);
         showOverviewCount(row, OpenAlerts, tab.alerts, true, tab.alertTone());
     }
     fitOverviewSection(m_open);

@@ -352,6 +352,7 @@ void DeploymentTab::wireSession()
         updateSummary();
     });
     connect(model(), &LockTableModel::countsChanged, this, &DeploymentTab::updateSummary);
+    connect(&m_session->trace().problems(), &ProblemWatch::changed, this, &DeploymentTab::updateSummary);
 }
 
 void DeploymentTab::wirePast()

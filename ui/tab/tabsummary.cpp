@@ -3,6 +3,7 @@
 
 #include "common/presentation.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "connections/connectionchoice.h"
 #include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
@@ -66,7 +67,7 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     const auto known = [isLive](qsizetype count) { return isLive || count > 0 ? std::optional(count) : std::nullopt; };
     if (isCurrent(summary.health) && !session.past()) {
         summary.locks = known(model.totalCount());
-        summary.stuck = known(model.stuckCount());
+        summary.problems = known(qsizetype(session.trace().problems().diagnosis().problems.size()));
     }
     if (alerts.firingCount() > 0 || (isLive && !alerts.isBlind()))
         summary.alerts = alerts.firingCount();

@@ -26,7 +26,7 @@ struct TabSummary {
     TabHealth health = TabHealth::Disconnected;
     // Nothing: unknown. While the list is incomplete, the counts are lower bounds.
     std::optional<qsizetype> locks;
-    std::optional<qsizetype> stuck;
+    std::optional<qsizetype> problems; ///< as in the problem panel
     std::optional<qsizetype> alerts;
     bool hasCriticalAlert = false;
     bool hasLostLock = false; ///< one of the user's own, while the tab was in the background

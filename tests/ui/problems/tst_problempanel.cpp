@@ -228,17 +228,25 @@ void ProblemPanelTest::oneClickExplainsAllThreeProblems()
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
     QVERIFY(m_fixture->visible("diagnoseNow")->y() < row(ProblemKind::Abandoned)->y()); // new rows cannot move it
+    QStringList whileTracing;
+    const QObject observer;
+    connect(&flow(), &TraceFlow::changed, &observer, [&] {
+        if (flow().step() == TraceFlow::Step::Running)
+            whileTracing += namesIn(*m_tab->findChild<ProblemPanel*>());
+    });
     QVERIFY(m_fixture->click("diagnoseNow"));
     QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
     QCOMPARE(m_server->monitorCalls(), 1);
+    QVERIFY(!whileTracing.isEmpty() && whileTracing.filter(u"MONITOR was not used"_s).isEmpty());
     QTRY_VERIFY_WITH_TIMEOUT(
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().problems.value_or(0), 3, incidentPatience); // for the Overview
     const QString deadlock = namesIn(*row(ProblemKind::Deadlock));
     QVERIFY2(deadlock.contains(QRegularExpression(u"transfer-[ab] and transfer-[ab] wait for each other"_s)),
         qPrintable(deadlock));
     QVERIFY2(deadlock.contains(u"2 blocked"), qPrintable(deadlock));
     const QString blocking = namesIn(*row(ProblemKind::Blocking));
-    QVERIFY2(blocking.contains(u"billing-worker-1 is alive, no handover") && blocking.contains(u"5 blocked"),
+    QVERIFY2(blocking.contains(u"billing-worker-1 is alive and has held") && blocking.contains(u"5 blocked"),
         qPrintable(blocking));
     QCOMPARE(row(ProblemKind::Blocking)->problem().waiters, 5);
     QCOMPARE(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks);
@@ -552,7 +560,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"transfer-a") && says(ProblemKind::Deadlock, u"transfer-b")
             && says(ProblemKind::Blocking, u"billing-worker-1 is alive") && says(ProblemKind::Blocking, u"5 blocked")
-            && says(ProblemKind::Abandoned, u"12 locks of one process"),
+            && says(ProblemKind::Abandoned, u"12 locks held by one process"),
         incidentPatience);
     if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
         QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);

@@ -284,7 +284,7 @@ void TabsTest::anOutageBelongsToOneTabAndIsRetried()
     QTRY_COMPARE_WITH_TIMEOUT(m_secondTab->summary().health, TabHealth::Live, patience);
     m_fixture->shell->setCurrentTab(nullptr);
     const auto* list = m_fixture->visible<QTreeWidget>("openDeployments");
-    for (const int column : { 3, 4, 5 }) // locks, stuck locks and alerts are unknown, not 0
+    for (const int column : { 3, 4, 5 }) // locks, problems and alerts are unknown, not 0
         QVERIFY(!list->topLevelItem(0)->data(column, Qt::UserRole).isValid());
     QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItem(1)->data(3, Qt::UserRole).toInt(), 1, patience);
     VERIFY_RESULT(m_first->restart());
