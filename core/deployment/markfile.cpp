@@ -5,6 +5,7 @@
 #include "base/files/textfile.h"
 #include "base/platform/hostsystem.h"
 #include "base/text/bytetext.h"
+#include "redis/kube/kubetarget.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -87,7 +88,7 @@ QString MarkFile::serverName(const QList<ConnectionSpec>& specs)
     QStringList names;
     for (const ConnectionSpec& spec : specs) {
         for (const Endpoint& endpoint : spec.endpoints)
-            names += endpoint.text();
+            names += canonicalKubeEndpoint(endpoint).text();
         if (!spec.sentinelMaster.isEmpty())
             names += spec.sentinelMaster;
     }

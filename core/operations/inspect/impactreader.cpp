@@ -8,6 +8,7 @@
 #include "operations/inspect/sametoken.h"
 #include "operations/model/actanswer.h"
 #include "redis/serverfacts.h"
+#include "redis/servertroubles.h"
 #include "redis/topology/topologymap.h"
 
 #include <functional>
@@ -123,6 +124,8 @@ void ImpactReader::askServer()
         // Behind Sentinel and in a cluster, a write is routed to the master.
         self->m_impact.isReadOnlyReplica = reply && self->m_connection.spec().memberOf == Topology::Standalone
             && reply->bytes().contains("slave_read_only:1");
+        if (const std::optional<Endpoint> master = reply ? masterOf(reply->bytes()) : std::nullopt)
+            self->m_impact.masterOfReplica = master->text();
         self->answered();
     });
     m_connection.send({ "COMMAND", "INFO", "eval", "watch", "multi", "exec" }, [self](const Result<ReplyView>& reply) {

@@ -323,6 +323,7 @@ struct ReleaseImpact {
     /// The hold with all the evidence that a watch or a trace has collected; null if there is no more than `seen`.
     SharedLock known {};
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
+    QString masterOfReplica; ///< `host:port` of that server's master; empty if unknown
     bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
 };
 

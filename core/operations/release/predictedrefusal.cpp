@@ -53,8 +53,11 @@ std::optional<Error> predictedRefusal(
             return refusal;
     }
     // In a quorum, the impact describes only one of the masters.
-    if (impact && impact->isReadOnlyReplica && lock.nodes.isEmpty())
-        return errorFromReply("READONLY You can't write against a read only replica.", lock.node);
+    if (impact && impact->isReadOnlyReplica && lock.nodes.isEmpty()) {
+        Error refusal = errorFromReply("READONLY You can't write against a read only replica.", lock.node);
+        refusal.elsewhere = impact->masterOfReplica;
+        return refusal;
+    }
     return std::nullopt;
 }
 

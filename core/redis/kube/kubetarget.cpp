@@ -70,6 +70,17 @@ Endpoint KubeTarget::defaultEndpoint() const
     return { kind == Kind::Service ? QStringLiteral("%1.%2.svc").arg(name, space) : name, 0, {}, via() };
 }
 
+Endpoint canonicalKubeEndpoint(const Endpoint& endpoint)
+{
+    constexpr quint16 servicePort = 6379;
+    const std::optional<KubeTarget> target = kubeTargetOf(endpoint);
+    if (!target || target->kind != KubeTarget::Kind::Service || endpoint.port != servicePort)
+        return endpoint;
+    const QString host = endpoint.host.toLower() + u'.';
+    const QString qualified = target->defaultEndpoint().host + u'.';
+    return qualified.startsWith(host) || host.startsWith(qualified) ? target->defaultEndpoint() : endpoint;
+}
+
 QStringList KubeTarget::kubectlOptions() const
 {
     QStringList options;

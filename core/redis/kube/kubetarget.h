@@ -35,6 +35,9 @@ struct KubeTarget {
 [[nodiscard]] Result<KubeTarget> parseKubeTarget(const QString& text);
 /// The target through which the endpoint is reached; no value for a direct connection or SSH.
 [[nodiscard]] std::optional<KubeTarget> kubeTargetOf(const Endpoint& endpoint);
+/// KubeTarget::defaultEndpoint() if the endpoint is a DNS name of its target's service, with port 6379; otherwise the
+/// endpoint itself. Data that is stored by address then does not depend on the spelling of the name.
+[[nodiscard]] Endpoint canonicalKubeEndpoint(const Endpoint& endpoint);
 /// Whether the text is a valid name of a Kubernetes object.
 [[nodiscard]] bool isKubeName(const QString& text);
 [[nodiscard]] bool isKubeContext(const QString& text);

@@ -33,6 +33,7 @@ private Q_SLOTS:
     void failuresAreExplained();
     void aClosedPortIsExplained();
     void marksRecordingsAndUndoBelongToTheContext();
+    void aReplicaNamesItsMaster();
     void aTraceNamesTheRunningPod();
     void theRecorderUsesASavedTarget();
     void forwardedClusterMastersAreNoRedlock();
@@ -342,7 +343,9 @@ void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
     QCOMPARE(m_servers->run(0, { "EXISTS", "lock:0" }).number, 1);
 
     QCOMPARE(run(here + u"families --mark lock:0 none"_s).status, 0);
-    QCOMPARE(keysOf(run(here + u"list --json"_s)), QStringList());
+    for (const QString& uri :
+        { QString(), u" --uri redis://redis"_s, u" --uri redis://redis.shop.svc.cluster.local"_s })
+        QCOMPARE(keysOf(run(here + u"list --json"_s + uri)), QStringList());
     QCOMPARE(keysOf(run(there + u"list --json"_s)), QStringList { u"lock:0"_s });
 
     QCOMPARE(run(here + u"connections add shop --environment production"_s).status, 0);
@@ -351,9 +354,22 @@ void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
     QVERIFY(run(here + acquire + u" --uri redis://10.0.0.5"_s).err.contains("production connection"));
     QVERIFY(!run(there + acquire).err.contains("production connection"));
 
-    for (const QString& target : { here, there })
+    for (const QString& target : { here, there, QString(here + u"--uri redis://redis.shop "_s) })
         QCOMPARE(run(target + u"record --duration 1s"_s).status, 0);
     QCOMPARE(QDir(m_cli->path(u"data/lockscope/recordings"_s)).entryList({ u"*.lockrec"_s }).size(), 2);
+}
+
+void CliKubeTest::aReplicaNamesItsMaster()
+{
+    const QString port = QString::number(m_servers->server(0).port());
+    m_servers->run(0, { "CONFIG", "SET", "repl-diskless-sync-delay", "0" });
+    addServer();
+    m_servers->run(1, { "REPLICAOF", "127.0.0.1", port.toLatin1() });
+    QTRY_COMPARE_WITH_TIMEOUT(m_servers->run(1, { "EXISTS", "lock:0" }).number, 1, patience);
+    m_kube->setCluster(shop(1));
+    const CliResult release = run(u"--kube shop/svc/redis force-release lock:0 --any-token --reason test --yes"_s);
+    const QString output = QString::fromUtf8(release.out + release.err);
+    QVERIFY2(release.status != 0 && output.contains(u"its master, 127.0.0.1:"_s + port), qPrintable(output));
 }
 
 void CliKubeTest::aTraceNamesTheRunningPod()
@@ -367,7 +383,8 @@ void CliKubeTest::aTraceNamesTheRunningPod()
         u"-p %1 -r -1 -i 0.2 SET lock:traced %2 NX PX 150"_s.arg(m_servers->server(0).port())
             .arg(QLatin1StringView(token))
             .split(u' '));
-    const CliResult trace = run(u"--kube shop/svc/redis trace lock:traced --yes --force --duration 2s --json"_s);
+    QVERIFY(holder.waitForReadyRead(patience));
+    const CliResult trace = run(u"--kube shop/svc/redis trace lock:traced --yes --force --duration 5s --json"_s);
     holder.kill();
     holder.waitForFinished();
     QVERIFY2(trace.out.contains("\"host\":\"billing/billing-1\""), QByteArray(trace.out + trace.err).constData());
@@ -400,7 +417,7 @@ void CliKubeTest::forwardedClusterMastersAreNoRedlock()
     QVERIFY2(list.err.contains("do not form a Redlock") && list.err.contains("--kube"), list.err.constData());
     const CliResult show = run(uris + u"show --json "_s + QString::fromUtf8(key));
     QVERIFY2(show.status == 3 && !show.out.contains("minority"), QByteArray(show.out + show.err).constData());
-    for (const QString& command : { u"acquire lock:new --ttl 60s"_s, u"wait lock:new --for 1s"_s, u"doctor"_s }) {
+    for (const QString& command : { u"acquire lock:new --ttl 60s"_s, u"wait lock:new --for 60s"_s, u"doctor"_s }) {
         const CliResult result = run(uris + command);
         const QByteArray output = result.out + result.err;
         QVERIFY2(result.status != 0 && output.contains("do not form a Redlock"), output.constData());
