@@ -20,7 +20,8 @@ private Q_SLOTS:
     void whatWasEndedComesBackAfterAFailover();
     void aCommandHoldsItsLockThroughAFailover();
     void aReleaseWithinAFailoverReachesTheNewMaster();
-    void aFailoverDuringABatchIsReported();
+    void aFailoverDuringABatchLosesNoRelease();
+    void aReleaseDuringAFailoverIsReported();
     void anAcquireWaitsThroughAFailover();
     void scansOnTheReplica();
 
@@ -218,7 +219,7 @@ void CliSentinelTest::killMasterBetweenCommandsOf(const QProcess& process)
     ::kill(pid_t(process.processId()), SIGCONT);
 }
 
-void CliSentinelTest::aFailoverDuringABatchIsReported()
+void CliSentinelTest::aFailoverDuringABatchLosesNoRelease()
 {
     for (int i = 0; i < 10; ++i)
         ask(0, { "SET", "lock:" + QByteArray::number(i), "web-1:4711" });
@@ -240,13 +241,31 @@ void CliSentinelTest::aFailoverDuringABatchIsReported()
     ::kill(pid_t(process->processId()), SIGCONT);
     QVERIFY(isPromoted);
     const CliResult result = CliFixture::finish(*process);
-    QVERIFY2(result.status != 0 && result.out.contains("failover"), result.out.constData());
+    // A batch that learns of the new master before its next release has nothing to report.
+    QVERIFY2((result.status != 0) == result.out.contains("failover"), result.out.constData());
     awaitNewMaster();
     const QJsonArray locks = result.json()[u"results"].toArray();
+    QVERIFY(locks.size() >= 2);
     for (const QJsonValue& lock : locks) {
         if (lock[u"outcome"].toString() == u"released")
             QCOMPARE(ask(1, { "EXISTS", lock[u"key"].toString().toUtf8() }), QByteArray("0"));
     }
+}
+
+void CliSentinelTest::aReleaseDuringAFailoverIsReported()
+{
+    ask(0, { "SET", "lock:0", "web-1:4711" });
+    // The replica refuses its promotion, so the failover is still in progress when the master confirms the release.
+    ask(1, { "ACL", "SETUSER", "default", "-slaveof", "-replicaof" });
+    m_sentinels->ask(1, "SENTINEL SET mymaster failover-timeout 600000");
+    const auto isFailingOver = [this] {
+        m_sentinels->ask(1, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
+        return m_sentinels->ask(1, "SENTINEL MASTER mymaster").contains("failover_in_progress");
+    };
+    QVERIFY(QTest::qWaitFor(isFailingOver, patience));
+    const CliResult result
+        = run(QStringLiteral("force-release lock:0 --expect-token web-1:4711 --yes --json --reason test"));
+    QVERIFY2(result.status != 0 && result.out.contains("failover"), QByteArray(result.out + result.err).constData());
 }
 
 void CliSentinelTest::anAcquireWaitsThroughAFailover()
