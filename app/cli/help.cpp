@@ -107,11 +107,11 @@ QString filterHelp()
     const std::pair<const char*, QString> terms[] = {
         { "orders", Cli::tr("the key, token or holder contains the text") },
         { "key:orders:*",
-            Cli::tr("the key matches the pattern; a pattern without '*' or '?' matches any part of the key") },
+            Cli::tr("the key matches the pattern (without '*' or '?', the pattern can match any part of the key)") },
         { "holder:web-3", Cli::tr("the token or holder contains the text") },
         { "holder:=web-3", Cli::tr("the token or holder matches this text exactly (case-insensitive)") },
         { "key==orders:42", Cli::tr("the key matches this text exactly (case-sensitive)") },
-        { "state:no_ttl", Cli::tr("match by state (likewise for 'family:', 'mode:' and 'type:')") },
+        { "state:no_ttl", Cli::tr("match by state; 'family:', 'mode:' and 'type:' work the same way") },
         { "ttl<5s held>10m", Cli::tr("compare the lock's remaining TTL or age with a duration in ms, s, m, h or d") },
         { "waiters>0", Cli::tr("compare a numeric field: waiters, renewals, missed (missed renewals) or db") },
         { "stuck:", Cli::tr("the lock is possibly stuck") },

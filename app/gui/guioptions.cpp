@@ -47,7 +47,9 @@ void addOptions(QCommandLineParser& parser)
         QT_TRANSLATE_NOOP(
             "lockscope::GuiOptions", "Open a saved connection in its own tab. Can be specified more than once."),
         "NAME");
-    add("db", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Databases, such as 0,3-5 or all (default: from the URI)."),
+    add("db",
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Databases to watch, such as 0,3-5 or all (default: the database in the URI)."),
         "LIST");
     add("sandbox", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Start a temporary local server with demo locks."));
     add("read-only",
@@ -84,8 +86,8 @@ void addOptions(QCommandLineParser& parser)
             "Run this command to get the password. The command runs again if the server rejects the password."),
         "COMMAND");
     add("password-refresh",
-        QT_TRANSLATE_NOOP(
-            "lockscope::GuiOptions", "How often to rerun the password command (default: 4m). Use off to disable."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions",
+            "How often to rerun the password command (default: 4m). Specify 'off' to disable periodic reruns."),
         "TIME");
     add("sentinel-password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the Sentinels' password from the first line of this file."),
@@ -236,8 +238,7 @@ Status readPositional(GuiOptions& options, const QCommandLineParser& parser)
         || parser.isSet(QStringLiteral("sandbox")) || parser.isSet(QStringLiteral("connection"));
     if (arguments.size() > 1 || isAddressed)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate(
-                "lockscope::GuiOptions", "specify either a single recording or a server, but not both"));
+            QCoreApplication::translate("lockscope::GuiOptions", "specify either one recording or a server, not both"));
     const QUrl address(arguments.first());
     options.recording = address.isLocalFile() ? address.toLocalFile() : arguments.first();
     return {};

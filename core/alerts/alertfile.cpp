@@ -219,7 +219,7 @@ void AlertFileParser::endSection()
     else if (m_contents.rules.size() < maximumAlertRules)
         m_contents.rules += m_rule;
     else
-        fault(AlertText::tr("more than %1 rules").arg(maximumAlertRules), m_sectionLine);
+        fault(AlertText::tr("there are more than %1 rules").arg(maximumAlertRules), m_sectionLine);
 }
 
 void AlertFileParser::readEntry(const ConfLine<QStringView>& line)
@@ -352,8 +352,8 @@ void AlertFileParser::readCondition(const QString& value)
     if (words.size() > 2
         || (words.size() == 2 && (!isNumber || number < 0 || number > mostCounted || !(counts || mayCount)))
         || (words.size() == 1 && counts))
-        return fault(AlertText::tr("a condition must be a single word; only renewals-missed, waiters, lease-expired, "
-                                   "more-than and fewer-than can be followed by a number"));
+        return fault(AlertText::tr("a condition must be a single word. Only the following conditions accept a number: "
+                                   "renewals-missed, waiters, lease-expired, more-than and fewer-than"));
     if (isNumber)
         m_rule.number = number;
 }

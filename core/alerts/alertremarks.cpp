@@ -39,14 +39,15 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
     });
     const CommandTarget target = server.orNode(status.nodeName(0));
     if (stuck > 0)
-        found.lines
-            += AlertText::tr("Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2")
-                   .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
+        found.lines += AlertText::tr(
+            "Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, run: %2")
+                           .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
     if (oldest)
-        found.lines += AlertText::tr("Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a "
-                                     "stuck holder from a busy one. To trace the oldest lock, run: %2")
-                           .arg(QString::number(longHeld),
-                               SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target));
+        found.lines
+            += AlertText::tr("Number of locks held for more than a minute: %1. Without a trace, Lockscope cannot tell "
+                             "whether a holder is stuck or just busy. To trace the oldest lock, run: %2")
+                   .arg(QString::number(longHeld),
+                       SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target));
     return found;
 }
 

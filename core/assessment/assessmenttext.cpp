@@ -35,7 +35,7 @@ QString goneText(const LockRecord& record, const Assessment& verdict, SteadyTime
     if (record.extras->evidence && record.extras->evidence->isHolderGone)
         return AssessmentText::tr("The holder is gone: its pod no longer exists.");
     if (doubts && doubts->link == HolderLink::Gone) {
-        return AssessmentText::tr("The holder is gone: its connection %1 was last seen %2 ago.")
+        return AssessmentText::tr("The holder is gone: its connection (%1) was last seen %2 ago.")
             .arg(displayText(doubts->identity, widestClientName), evidenceAgo(doubts->lastConnected, now));
     }
     return AssessmentText::tr("The holder is gone: its connection closed, and the lock has not been renewed for %1.")
@@ -48,13 +48,13 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     if (record.state == LockState::Stale)
         return AssessmentText::tr("Unknown: this lock's state could not be confirmed with the server.");
     if (verdict.lastSign != unknownTime)
-        return AssessmentText::tr("Unknown: the last sign of activity from the holder was %1 ago.")
+        return AssessmentText::tr("The holder's status is unknown: it was last active %1 ago.")
             .arg(evidenceAgeText(verdict.quietFor));
     if (doubts && doubts->link == HolderLink::Connected) {
-        return AssessmentText::tr("Probably still connected (client: %1). No renewal was observed.")
+        return AssessmentText::tr("The holder (client %1) is probably still connected. No renewal was observed.")
             .arg(displayText(doubts->identity, widestClientName));
     }
-    return AssessmentText::tr("Unknown: no renewal was observed.");
+    return AssessmentText::tr("The holder's status is unknown: no renewal was observed.");
 }
 
 QString abandonedPhrase(const Assessment& verdict)
@@ -73,7 +73,7 @@ QString abandonedPhrase(const Assessment& verdict)
     case Assessment::Cause::None:
         break;
     }
-    return AssessmentText::tr("no TTL, held for at least %1 without activity").arg(evidenceAgeText(verdict.heldFor));
+    return AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(evidenceAgeText(verdict.heldFor));
 }
 
 } // namespace
@@ -188,10 +188,10 @@ QString problemPhrase(const Assessment& verdict)
         return AssessmentText::tr("the holders are waiting for each other");
     case ProblemKind::Blocking:
         if (verdict.waiters < 0)
-            return AssessmentText::tr("clients are probably waiting, no handover for at least %1").arg(held);
+            return AssessmentText::tr("clients are probably waiting, same holder for at least %1").arg(held);
         return verdict.isAgeInferred
-            ? AssessmentText::tr("%n clients waiting, no handover for about %1", nullptr, verdict.waiters).arg(held)
-            : AssessmentText::tr("%n clients waiting, no handover for at least %1", nullptr, verdict.waiters).arg(held);
+            ? AssessmentText::tr("%n clients waiting, same holder for about %1", nullptr, verdict.waiters).arg(held)
+            : AssessmentText::tr("%n clients waiting, same holder for at least %1", nullptr, verdict.waiters).arg(held);
     case ProblemKind::LeaseTooShort:
         return AssessmentText::tr("the lock expires while its holder is still working");
     case ProblemKind::Abandoned:
@@ -213,8 +213,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (!evidence)
         return texts;
     if (verdict.isAgeInferred && verdict.problem) {
-        texts += AssessmentText::tr(
-            "The lock's age is an estimate that assumes the holder requested the same TTL as the other clients (%1).")
+        texts += AssessmentText::tr("The lock's age is an estimate. It assumes that the holder requested the same TTL "
+                                    "(%1) as the other clients.")
                      .arg(durationText(evidence->lease));
     }
     if (evidence->isExtendedByOthers)

@@ -109,8 +109,9 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
         return name.isEmpty()
-            ? ProblemText::tr("Held by a single process, identified only by its tokens. %1").arg(liveness)
-            : ProblemText::tr("Held by a single process: %1. %2").arg(name, liveness);
+            ? ProblemText::tr("The holder is a single process that can be identified only by its tokens. %1")
+                  .arg(liveness)
+            : ProblemText::tr("The holder is a single process (%1). %2").arg(name, liveness);
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);
@@ -118,7 +119,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
         return ProblemText::tr("Not identified. %1").arg(liveness);
     const QString token
         = showsToken ? displayText(lock->token, widestProblemToken) : QString(u'#' + tokenFingerprint(lock->token));
-    return ProblemText::tr("Token %1 (client unknown). %2").arg(token, liveness);
+    return ProblemText::tr("Token %1 belongs to an unknown client. %2").arg(token, liveness);
 }
 
 /// Empty unless two clients form the cycle.
@@ -136,7 +137,7 @@ QString deadlockHeadline(const Problem& problem)
 QString holderHeadline(const Problem& problem)
 {
     if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
-        return ProblemText::tr("%n locks of one process: %1", nullptr, pluralCount(problem.locks.size()))
+        return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))
             .arg(phraseOfProblem(problem));
     }
     const LockRecord* lock = problem.representative();
@@ -145,9 +146,10 @@ QString holderHeadline(const Problem& problem)
         || evidence->holders.first().certainty != TraceCertainty::Observed)
         return {};
     const Assessment& verdict = problem.verdict;
-    const QString text = verdict.liveness == Liveness::Alive ? ProblemText::tr("%1 is alive, no handover for %2")
-        : verdict.liveness == Liveness::Silent               ? ProblemText::tr("%1 is silent, no handover for %2")
-                                                             : ProblemText::tr("%1 holds the lock, no handover for %2");
+    const QString text = verdict.liveness == Liveness::Alive
+        ? ProblemText::tr("%1 is alive and has held the lock for %2")
+        : verdict.liveness == Liveness::Silent ? ProblemText::tr("%1 is silent and has held the lock for %2")
+                                               : ProblemText::tr("%1 has held the lock for %2");
     const QString bound = verdict.isAgeInferred ? QStringLiteral("~") : QStringLiteral("\u2265 ");
     return text.arg(
         shortClientName(evidence->holders.first().client), QString(bound + evidenceAgeText(verdict.heldFor)));

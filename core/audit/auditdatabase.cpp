@@ -83,7 +83,7 @@ Status AuditDatabase::open(const QString& file, Mode mode)
         return fail(version.error());
     m_version = *version;
     if (m_version > auditschema::version)
-        return failure(HistoryText::tr("written by a newer version of Lockscope"));
+        return failure(HistoryText::tr("the file was written by a newer version of Lockscope"));
     return mode == Mode::Append && m_version < auditschema::version ? migrate() : Status();
 }
 

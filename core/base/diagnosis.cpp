@@ -35,8 +35,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or "
-            "ssh=HOST instead to reach every node") },
+            "nothing was changed. Connect to the whole cluster: %2. If you connected through a forwarded port, use "
+            "--kube or ssh=HOST to reach every node") },
     { "replica_without_data",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this replica has not synchronized yet, so it may be missing some locks"),
@@ -57,8 +57,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "holders may still be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "check whether the original holders are still running, because work may be duplicated. Run the doctor "
-            "command to check the server's persistence settings") },
+            "check whether the original holders are still running, because the same job could run twice. Run the "
+            "doctor command to check the server's persistence settings") },
     { "read_only_replica",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is a replica: locks are acquired and released on its master"),
@@ -109,8 +109,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying only adds load. From a connection that is already open, disconnect idle clients or raise the "
-            "client limit"),
+            "use an existing connection to disconnect idle clients or raise the client limit. Retrying only adds load"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -207,14 +206,14 @@ struct Loss {
 };
 
 constexpr Loss losses[] = {
-    { " SCAN ", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "you can still inspect a lock by name with show KEY"),
+    { " SCAN ", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "you can still inspect a lock by name with 'show KEY'"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "locks cannot be listed without this command. Bypass the proxy and connect to the server directly") },
     { " EVAL EVALSHA SCRIPT LOAD ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to "
-            "the server directly") },
+            "bypass the proxy and connect to the server directly. Lockscope needs scripts to renew locks and to "
+            "release most lock types") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),
         QT_TRANSLATE_NOOP(

@@ -232,7 +232,7 @@ QString hintOfKind(ErrorKind kind)
             "lockscope::ErrorText", "bring the failed masters back online; a majority must be reachable"));
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the command may have run and was not retried; check the lock before you continue"));
+            "the command may have run, so it was not retried; check the lock before you continue"));
     case ErrorKind::Cancelled:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "run the command again if needed"));
     case ErrorKind::Storage:

@@ -81,7 +81,7 @@ void AccessProbe::showReading()
     const QString comma = QStringLiteral(", ");
     if (!m_absent.isEmpty())
         m_log.end(FactState::Failed, ConnectionText::tr("the server does not support %1").arg(m_absent.join(comma)),
-            ConnectionText::tr("The command was renamed or disabled. Locks cannot be listed without it."));
+            ConnectionText::tr("The command was renamed or disabled. Lockscope needs this command to list locks."));
     else if (!m_refused.isEmpty())
         m_log.end(FactState::Failed,
             ConnectionText::tr("the user is not permitted to run %1").arg(m_refused.join(comma)),
@@ -110,7 +110,7 @@ void AccessProbe::showCapabilities()
                 "Client tracking is used instead, but it cannot distinguish a released lock from an expired one."));
     else
         m_log.end(FactState::Passed,
-            ConnectionText::tr("keyspace notification flags: %1; keys: %2")
+            ConnectionText::tr("keyspace notification flags: %1; key count: %2")
                 .arg(QString::fromLatin1(m_facts.notifyFlags))
                 .arg(m_facts.keysInDatabase));
     finish(true);

@@ -230,7 +230,7 @@ void ImportedEntryReader::readSsh()
         = destination.host.isEmpty() ? QStringLiteral("?") : displayText(destination.text().toUtf8(), longestName);
     m_result.notes.append(
         (isGood ? ConnectionText::tr(
-             "The connection uses SSH (%1). Lockscope uses your own SSH keys and does not import keys from the export.")
+             "The connection uses SSH (%1). SSH keys are not imported; Lockscope uses your existing keys instead.")
                 : ConnectionText::tr("The SSH settings (%1) cannot be imported. Enter them manually."))
             .arg(shown));
 }

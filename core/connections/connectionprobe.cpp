@@ -252,8 +252,8 @@ void ConnectionProbe::serverLost(const Error& error)
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
     if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
         m_log.end(StepState::Warned, errorMessage(error),
-            ConnectionText::tr("Lockscope assumes that the credentials are meant for the master, and is reconnecting "
-                               "to the Sentinel without them."));
+            ConnectionText::tr("Lockscope is reconnecting to the Sentinel without credentials. It assumes that the "
+                               "credentials you entered are for the master."));
         Server again = m_server;
         again.spec.user.clear();
         again.spec.password = Secret();

@@ -43,8 +43,8 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
                                   "agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.")
             .arg(sshCommand(spec));
     return ConnectionText::tr(
-        "Run %1 in a terminal. If it succeeds, the problem is between the SSH host and the Redis server. Check that "
-        "the server address is reachable from the SSH host and that sshd allows forwarding.")
+        "Run %1 in a terminal. If the command succeeds, the problem is between the SSH host and the Redis server. "
+        "Check that the server address is reachable from the SSH host and that sshd allows forwarding.")
         .arg(sshCommand(spec));
 }
 
@@ -62,9 +62,8 @@ QString tlsAdvice(const Error& error, const TlsOptions& options)
     case CertificateFault::Authority:
         return ConnectionText::tr("Select the CA certificate provided by the server's administrator.");
     case CertificateFault::Name:
-        return ConnectionText::tr(
-            "Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not "
-            "recognize the name in the certificate, someone may be intercepting the connection.");
+        return ConnectionText::tr("Use the host name from the certificate, or enter it in the Server name (SNI) field. "
+                                  "If you do not recognize that name, someone may be intercepting the connection.");
     case CertificateFault::Time:
         return ConnectionText::tr("Renew the certificate, and check this machine's clock.");
     case CertificateFault::Other:

@@ -234,7 +234,8 @@ ListenChoice readListen(const QJsonObject& object, QStringList& doubts)
     const std::optional<ListenChoice> listen
         = listenChoiceByName(fieldOf(object, "listen").toVariant().toString().trimmed().toLower());
     if (!listen)
-        doubts.append(ConnectionText::tr("'listen' must be auto, notifications, tracking or poll; using auto"));
+        doubts.append(
+            ConnectionText::tr("'listen' must be auto, notifications, tracking or poll. Lockscope is using auto"));
     return listen.value_or(ListenChoice::Auto);
 }
 
@@ -252,8 +253,8 @@ void readPasswordOptions(const QJsonObject& object, SavedConnection& connection,
     connection.hasSentinelPassword
         = textOf(object, "sentinel_password") == passwordSourceName(PasswordSource::Keychain);
     if (!connection.hasSentinelPassword && !keyOf(object, "sentinel_password").isEmpty())
-        doubts.append(
-            ConnectionText::tr("'sentinel_password' must be set to keychain; passwords are not read from this file"));
+        doubts.append(ConnectionText::tr(
+            "'sentinel_password' must be set to 'keychain' because passwords are not read from this file"));
 }
 
 /// `doubts`: what was not understood, though the connection can be used.

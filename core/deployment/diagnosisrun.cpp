@@ -128,8 +128,8 @@ ProblemReport DiagnosisRun::diagnosis() const
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate("lockscope::Assessment",
-                "Clients waited for a lock that was never released, but the observation was too short to tell whether "
-                "the lock is stuck") });
+                "The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it "
+                "was not released") });
     }
     if (m_key)
         std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });

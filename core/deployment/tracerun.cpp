@@ -241,7 +241,7 @@ void TraceRun::fallBack(const Error& refusal, const QString& detail)
     m_stopDetail = detail;
     m_refusal = refusal;
     m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST, so it cannot show locking "
-                  "bugs or waiters that poll.");
+                  "bugs or clients that poll for a lock.");
     m_deadline.start(2 * m_setting.timeout);
     const std::function<void()> inspected = afterAllNodes([this] { conclude(); });
     for (const Node& node : m_nodes) {
@@ -266,8 +266,8 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail = tr("Lockscope stopped the trace because its process was being suspended. Otherwise, the server "
-                          "would have kept buffering MONITOR output.");
+        m_stopDetail = tr("The trace was stopped because the Lockscope process was being suspended. Otherwise, the "
+                          "server would have kept buffering MONITOR output.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
         m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.

@@ -60,10 +60,9 @@ CapabilityVerdict judged(const NodeAnswers& node, const Words& command)
         if (const Result<KeptReply>& who = node.answer(whoAmICommand()); !who && who.error().kind == ErrorKind::Server)
             return { CapabilityState::Available, {} };
     }
-    return {
-        CapabilityState::Unknown,
-        DoctorText::tr("cannot be checked in advance: ACL DRYRUN is not available (%1)").arg(refusalText(dry.error()))
-    };
+    return { CapabilityState::Unknown,
+        DoctorText::tr("this permission cannot be checked in advance: ACL DRYRUN is not available (%1)")
+            .arg(refusalText(dry.error())) };
 }
 
 /// The messages of the libraries that are here, each on a channel of its own.
@@ -144,8 +143,8 @@ void addListening(Capabilities& list, const NodeAnswers& node)
     const CapabilityVerdict configSet
         = configGet.state == CapabilityState::Missing ? configGet : judged(node, configSetCommand());
     list.add("config_get", QStringLiteral("CONFIG GET"), configGet,
-        DoctorText::tr("Lockscope cannot tell whether notifications are enabled until an event arrives. In addition, "
-                       "the doctor command runs fewer checks; %1")
+        DoctorText::tr("the doctor command runs fewer checks, and Lockscope cannot tell whether notifications are "
+                       "enabled until an event arrives; %1")
             .arg(nextEar(tracking)),
         true);
     list.add(
@@ -160,7 +159,7 @@ void addListening(Capabilities& list, const NodeAnswers& node)
 void addReading(Capabilities& list, const NodeAnswers& node)
 {
     list.add("info", QStringLiteral("INFO"), tried(node, infoCommand()),
-        DoctorText::tr("version, role, memory and replicas are unknown"), true);
+        DoctorText::tr("the server's version, role, memory usage and replicas are unknown"), true);
     list.add("scan", QStringLiteral("SCAN"), tried(node, scanCommand()),
         DoctorText::tr("locks cannot be listed; only individual keys can be inspected"), true);
     list.add("time", QStringLiteral("TIME"),

@@ -35,7 +35,7 @@ Finding& FindingList::addTrouble(Severity severity, const Error& trouble, const 
 Finding& FindingList::addUnreadable(const QString& title, const Words& command, const Error& error)
 {
     Finding& finding = add(Severity::Unknown, title,
-        DoctorText::tr("could not be checked: %1: %2").arg(commandText(command), refusalText(error)));
+        DoctorText::tr("could not be checked: %1 failed (%2)").arg(commandText(command), refusalText(error)));
     finding.why = DoctorText::tr("This setting could not be verified and may be unsafe.");
     if (error.kind == ErrorKind::Permission)
         finding.mend

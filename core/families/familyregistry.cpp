@@ -100,7 +100,8 @@ FamilyRegistry::FamilyRegistry()
     if (shipped.open(QIODevice::ReadOnly)) {
         for (FamilyDeclaration& family : parseShippedFamilies(shipped.readAll()).families) {
             if (family.evidence.isEmpty())
-                family.rule = QT_TRANSLATE_NOOP("lockscope::Rules", "the name, type and value match this library");
+                family.rule = QT_TRANSLATE_NOOP(
+                    "lockscope::Rules", "the key's name, type and value match this library's format");
             if (family.waiters.isEmpty())
                 family.waiters = m_families.front()->waiters({}).reason;
             m_shipped.push_back(std::make_shared<const DeclaredFamily>(std::move(family)));

@@ -20,8 +20,8 @@ constexpr const char* locksInFields = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "the key name indicates a collection of locks, and each field contains a token");
 constexpr const char* reentrantHolder
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a short TTL and contains a single token with a hold count");
-constexpr const char* mayListResources
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the elements may represent locked resources rather than holders");
+constexpr const char* mayListResources = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "the elements in this key may represent locked resources rather than holders");
 constexpr const char* hashWithLockName = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name");
 constexpr const char* fieldsNameNoHolder
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "no field of the hash identifies a holder");

@@ -326,10 +326,11 @@ void ReportMaker::addNotes(StressReport& report) const
             StressText::tr("The linearizability check was inconclusive: there were too many concurrent operations."));
     const auto behind = qint64(report.counters.planned) - qint64(report.wait.count());
     if (m_plan.config.rate > 0 && behind > qint64(report.counters.planned) / 100)
-        report.notes.append(StressText::tr("The lock was never acquired for %1 of %2 scheduled critical sections. The "
-                                           "rate was too high, or there were too few clients.")
-                                .arg(behind)
-                                .arg(report.counters.planned));
+        report.notes.append(
+            StressText::tr("%1 of %2 scheduled critical sections did not run because no client acquired the lock for "
+                           "them. The rate was too high, or there were too few clients.")
+                .arg(behind)
+                .arg(report.counters.planned));
     if (report.keysLeft > 0)
         report.notes.append(StressText::tr("%1 keys with the prefix %2 could not be removed.")
                                 .arg(report.keysLeft)

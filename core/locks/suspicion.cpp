@@ -125,9 +125,10 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
-        return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
+        return SuspicionText::tr("The lock has been held for %1 without a renewal. It expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
-    return SuspicionText::tr("Held for %1. The p99 hold time for %3 is %4 (sample size: %2).")
+    return SuspicionText::tr(
+        "The lock has been held for %1. The p99 hold time for locks matching %3 is %4 (sample size: %2).")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
@@ -136,10 +137,10 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
 QString linkText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
-    QString result
-        = SuspicionText::tr("The token refers to connection %1 (%2), which was last seen %3 ago and is now gone.")
-              .arg(displayText(doubts.identity, identityCharacters), displayText(doubts.address, identityCharacters),
-                  ago(doubts.lastConnected, now));
+    QString result = SuspicionText::tr(
+        "The token refers to connection %1 (%2), which no longer exists. The connection was last seen %3 ago.")
+                         .arg(displayText(doubts.identity, identityCharacters),
+                             displayText(doubts.address, identityCharacters), ago(doubts.lastConnected, now));
     if (isRenewedSince(record, doubts.goneSince))
         result += QLatin1Char(' ')
             + SuspicionText::tr("However, the lock was renewed %1 ago, possibly from another connection.")

@@ -230,8 +230,8 @@ void DeltaWriter::beginSegment(SteadyTime now)
             return;
         if (m_segments->isAtStart())
             return giveUp(makeError(ErrorKind::Storage,
-                RecordingText::tr(
-                    "recording stopped because the size limit is too small for this many locks; increase the limit")));
+                RecordingText::tr("recording stopped because the size limit is too small for the number of locks. "
+                                  "Increase the limit")));
         if (const Status dropped = m_segments->dropSegment(); !dropped)
             return giveUp(dropped.error());
         wanted = std::numeric_limits<qint64>::max();

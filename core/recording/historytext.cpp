@@ -91,7 +91,7 @@ QString holderText(const HistoryHolder& holder)
 
 QString overlapText(const LockHistory& history, const HoldOverlap& overlap)
 {
-    return RecordingText::tr("holders overlapped %1: first %2, then %3")
+    return RecordingText::tr("two holders overlapped %1: first %2, then %3")
         .arg(stretchText(overlap.fromMs, overlap.untilMs), holderText(history.holderOf(overlap.first)),
             holderText(history.holderOf(overlap.second)));
 }
@@ -144,8 +144,7 @@ QString recordedDatabasesText(const QList<qint32>& databases)
     QStringList numbers;
     for (const qint32 database : databases)
         numbers += QString::number(database);
-    return RecordingText::tr("recorded databases: %1; locks in other databases were not recorded")
-        .arg(numbers.join(QStringLiteral(", ")));
+    return RecordingText::tr("only locks in these databases were recorded: %1").arg(numbers.join(QStringLiteral(", ")));
 }
 
 QString gapText(const RecordedGap& gap)

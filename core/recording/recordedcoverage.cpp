@@ -30,7 +30,7 @@ Coverage limitsOf(const LockHistory& history)
                 .arg(history.unreadableKeys) });
     if (history.unreadHolds > 0)
         coverage.add({ BlindSpot::Kind::NotChecked,
-            RecordingText::tr("locks that disappeared before their holder could be identified: at least %1")
+            RecordingText::tr("some locks (at least %1) disappeared before their holder could be identified")
                 .arg(history.unreadHolds),
             false });
     for (const BlindSpot& spot : history.serverSpots)

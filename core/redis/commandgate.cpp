@@ -78,7 +78,7 @@ Status CommandGate::armUntil(SteadyTime until)
     if (m_environment != Environment::Production)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
-                "lockscope::Redis", "you only need to enable writes on production connections"));
+                "lockscope::Redis", "writes need to be enabled only for production connections"));
     m_armedUntil.store(until.time_since_epoch().count(), std::memory_order_relaxed);
     return {};
 }

@@ -215,7 +215,7 @@ Status UriReader::readEndpoints(const QString& text)
         if (text.isEmpty())
             return {};
         return wrong(m_spec.topology == Topology::Sandbox
-                ? RedisText::tr("only options in the form ?NAME=VALUE can follow 'sandbox:'")
+                ? RedisText::tr("'sandbox:' can be followed only by options in the form ?NAME=VALUE")
                 : RedisText::tr("a Unix socket path must be absolute: unix:///run/redis.sock"));
     }
     const bool several = m_spec.topology != Topology::Standalone;
@@ -272,8 +272,9 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
 Status UriReader::readPath(const QString& path)
 {
     if (m_spec.topology == Topology::Sandbox)
-        return path.isEmpty() ? Status()
-                              : wrong(RedisText::tr("only options in the form ?NAME=VALUE can follow 'sandbox:'"));
+        return path.isEmpty()
+            ? Status()
+            : wrong(RedisText::tr("'sandbox:' can be followed only by options in the form ?NAME=VALUE"));
     if (m_spec.link != LinkKind::Unix)
         return path.size() <= 1                     ? Status()
             : m_spec.topology == Topology::Sentinel ? readSentinelPath(path.mid(1))

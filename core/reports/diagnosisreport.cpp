@@ -78,7 +78,7 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 {
     QStringList lines;
     if (diagnosis.otherSuspects > 0) {
-        lines += IncidentText::tr("%n other locks are possibly stuck; list --stuck shows the evidence.", nullptr,
+        lines += IncidentText::tr("%n other locks are possibly stuck. Run list --stuck to see the evidence.", nullptr,
             pluralCount(diagnosis.otherSuspects));
     }
     if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
@@ -91,9 +91,10 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 QString incidentHeadline(const ProblemReport& diagnosis)
 {
     const QString observed = diagnosis.wasTraced
-        ? IncidentText::tr("Locks held: %1. Observed for %2, including a MONITOR trace.")
-        : diagnosis.duration.count() > 0 ? IncidentText::tr("Locks held: %1. Observed without MONITOR for %2.")
-                                         : QString();
+        ? IncidentText::tr("Locks held: %1. The observation lasted %2 and included a MONITOR trace.")
+        : diagnosis.duration.count() > 0
+        ? IncidentText::tr("Locks held: %1. The observation lasted %2 and did not use MONITOR.")
+        : QString();
     return diagnosisSummary(diagnosis) + u' '
         + (observed.isEmpty()
                 ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)

@@ -110,7 +110,7 @@ QString sinceLine(const IncidentFacts& facts)
 
 QString holdLine(const NotedHold& hold)
 {
-    return NoteText::tr("%1, for %2: %3 (%4)")
+    return NoteText::tr("From %1, for %2, the holder was: %3 (%4)")
         .arg((hold.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + instantText(hold.fromMs),
             (hold.isFromKnown ? QString() : QStringLiteral("\u2265 "))
                 + durationText(Milliseconds(hold.untilMs - hold.fromMs)),
@@ -130,12 +130,12 @@ QString nextLine(const AuditAftermath& next)
 QString actLine(const AuditEntry& entry)
 {
     QString line
-        = NoteText::tr("%1, by %2: %3 (%4).")
+        = NoteText::tr("At %1, user %2 performed this action: %3 (%4).")
               .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
                   markdownText(auditActionTitle(entry.action)), markdownText(auditOutcomeTitle(entry.outcome)));
     if (!entry.tokenFingerprint.isEmpty())
         line += QLatin1Char(' ')
-            + NoteText::tr("Holder's token at the time: %1.").arg(fingerprintText(entry.tokenFingerprint));
+            + NoteText::tr("The holder's token at the time was %1.").arg(fingerprintText(entry.tokenFingerprint));
     if (!entry.reason.isEmpty())
         line += QLatin1Char(' ') + NoteText::tr("Reason: %1.").arg(markdownCode(entry.reason));
     if (!entry.ticket.isEmpty())

@@ -132,7 +132,7 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
     }
     if (shown < report.locks.size())
         text += u"  "
-            + TraceText::tr("Additional locks: %1. The JSON output lists all of them.").arg(report.locks.size() - shown)
+            + TraceText::tr("Locks not shown: %1. The JSON output lists all locks.").arg(report.locks.size() - shown)
             + u'\n';
     return text;
 }

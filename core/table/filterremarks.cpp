@@ -66,7 +66,7 @@ QString remarkOn(const FilterClause& clause)
         return {};
     const QString shown = displayText(clause.text.mid(clause.isNegated ? 1 : 0).toUtf8(), longestRemarkWord);
     if ((clause.field == FilterField::Ttl || clause.field == FilterField::Held) && clause.value.back().isDigit())
-        return RemarkText::tr("%1 means seconds. For minutes, use %1m.").arg(shown);
+        return RemarkText::tr("Without a unit, %1 means seconds. For minutes, use %1m.").arg(shown);
     const QString name = clause.field == FilterField::Text ? clause.value.toLower() : QString();
     if (name == QLatin1StringView("stuck"))
         return RemarkText::tr("'%1' is treated as text to search for in keys and holders. To show possibly stuck "

@@ -282,7 +282,7 @@ void FilterParser::readText(FilterClause& clause, bool isFirst)
         clause.error = FilterSyntaxText::tr("to negate a term, put ! directly in front of it");
     else if (clause.value.isEmpty() || clause.value.contains(joined) || (!isAlone && isFilterAnd(clause.value)))
         clause.error = FilterSyntaxText::tr(
-            "not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes");
+            "this is not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes");
 }
 
 FilterClause FilterParser::readClause(bool isFirst)

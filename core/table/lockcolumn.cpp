@@ -119,7 +119,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .id = "key",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "KEY"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
-        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. This column sorts in byte order."),
         .window = { 34, 24 },
         .terminal = { 0, 3 },
         .value = [](const ColumnCell& cell) { return displayText(cell.lock.key, cell.style.longestKey); },
@@ -161,8 +161,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .alias = "ttl",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "REMAINING"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
-        .tip = QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "The remaining TTL. Sorts by expiry time; locks without a TTL come last."),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The remaining TTL. This column sorts by expiry time, and locks without a TTL come last."),
         .isNumber = true,
         .window = { 20, 13 },
         .terminal = { 9, 0 },
@@ -174,7 +174,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "HELD FOR"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Time since the lock was acquired. ≥ means that the lock was already held when Lockscope started "
+            "Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started "
             "watching."),
         .isNumber = true,
         .window = { 15, 14 },
@@ -239,7 +239,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "SUSPICION"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "How strongly the evidence suggests that the lock is stuck, from 0 to 100. Sorts by score."),
+            "A score from 0 to 100 that shows how likely the lock is to be stuck. This column sorts by score."),
         .isNumber = true,
         .window = { 24, 16 },
         .terminal = { 9, 0 },

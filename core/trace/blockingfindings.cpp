@@ -96,8 +96,8 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
                            .arg(tracedKeyText(summary.lock.key), tracedSpanText(silence.count()));
     if (summary.presumedWriteUs != 0) {
         finding.evidence += u' '
-            + TraceFindingText::tr("The lock was last acquired or renewed %1 ago, assuming that the holder uses the "
-                                   "same TTL as the waiters.")
+            + TraceFindingText::tr(
+                "If the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.")
                   .arg(tracedSpanText(summary.node->nowUs() - summary.presumedWriteUs));
     }
     return finding;

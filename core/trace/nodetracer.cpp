@@ -346,7 +346,7 @@ Coverage NodeTracer::coverage() const
         } else if (trouble.trouble == Trouble::ReadOnlyReplica || trouble.trouble == Trouble::ReplicaWithoutData
             || trouble.trouble == Trouble::ReplicaCutOff) {
             coverage.add({ BlindSpot::Kind::Replica,
-                tr("%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts; trace its "
+                tr("%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts. Trace the "
                    "master instead")
                     .arg(m_load.node) });
         }

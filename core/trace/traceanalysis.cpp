@@ -137,8 +137,8 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
 {
     if (doubtfulKeys > 0) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
-            "Keys omitted: %1. They may be one-time tokens rather than locks, because they were created and deleted "
-            "without any contention, renewal or token check. To include one of them, trace it by name.")
+            "Keys omitted: %1. These keys were created and deleted without any contention, renewal or token check, so "
+            "they may be one-time tokens rather than locks. To include a key, trace it by name.")
                             .arg(doubtfulKeys);
     }
     if (blockedClients > 0 && !report.locks.isEmpty()) {

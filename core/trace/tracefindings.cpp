@@ -21,15 +21,15 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
     switch (finding.kind) {
     case FindingKind::ForeignRelease:
         if (finding.severity == TraceSeverity::Info) {
-            return TraceFindingText::tr("%1 deleted %2, which %3 had acquired. The application may be transferring "
-                                        "this lock intentionally, as job queues do.")
+            return TraceFindingText::tr("%1 deleted the lock %2, which %3 had acquired. The application may be "
+                                        "transferring this lock intentionally, as job queues do.")
                 .arg(client, key, victim);
         }
-        return TraceFindingText::tr("%1 deleted %2 while %3 held it. The token was not checked atomically.")
+        return TraceFindingText::tr("%1 deleted the lock %2 while %3 held it. The token was not checked atomically.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl: {
         const QString late
-            = TraceFindingText::tr("%1 tried to renew or release %2 after the lock had expired (up to %3 late).")
+            = TraceFindingText::tr("%1 tried to renew or release %2 up to %3 after the lock had expired.")
                   .arg(client, key, tracedSpanText(measureUs));
         return victim.isEmpty()
             ? late
@@ -136,7 +136,7 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
                 addFindingName(finding.victims, waiter.client);
         }
     }
-    sentences += TraceFindingText::tr("The cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
+    sentences += TraceFindingText::tr("The wait cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
     finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
     if (cycle.link == WaitEdge::Link::Address) {
         sentences += TraceFindingText::tr("Several threads may share these addresses, so the cycle does not prove a "

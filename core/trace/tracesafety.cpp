@@ -102,8 +102,8 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
     if (load.bufferLimitBytes > 0)
         needed = std::min(needed, 2 * load.bufferLimitBytes);
     if (load.freeBytes >= 0 && load.freeBytes < needed) {
-        risks += TraceSafetyText::tr("%1 has %2 of free memory, but may need to buffer %3 if the trace stalls. The "
-                                     "server would then reject writes or evict keys, including locks.")
+        risks += TraceSafetyText::tr("%1 has %2 of free memory, but may need to buffer %3 of output if the trace "
+                                     "stalls. The server would then reject writes or evict keys, including locks.")
                      .arg(load.node, QLocale().formattedDataSize(load.freeBytes, 1),
                          QLocale().formattedDataSize(needed, 1));
     }

@@ -68,20 +68,6 @@
 <context>
     <name>lockscope::Assessment</name>
     <message numerus="yes">
-        <source>%n clients waiting, no handover for about %1</source>
-        <translation>
-            <numerusform>%n client waiting, no handover for about %1</numerusform>
-            <numerusform>%n clients waiting, no handover for about %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, no handover for at least %1</source>
-        <translation>
-            <numerusform>%n client waiting, no handover for at least %1</numerusform>
-            <numerusform>%n clients waiting, no handover for at least %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n locks like %1</source>
         <translation>
             <numerusform>%n lock like %1</numerusform>
@@ -110,24 +96,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other locks are possibly stuck; list --stuck shows the evidence.</source>
-        <translation>
-            <numerusform>%n other lock is possibly stuck; list --stuck shows the evidence.</numerusform>
-            <numerusform>%n other locks are possibly stuck; list --stuck shows the evidence.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more problems are not shown. Use --verbose to show all.</source>
         <translation>
             <numerusform>%n more problem is not shown. Use --verbose to show all.</numerusform>
             <numerusform>%n more problems are not shown. Use --verbose to show all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n locks of one process: %1</source>
-        <translation>
-            <numerusform>%n lock of one process: %1</numerusform>
-            <numerusform>%n locks of one process: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -143,6 +115,34 @@
         <translation>
             <numerusform>the holder is gone, and %n client is waiting</numerusform>
             <numerusform>the holder is gone, and %n clients are waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, same holder for about %1</source>
+        <translation>
+            <numerusform>%n client waiting, same holder for about %1</numerusform>
+            <numerusform>%n clients waiting, same holder for about %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, same holder for at least %1</source>
+        <translation>
+            <numerusform>%n client waiting, same holder for at least %1</numerusform>
+            <numerusform>%n clients waiting, same holder for at least %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks held by one process: %1</source>
+        <translation>
+            <numerusform>%n lock held by one process: %1</numerusform>
+            <numerusform>%n locks held by one process: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other locks are possibly stuck. Run list --stuck to see the evidence.</source>
+        <translation>
+            <numerusform>%n other lock is possibly stuck. Run list --stuck to see the evidence.</numerusform>
+            <numerusform>%n other locks are possibly stuck. Run list --stuck to see the evidence.</numerusform>
         </translation>
     </message>
 </context>
@@ -177,10 +177,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The hash chain is intact: %Ln entries.</source>
+        <source>The hash chain is intact (%Ln entries).</source>
         <translation>
-            <numerusform>The hash chain is intact: %Ln entry.</numerusform>
-            <numerusform>The hash chain is intact: %Ln entries.</numerusform>
+            <numerusform>The hash chain is intact (%Ln entry).</numerusform>
+            <numerusform>The hash chain is intact (%Ln entries).</numerusform>
         </translation>
     </message>
 </context>
@@ -379,16 +379,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: %2 sections in %3 s, %4/s
-</source>
-        <translation>
-            <numerusform>%1: %2 section in %3 s, %4/s
-</numerusform>
-            <numerusform>%1: %2 sections in %3 s, %4/s
-</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>
@@ -459,6 +449,16 @@
         <translation>
             <numerusform>%1 lock as of %2</numerusform>
             <numerusform>%1 locks as of %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 critical sections in %3 s, %4/s
+</source>
+        <translation>
+            <numerusform>%1: %2 critical section in %3 s, %4/s
+</numerusform>
+            <numerusform>%1: %2 critical sections in %3 s, %4/s
+</numerusform>
         </translation>
     </message>
 </context>
@@ -585,20 +585,6 @@
 <context>
     <name>lockscope::Coverage</name>
     <message numerus="yes">
-        <source>%1 (and %n more blind spots)</source>
-        <translation>
-            <numerusform>%1 (and %n more blind spot)</numerusform>
-            <numerusform>%1 (and %n more blind spots)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n databases with keys were not scanned</source>
-        <translation>
-            <numerusform>%n database with keys was not scanned</numerusform>
-            <numerusform>%n databases with keys were not scanned</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys were not read because their names are too long</source>
         <translation>
             <numerusform>%n key was not read because its name is too long</numerusform>
@@ -617,6 +603,20 @@
         <translation>
             <numerusform>the search reached its limit and stopped after reading %n key</numerusform>
             <numerusform>the search reached its limit and stopped after reading %n keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more coverage gaps)</source>
+        <translation>
+            <numerusform>%1 (and %n more coverage gap)</numerusform>
+            <numerusform>%1 (and %n more coverage gaps)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned</source>
+        <translation>
+            <numerusform>%n non-empty database was not scanned</numerusform>
+            <numerusform>%n non-empty databases were not scanned</numerusform>
         </translation>
     </message>
 </context>
@@ -713,10 +713,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %2 locks have no TTL (%3); checked %4</source>
+        <source>%1 of %2 locks have no TTL (%3). Scope: %4</source>
         <translation>
-            <numerusform>%1 of %2 lock has no TTL (%3); checked %4</numerusform>
-            <numerusform>%1 of %2 locks have no TTL (%3); checked %4</numerusform>
+            <numerusform>%1 of %2 lock has no TTL (%3). Scope: %4</numerusform>
+            <numerusform>%1 of %2 locks have no TTL (%3). Scope: %4</numerusform>
         </translation>
     </message>
 </context>
@@ -847,17 +847,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln without a prefix</source>
-        <translation>
-            <numerusform>%Ln without a prefix</numerusform>
-            <numerusform>%Ln without a prefix</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln with an unknown holder</source>
         <translation>
             <numerusform>%Ln with an unknown holder</numerusform>
             <numerusform>%Ln with an unknown holder</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln without a key prefix</source>
+        <translation>
+            <numerusform>%Ln without a key prefix</numerusform>
+            <numerusform>%Ln without a key prefix</numerusform>
         </translation>
     </message>
 </context>
@@ -952,10 +952,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Matched an existing key by its display name (%Ln bytes).</source>
+        <source>An existing key has this display name (%Ln bytes).</source>
         <translation>
-            <numerusform>Matched an existing key by its display name (%Ln byte).</numerusform>
-            <numerusform>Matched an existing key by its display name (%Ln bytes).</numerusform>
+            <numerusform>An existing key has this display name (%Ln byte).</numerusform>
+            <numerusform>An existing key has this display name (%Ln bytes).</numerusform>
         </translation>
     </message>
 </context>

@@ -162,10 +162,6 @@
         <translation>服务器不支持 %1</translation>
     </message>
     <message>
-        <source>The command was renamed or disabled. Locks cannot be listed without it.</source>
-        <translation>该命令已被重命名或禁用。缺少该命令时无法列出锁。</translation>
-    </message>
-    <message>
         <source>the user is not permitted to run %1</source>
         <translation>该用户没有执行 %1 的权限</translation>
     </message>
@@ -340,20 +336,8 @@
         <translation>原连接不验证证书。Lockscope 会验证证书，除非您关闭验证。</translation>
     </message>
     <message>
-        <source>The connection uses SSH (%1). Lockscope uses your own SSH keys and does not import keys from the export.</source>
-        <translation>该连接使用 SSH（%1）。Lockscope 使用您自己的 SSH 密钥，不导入导出文件中的密钥。</translation>
-    </message>
-    <message>
         <source>the groups in the file contain no connections</source>
         <translation>文件中的分组不包含任何连接</translation>
-    </message>
-    <message>
-        <source>Lockscope assumes that the credentials are meant for the master, and is reconnecting to the Sentinel without them.</source>
-        <translation>Lockscope 假定这些凭据用于主节点，正在不带凭据重新连接 Sentinel。</translation>
-    </message>
-    <message>
-        <source>keyspace notification flags: %1; keys: %2</source>
-        <translation>键空间通知标志：%1；键数：%2</translation>
     </message>
     <message>
         <source>The node does not belong to a cluster. Run CLUSTER NODES in redis-cli for details.</source>
@@ -370,10 +354,6 @@
     <message>
         <source>Check that this port uses TLS. The server may also require a client certificate and key, or may have rejected the certificate that you provided.</source>
         <translation>请确认此端口使用 TLS。服务器也可能要求客户端证书和密钥，或拒绝了您提供的证书。</translation>
-    </message>
-    <message>
-        <source>Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not recognize the name in the certificate, someone may be intercepting the connection.</source>
-        <translation>请使用证书中的主机名，或将该名称填入“服务器名称（SNI）”。如果您不认识证书中的名称，连接可能已被中间人劫持。</translation>
     </message>
     <message>
         <source>The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.</source>
@@ -394,14 +374,6 @@
     <message>
         <source>unknown field &apos;%1&apos; (did you mean &apos;%2&apos;?). The connection is read-only until you fix this</source>
         <translation>未知字段“%1”（是否要输入“%2”？）。修复之前该连接为只读</translation>
-    </message>
-    <message>
-        <source>&apos;listen&apos; must be auto, notifications, tracking or poll; using auto</source>
-        <translation>&apos;listen&apos; 必须是 auto、notifications、tracking 或 poll；已改用 auto</translation>
-    </message>
-    <message>
-        <source>&apos;sentinel_password&apos; must be set to keychain; passwords are not read from this file</source>
-        <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
     </message>
     <message>
         <source>&apos;password&apos; must be none, ask, keychain or command. Until you fix this, you will be prompted for the password</source>
@@ -488,10 +460,6 @@
         <translation>密码刷新间隔必须在 1s 到 24h 之间，或设为 off</translation>
     </message>
     <message>
-        <source>Run %1 in a terminal. If it succeeds, the problem is between the SSH host and the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
-        <translation>请在终端运行 %1。如果成功，说明问题出在 SSH 主机与 Redis 服务器之间。请检查从 SSH 主机能否访问该服务器地址，以及 sshd 是否允许转发。</translation>
-    </message>
-    <message>
         <source>The user %1 does not exist or is disabled, or the password is wrong. An administrator can check with ACL GETUSER %1.</source>
         <translation>用户 %1 不存在或已被禁用，也可能是密码错误。管理员可以用 ACL GETUSER %1 检查。</translation>
     </message>
@@ -538,6 +506,38 @@
     <message>
         <source>connected over SSH through %1</source>
         <translation>已通过 SSH（%1）连接</translation>
+    </message>
+    <message>
+        <source>The command was renamed or disabled. Lockscope needs this command to list locks.</source>
+        <translation>该命令已被重命名或禁用。Lockscope 需要此命令才能列出锁。</translation>
+    </message>
+    <message>
+        <source>keyspace notification flags: %1; key count: %2</source>
+        <translation>键空间通知标志：%1；键数：%2</translation>
+    </message>
+    <message>
+        <source>The connection uses SSH (%1). SSH keys are not imported; Lockscope uses your existing keys instead.</source>
+        <translation>该连接使用 SSH（%1）。SSH 密钥不会被导入，Lockscope 将使用您现有的密钥。</translation>
+    </message>
+    <message>
+        <source>Lockscope is reconnecting to the Sentinel without credentials. It assumes that the credentials you entered are for the master.</source>
+        <translation>Lockscope 正在不带凭据重新连接 Sentinel，并假定您输入的凭据用于主节点。</translation>
+    </message>
+    <message>
+        <source>Run %1 in a terminal. If the command succeeds, the problem is between the SSH host and the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
+        <translation>请在终端运行 %1。如果成功，说明问题出在 SSH 主机与 Redis 服务器之间。请检查从 SSH 主机能否访问该服务器地址，以及 sshd 是否允许转发。</translation>
+    </message>
+    <message>
+        <source>Use the host name from the certificate, or enter it in the Server name (SNI) field. If you do not recognize that name, someone may be intercepting the connection.</source>
+        <translation>请使用证书中的主机名，或将该名称填入“服务器名称（SNI）”。如果您不认识证书中的名称，连接可能已被中间人劫持。</translation>
+    </message>
+    <message>
+        <source>&apos;listen&apos; must be auto, notifications, tracking or poll. Lockscope is using auto</source>
+        <translation>&apos;listen&apos; 必须是 auto、notifications、tracking 或 poll；已改用 auto</translation>
+    </message>
+    <message>
+        <source>&apos;sentinel_password&apos; must be set to &apos;keychain&apos; because passwords are not read from this file</source>
+        <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
     </message>
 </context>
 <context>
@@ -619,16 +619,16 @@
         <translation>在 %1 个独立的主节点上获取 Redlock。必须在 TTL 耗尽前在过半数的主节点上加锁成功。锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
-        <source>Another client holds the lock. Time waited: %1 of at most %2.</source>
-        <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
-    </message>
-    <message>
         <source>While this window is open, renews the lock each time a third of its TTL has elapsed. Without renewal, the lock expires after its TTL.</source>
         <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
     </message>
     <message>
         <source>With a &amp;fencing token</source>
         <translation>发放防护令牌(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Another client holds the lock. Waited %1 so far (timeout: %2).</source>
+        <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
     </message>
 </context>
 <context>
@@ -1308,10 +1308,6 @@
         <translation>根据服务器状态推断：锁在 TTL 到期前消失</translation>
     </message>
     <message>
-        <source>events since %1 may be missing; all locks were rescanned</source>
-        <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -1346,6 +1342,10 @@
     <message>
         <source>Inferred: Lockscope checked the lock after its expiry time and found that it was gone</source>
         <translation>推断：Lockscope 在锁到期后进行了检查，发现锁已不存在</translation>
+    </message>
+    <message>
+        <source>events that occurred after %1 may be missing; all locks were rescanned</source>
+        <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
     </message>
 </context>
 <context>
@@ -1554,10 +1554,6 @@
         <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读锁持有者仍在续期，已崩溃的读锁持有者的字段就会保留</translation>
     </message>
     <message>
-        <source>if the holder later returns its permit, the semaphore ends up with an extra permit</source>
-        <translation>如果持有者之后归还许可，信号量会多出一个许可</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum</source>
         <translation>持有者继续运行；之后续期或释放锁时，会因达不到法定多数而失败</translation>
     </message>
@@ -1592,10 +1588,6 @@
     <message>
         <source>the job keeps running, and another job may start at the same time</source>
         <translation>作业继续运行，并可能同时启动另一个作业</translation>
-    </message>
-    <message>
-        <source>the task keeps running; once no holders remain, a task that needs exclusive access can start</source>
-        <translation>任务继续运行；所有持有者都退出后，需要独占访问的任务即可启动</translation>
     </message>
     <message>
         <source>the request keeps running; its attempt to release the lock then fails</source>
@@ -1634,20 +1626,12 @@
         <translation>抓取继续进行，另一个请求可以抓取同一个路由</translation>
     </message>
     <message>
-        <source>the user no longer holds the task, and the scheduler can offer it to another user</source>
-        <translation>该用户不再持有此任务，调度器可以将其分配给其他用户</translation>
-    </message>
-    <message>
         <source>the holder keeps running and deletes the key when it finishes, even if another client holds the lock. It skips the deletion only if its own clock shows that the lock has expired</source>
         <translation>持有者继续运行，并在结束时删除该键，即使锁已由其他客户端持有。只有其本地时钟显示锁已过期时才不会删除</translation>
     </message>
     <message>
         <source>the holder detects the lost lock at its next renewal; the library&apos;s Redlock variants may reacquire the lock on nodes where it is missing</source>
         <translation>持有者会在下次续期时发现锁已丢失；该库的 Redlock 实现可能在缺少该锁的节点上重新加锁</translation>
-    </message>
-    <message>
-        <source>the holder keeps running, and its `unlock` call returns the token to the pool even if another client has since acquired it. The pool then admits one holder too many</source>
-        <translation>持有者继续运行。即使令牌已被其他客户端获取，其 `unlock` 调用仍会将令牌归还到池中，导致多出一个持有者</translation>
     </message>
     <message>
         <source>the holder&apos;s context is canceled as soon as the holder loses a majority of its keys</source>
@@ -1660,10 +1644,6 @@
     <message>
         <source>the holder continues to restore unacknowledged messages, and another worker may start restoring them too</source>
         <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its release attempt then reports that another client holds the lock</source>
-        <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
     </message>
     <message>
         <source>the holder detects the lost lock at its next renewal and, by default, throws an exception</source>
@@ -1686,16 +1666,8 @@
         <translation>锁库会在下次续期时通知应用锁已丢失</translation>
     </message>
     <message>
-        <source>the request keeps running, but cannot save the session once another request has locked the session</source>
-        <translation>请求继续运行，但在另一个请求锁定会话后将无法保存会话</translation>
-    </message>
-    <message>
         <source>another pull request can run plan and apply on the project</source>
         <translation>另一个拉取请求可以对该项目执行 plan 和 apply</translation>
-    </message>
-    <message>
-        <source>the transaction stays open; if another transaction then changes the row, Seata cannot automatically roll back the first one</source>
-        <translation>事务仍未结束；若另一事务随后修改该行，Seata 将无法自动回滚原事务</translation>
     </message>
     <message>
         <source>the task keeps running, and a second instance of it can start</source>
@@ -1720,6 +1692,34 @@
     <message>
         <source>the CDS server keeps processing the workflow run, and another server can process it at the same time</source>
         <translation>CDS 服务器继续处理该工作流运行任务，其他服务器可能同时处理同一任务</translation>
+    </message>
+    <message>
+        <source>if the holder later returns its permit, the semaphore will have one permit too many</source>
+        <translation>如果持有者之后归还许可，信号量会多出一个许可</translation>
+    </message>
+    <message>
+        <source>the holder keeps running. Its `unlock` call returns the token to the pool even if another client has since acquired that token. The pool then allows one more holder than its limit</source>
+        <translation>持有者继续运行。即使令牌已被其他客户端获取，其 `unlock` 调用仍会将令牌归还到池中，导致多出一个持有者</translation>
+    </message>
+    <message>
+        <source>the holder keeps running. When it tries to release the lock, the library reports that another client holds the lock</source>
+        <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
+    </message>
+    <message>
+        <source>the request keeps running, but cannot save the session after another request locks it</source>
+        <translation>请求继续运行，但在另一个请求锁定会话后将无法保存会话</translation>
+    </message>
+    <message>
+        <source>the task keeps running. A task that needs exclusive access can start as soon as the lock has no holders</source>
+        <translation>任务继续运行；所有持有者都退出后，需要独占访问的任务即可启动</translation>
+    </message>
+    <message>
+        <source>the transaction stays open. If another transaction then changes the row, Seata cannot automatically roll back the original transaction</source>
+        <translation>事务仍未结束；若另一事务随后修改该行，Seata 将无法自动回滚原事务</translation>
+    </message>
+    <message>
+        <source>the task is no longer assigned to the user, and the scheduler can offer it to another user</source>
+        <translation>该用户不再持有此任务，调度器可以将其分配给其他用户</translation>
     </message>
 </context>
 <context>
@@ -1859,10 +1859,6 @@
     <message>
         <source>this rule has neither &apos;filter&apos; nor &apos;condition&apos;</source>
         <translation>此规则既没有“filter”也没有“condition”</translation>
-    </message>
-    <message>
-        <source>more than %1 rules</source>
-        <translation>超过 %1 条规则</translation>
     </message>
     <message>
         <source>&apos;%1&apos; has no value</source>
@@ -2125,20 +2121,8 @@
         <translation>此行不属于任何节；请在其上方添加 [rule NAME] 之类的节标题</translation>
     </message>
     <message>
-        <source>a condition must be a single word; only renewals-missed, waiters, lease-expired, more-than and fewer-than can be followed by a number</source>
-        <translation>条件必须是一个单词；只有 renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后面可以跟数字</translation>
-    </message>
-    <message>
         <source>earlier alerts could not be loaded because %1 is corrupt; the file was saved as %1.damaged</source>
         <translation>%1 已损坏，无法加载此前的告警；该文件已另存为 %1.damaged</translation>
-    </message>
-    <message>
-        <source>Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2</source>
-        <translation>可能卡住但尚未匹配任何告警规则的锁：%1。如需列出这些锁，请运行：%2</translation>
-    </message>
-    <message>
-        <source>Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a stuck holder from a busy one. To trace the oldest lock, run: %2</source>
-        <translation>持有超过一分钟的锁：%1。未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。要追踪持有最久的锁，请运行：%2</translation>
     </message>
     <message>
         <source>%1 became the master after a failover</source>
@@ -2294,6 +2278,22 @@
         <source>another program is already evaluating alerts for %1</source>
         <translation>另一个进程已在评估 %1 的告警</translation>
     </message>
+    <message>
+        <source>there are more than %1 rules</source>
+        <translation>规则超过 %1 条</translation>
+    </message>
+    <message>
+        <source>a condition must be a single word. Only the following conditions accept a number: renewals-missed, waiters, lease-expired, more-than and fewer-than</source>
+        <translation>条件必须是一个单词；只有 renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后面可以跟数字</translation>
+    </message>
+    <message>
+        <source>Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, run: %2</source>
+        <translation>有 %1 个可能卡住的锁尚未匹配任何告警规则。如需列出这些锁，请运行：%2</translation>
+    </message>
+    <message>
+        <source>Number of locks held for more than a minute: %1. Without a trace, Lockscope cannot tell whether a holder is stuck or just busy. To trace the oldest lock, run: %2</source>
+        <translation>持有超过一分钟的锁：%1。未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。要追踪持有最久的锁，请运行：%2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertsPanel</name>
@@ -2320,10 +2320,6 @@
     <message>
         <source>info</source>
         <translation>提示</translation>
-    </message>
-    <message>
-        <source>Silenced until %1: %2</source>
-        <translation>静默至 %1：%2</translation>
     </message>
     <message>
         <source>held %1</source>
@@ -2420,6 +2416,10 @@
     <message>
         <source>Desktop notifications are unavailable because this build has no D-Bus support.</source>
         <translation>此版本在构建时未包含 D-Bus 支持，因此桌面通知不可用。</translation>
+    </message>
+    <message>
+        <source>Silenced until %1 (reason: %2)</source>
+        <translation>静默至 %1（原因：%2）</translation>
     </message>
 </context>
 <context>
@@ -2532,16 +2532,8 @@
         <translation>持有者已不存在：找不到其 Pod。</translation>
     </message>
     <message>
-        <source>The holder is gone: its connection %1 was last seen %2 ago.</source>
-        <translation>持有者已不存在：最后一次发现其连接 %1 是在 %2 前。</translation>
-    </message>
-    <message>
         <source>The holder is gone: its connection closed, and the lock has not been renewed for %1.</source>
         <translation>持有者已不存在：其连接已关闭，且锁已有 %1 未续期。</translation>
-    </message>
-    <message>
-        <source>Unknown: no renewal was observed.</source>
-        <translation>未知：未观察到续期。</translation>
     </message>
     <message>
         <source>the holder is gone</source>
@@ -2554,10 +2546,6 @@
     <message>
         <source>held much longer than similar locks, no renewal for at least %1</source>
         <translation>持有时间远超同类锁，且已至少 %1 未续期</translation>
-    </message>
-    <message>
-        <source>no TTL, held for at least %1 without activity</source>
-        <translation>无 TTL，已持有至少 %1 且无活动</translation>
     </message>
     <message>
         <source>Deadlock</source>
@@ -2614,22 +2602,6 @@
     <message>
         <source>%1 waiting: %2</source>
         <translation>%1 个在等待：%2</translation>
-    </message>
-    <message>
-        <source>clients are probably waiting, no handover for at least %1</source>
-        <translation>很可能有客户端在等待，持有者已至少 %1 未变</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, no handover for about %1</source>
-        <translation>
-            <numerusform>%n 个客户端在等待，持有者已约 %1 未变</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, no handover for at least %1</source>
-        <translation>
-            <numerusform>%n 个客户端在等待，持有者已至少 %1 未变</numerusform>
-        </translation>
     </message>
     <message>
         <source>the lock expires while its holder is still working</source>
@@ -2727,19 +2699,9 @@
         <source>Next</source>
         <translation>下一步</translation>
     </message>
-    <message numerus="yes">
-        <source>%n other locks are possibly stuck; list --stuck shows the evidence.</source>
-        <translation>
-            <numerusform>另有 %n 个锁可能卡住；list --stuck 可显示证据。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Not seen: %1</source>
         <translation>未观察到：%1</translation>
-    </message>
-    <message>
-        <source>Locks held: %1. Observed without MONITOR for %2.</source>
-        <translation>被持有的锁：%1 个。观察时长：%2（未使用 MONITOR）。</translation>
     </message>
     <message>
         <source>Locks held: %1.</source>
@@ -2788,24 +2750,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n locks of one process: %1</source>
-        <translation>
-            <numerusform>同一进程持有的 %n 个锁：%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is alive, no handover for %2</source>
-        <translation>%1 仍存活，持有者已 %2 未变</translation>
-    </message>
-    <message>
-        <source>%1 is silent, no handover for %2</source>
-        <translation>%1 无活动，持有者已 %2 未变</translation>
-    </message>
-    <message>
-        <source>%1 holds the lock, no handover for %2</source>
-        <translation>%1 持有该锁，持有者已 %2 未变</translation>
-    </message>
-    <message numerus="yes">
         <source>%n blocked</source>
         <comment>clients</comment>
         <translation>
@@ -2816,10 +2760,6 @@
         <source>%1: %2</source>
         <comment>locks and their problem</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Locks held: %1. Observed for %2, including a MONITOR trace.</source>
-        <translation>被持有的锁：%1 个。观察时长：%2（含 MONITOR 追踪）。</translation>
     </message>
     <message>
         <source>Unknown: this lock&apos;s state could not be confirmed with the server.</source>
@@ -2858,28 +2798,8 @@
         <translation>该锁连续多次未经释放即过期。如果该键用于限流，这属于正常现象。</translation>
     </message>
     <message>
-        <source>Clients waited for a lock that was never released, but the observation was too short to tell whether the lock is stuck</source>
-        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
-    </message>
-    <message>
-        <source>Probably still connected (client: %1). No renewal was observed.</source>
-        <translation>可能仍处于连接状态（客户端：%1）。未观察到续期。</translation>
-    </message>
-    <message>
         <source>Then release batch %1 of %2.</source>
         <translation>然后释放第 %1 批（共 %2 批）。</translation>
-    </message>
-    <message>
-        <source>Held by a single process, identified only by its tokens. %1</source>
-        <translation>由同一个进程持有，该进程仅能通过令牌识别。%1</translation>
-    </message>
-    <message>
-        <source>Held by a single process: %1. %2</source>
-        <translation>由同一个进程持有：%1。%2</translation>
-    </message>
-    <message>
-        <source>Unknown: the last sign of activity from the holder was %1 ago.</source>
-        <translation>未知：持有者最后一次活动在 %1 前。</translation>
     </message>
     <message numerus="yes">
         <source>the holder is gone, and %n clients are waiting</source>
@@ -2896,16 +2816,96 @@
         <translation>持有者互相等待</translation>
     </message>
     <message>
-        <source>The lock&apos;s age is an estimate that assumes the holder requested the same TTL as the other clients (%1).</source>
-        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
-    </message>
-    <message>
         <source>This command releases only the first batch of locks. Use --verbose to show all batches.</source>
         <translation>此命令仅释放第一批锁。使用 --verbose 可显示所有批次。</translation>
     </message>
     <message>
-        <source>Token %1 (client unknown). %2</source>
+        <source>The holder is gone: its connection (%1) was last seen %2 ago.</source>
+        <translation>持有者已不存在：最后一次发现其连接 %1 是在 %2 前。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s status is unknown: it was last active %1 ago.</source>
+        <translation>持有者状态未知：其最后一次活动在 %1 前。</translation>
+    </message>
+    <message>
+        <source>The holder (client %1) is probably still connected. No renewal was observed.</source>
+        <translation>持有者（客户端 %1）很可能仍处于连接状态。未观察到续期。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s status is unknown: no renewal was observed.</source>
+        <translation>持有者状态未知：未观察到续期。</translation>
+    </message>
+    <message>
+        <source>held for at least %1 with no TTL and no activity</source>
+        <translation>无 TTL，已持有至少 %1 且无活动</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting, same holder for at least %1</source>
+        <translation>很可能有客户端在等待，持有者已至少 %1 未变</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, same holder for about %1</source>
+        <translation>
+            <numerusform>%n 个客户端在等待，持有者已约 %1 未变</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, same holder for at least %1</source>
+        <translation>
+            <numerusform>%n 个客户端在等待，持有者已至少 %1 未变</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lock&apos;s age is an estimate. It assumes that the holder requested the same TTL (%1) as the other clients.</source>
+        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>The holder is a single process that can be identified only by its tokens. %1</source>
+        <translation>由同一个进程持有，该进程仅能通过令牌识别。%1</translation>
+    </message>
+    <message>
+        <source>The holder is a single process (%1). %2</source>
+        <translation>由同一个进程持有：%1。%2</translation>
+    </message>
+    <message>
+        <source>Token %1 belongs to an unknown client. %2</source>
         <translation>由未知客户端持有，令牌为 %1。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks held by one process: %1</source>
+        <translation>
+            <numerusform>同一进程持有的 %n 个锁：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is alive and has held the lock for %2</source>
+        <translation>%1 仍存活，已持有该锁 %2</translation>
+    </message>
+    <message>
+        <source>%1 is silent and has held the lock for %2</source>
+        <translation>%1 无活动，已持有该锁 %2</translation>
+    </message>
+    <message>
+        <source>%1 has held the lock for %2</source>
+        <translation>%1 已持有该锁 %2</translation>
+    </message>
+    <message>
+        <source>The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it was not released</source>
+        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other locks are possibly stuck. Run list --stuck to see the evidence.</source>
+        <translation>
+            <numerusform>另有 %n 个锁可能卡住。运行 list --stuck 可查看证据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Locks held: %1. The observation lasted %2 and included a MONITOR trace.</source>
+        <translation>被持有的锁：%1 个。观察时长：%2（含 MONITOR 追踪）。</translation>
+    </message>
+    <message>
+        <source>Locks held: %1. The observation lasted %2 and did not use MONITOR.</source>
+        <translation>被持有的锁：%1 个。观察时长：%2（未使用 MONITOR）。</translation>
     </message>
 </context>
 <context>
@@ -3099,7 +3099,7 @@
         <translation>已恢复（见条目 %1）</translation>
     </message>
     <message>
-        <source>The lock cannot be restored for this holder because it has been acquired again since it was released.</source>
+        <source>The lock was acquired again after its release, so it cannot be restored for this holder.</source>
         <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
 </context>
@@ -3417,12 +3417,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>已导出 %Ln 个条目。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The hash chain is intact: %Ln entries.</source>
-        <translation>
-            <numerusform>哈希链完整：%Ln 个条目。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The hash chain is broken at row %1.</source>
         <translation>哈希链在第 %1 行断裂。</translation>
@@ -3432,8 +3426,14 @@ are recorded here before any command is sent to the server.</source>
         <translation>哈希链已断裂。</translation>
     </message>
     <message>
-        <source>Entries from all servers in this environment are shown, because an action may have been logged under a former master.</source>
+        <source>An action may have been logged under a former master, so entries from all servers in this environment are shown.</source>
         <translation>显示此环境中所有服务器的条目，因为操作可能记录在以前的主节点名下。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The hash chain is intact (%Ln entries).</source>
+        <translation>
+            <numerusform>哈希链完整：%Ln 个条目。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3501,10 +3501,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在等待服务器的响应</translation>
     </message>
     <message>
-        <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境为只读。请先启用写入。</translation>
-    </message>
-    <message>
         <source>This connection is read-only</source>
         <translation>此连接为只读</translation>
     </message>
@@ -3533,6 +3529,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Restores each lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holders are not notified and may no longer be running.</source>
         <translation>按原值和剩余 TTL 恢复各个锁（已被其他客户端获取的除外）。原持有者不会收到通知，且可能已不在运行。</translation>
+    </message>
+    <message>
+        <source>This production connection is read-only. Enable writes first.</source>
+        <translation>此生产连接为只读。请先启用写入。</translation>
     </message>
 </context>
 <context>
@@ -3630,10 +3630,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已订阅</translation>
     </message>
     <message>
-        <source>waiting ≥ %1, %2</source>
-        <translation>已等待 ≥ %1，%2</translation>
-    </message>
-    <message>
         <source>Some rows are omitted. Save the report as JSON to see all rows.</source>
         <translation>部分行已省略。将报告保存为 JSON 可查看所有行。</translation>
     </message>
@@ -3648,6 +3644,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Holder of %1 (completes the deadlock cycle)</source>
         <translation>%1 的持有者（构成死锁环路）</translation>
+    </message>
+    <message>
+        <source>waiting ≥ %1 (%2)</source>
+        <translation>已等待 ≥ %1，%2</translation>
     </message>
 </context>
 <context>
@@ -4006,20 +4006,6 @@ are recorded here before any command is sent to the server.</source>
         <source>%1 s  %2 sections  %3/s  wait p99 %4 ms  %5 waiting  %6 violations</source>
         <translation>%1 秒  进入临界区 %2 次  %3/秒  等待 p99 %4 毫秒  %5 个等待者  %6 次违规</translation>
     </message>
-    <message numerus="yes">
-        <source>%1: %2 sections in %3 s, %4/s
-</source>
-        <translation>
-            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
-</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>fairness %1, longest wait %2 ms, seed %3
-</source>
-        <translation>公平性 %1，最长等待 %2 毫秒，种子 %3
-</translation>
-    </message>
     <message>
         <source>no violation
 </source>
@@ -4107,12 +4093,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>SERVER</source>
         <translation>服务器</translation>
-    </message>
-    <message>
-        <source>behind Sentinel, master %1
-</source>
-        <translation>经由 Sentinel，主节点 %1
-</translation>
     </message>
     <message>
         <source>(cannot be restored: %1)</source>
@@ -4375,14 +4355,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>存活？</translation>
     </message>
     <message>
-        <source>silenced until %1: %2 (%3, %4)</source>
-        <translation>静默至 %1：%2（%3，%4）</translation>
-    </message>
-    <message>
-        <source>silenced until %1: %2</source>
-        <translation>静默至 %1：%2</translation>
-    </message>
-    <message>
         <source>pending</source>
         <translation>待定</translation>
     </message>
@@ -4463,10 +4435,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>使用录制数据（而非服务器）评估规则</translation>
     </message>
     <message>
-        <source>with --rehearse: start time</source>
-        <translation>与 --rehearse 配合使用：开始时间</translation>
-    </message>
-    <message>
         <source>--test-hook cannot be combined with --check, --rehearse or silence</source>
         <translation>--test-hook 不能与 --check、--rehearse 或 silence 同时使用</translation>
     </message>
@@ -4505,10 +4473,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>ask the holder of a lock to release it</source>
         <translation>请求锁的持有者释放锁</translation>
-    </message>
-    <message>
-        <source>send the request and show the number of subscribers</source>
-        <translation>发送请求并显示订阅者数量</translation>
     </message>
     <message>
         <source>how long to wait for the holder to release the lock</source>
@@ -4685,10 +4649,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>extend 需要 --ttl TIME</translation>
     </message>
     <message>
-        <source>no: %1 is a better match</source>
-        <translation>否：%1 匹配度更高</translation>
-    </message>
-    <message>
         <source>no key on this server matches %1</source>
         <translation>此服务器上没有匹配 %1 的键</translation>
     </message>
@@ -4708,14 +4668,6 @@ are recorded here before any command is sent to the server.</source>
         <source>usage: --mark KEY lock|none|forget</source>
         <translation>用法：--mark KEY lock|none|forget</translation>
     </message>
-    <message>
-        <source>%1 in db %2 of %3 is now listed as a lock</source>
-        <translation>%3 的数据库 %2 中的 %1 现在会被列为锁</translation>
-    </message>
-    <message>
-        <source>%1 in db %2 of %3 is no longer treated as a lock</source>
-        <translation>%3 的数据库 %2 中的 %1 不再被视为锁</translation>
-    </message>
     <message numerus="yes">
         <source>%1: %2 families declared, no errors</source>
         <translation>
@@ -4733,10 +4685,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>incident ticket, recorded in the audit log</source>
         <translation>故障工单，将记入审计日志</translation>
-    </message>
-    <message>
-        <source>in a cluster: skip related keys in other slots</source>
-        <translation>在集群中：跳过其他槽位中的相关键</translation>
     </message>
     <message>
         <source>--act %1 requires --ttl TIME</source>
@@ -4773,10 +4721,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>force-release requires --reason TEXT</source>
         <translation>force-release 需要 --reason TEXT</translation>
-    </message>
-    <message>
-        <source>the actions above were completed, but %1</source>
-        <translation>上述操作已完成，但 %1</translation>
     </message>
     <message>
         <source>without --dry-run, this command would be refused: %1</source>
@@ -4849,10 +4793,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>export the selected part of the recording to a file</source>
         <translation>将录制数据中选定的部分导出到文件</translation>
-    </message>
-    <message>
-        <source>with --out: anonymize keys, holders and servers</source>
-        <translation>与 --out 配合使用：对键、持有者和服务器进行匿名化</translation>
     </message>
     <message>
         <source>--hide-names requires --out</source>
@@ -4987,10 +4927,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>同时将此次释放记入审计日志</translation>
     </message>
     <message>
-        <source>outcome unknown, not retried</source>
-        <translation>结果未知，未重试</translation>
-    </message>
-    <message>
         <source>the lock is now gone</source>
         <translation>该锁现已不存在</translation>
     </message>
@@ -5005,10 +4941,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>restored; remaining %1</source>
         <translation>已恢复；剩余 %1</translation>
-    </message>
-    <message>
-        <source>to be restored on %1, database %2; remaining %3</source>
-        <translation>将恢复到 %1 的数据库 %2；剩余 %3</translation>
     </message>
     <message>
         <source>left alone: the key exists and has a holder</source>
@@ -5259,10 +5191,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>应至少指定两种策略：A,B</translation>
     </message>
     <message>
-        <source>with --compare: runs per strategy (default: 5)</source>
-        <translation>与 --compare 配合使用：每种策略的运行次数（默认：5）</translation>
-    </message>
-    <message>
         <source>TTL of each lock (default: 10s)</source>
         <translation>每个锁的 TTL（默认：10s）</translation>
     </message>
@@ -5301,10 +5229,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>find holders, waiters and locking bugs with MONITOR</source>
         <translation>使用 MONITOR 查找持有者、等待者和加锁缺陷</translation>
-    </message>
-    <message>
-        <source>check an application&apos;s locking during its integration tests</source>
-        <translation>在应用的集成测试期间检查其加锁行为</translation>
     </message>
     <message>
         <source>how long to run MONITOR (default: 10s; at most 5m)</source>
@@ -5369,10 +5293,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>回放录制文件，而不是监视服务器</translation>
     </message>
     <message>
-        <source>change detection method (default: auto)</source>
-        <translation>变更检测方式（默认：auto）</translation>
-    </message>
-    <message>
         <source>t trace</source>
         <translation>t 追踪</translation>
     </message>
@@ -5419,10 +5339,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Trace of all locks</source>
         <translation>所有锁的追踪结果</translation>
-    </message>
-    <message>
-        <source>also issue a fencing token from a counter stored alongside the lock</source>
-        <translation>同时发放防护令牌（由与锁一起存储的计数器生成）</translation>
     </message>
     <message>
         <source>%1 of %2 holders (press Esc to change the selection)</source>
@@ -5583,20 +5499,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>需要 --uri sandbox:</translation>
     </message>
     <message>
-        <source>Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.</source>
-        <translation>正在追踪：%1 / %2，锁数量：%3。按 Ctrl+C 停止。</translation>
-    </message>
-    <message>
         <source>%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2</source>
         <translation>%1 被用作锁，但扫描无法识别。要将此键加入锁列表，请运行：%2</translation>
     </message>
     <message>
         <source>print events for one minute, then save the locks that are still held</source>
         <translation>持续输出事件一分钟，然后保存仍被持有的锁</translation>
-    </message>
-    <message>
-        <source>keep the lock after lockscope-cli exits, and save the token to a file for the extend and release commands</source>
-        <translation>lockscope-cli 退出后继续持有锁，并将令牌保存到文件，供 extend 和 release 命令使用</translation>
     </message>
     <message>
         <source>passed</source>
@@ -5861,10 +5769,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>检查锁库定义文件是否有错误</translation>
     </message>
     <message>
-        <source>%1 in db %2 of %3 is no longer marked and will be classified automatically</source>
-        <translation>已清除 %1 的标记（位于 %3 的数据库 %2），此后将自动识别该键</translation>
-    </message>
-    <message>
         <source>release all locks held by a failed host</source>
         <translation>释放故障主机持有的所有锁</translation>
     </message>
@@ -5911,10 +5815,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the lock was not released and will expire in %1</source>
         <translation>锁未释放，将在 %1 后过期</translation>
-    </message>
-    <message>
-        <source>there is no recording for this server yet (%2). To create one, run %1, or open the server in the Lockscope window</source>
-        <translation>此服务器还没有录制文件（%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
     </message>
     <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
@@ -6071,10 +5971,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more than once</source>
         <translation>注入故障，可带 at=5s、for=2s 或 every=10s 等参数；可多次指定</translation>
-    </message>
-    <message>
-        <source>renew the lock each time one third of its TTL has elapsed</source>
-        <translation>每经过 TTL 的三分之一，就为锁续期一次</translation>
     </message>
     <message>
         <source>delay between attempts for clients that poll (default: 50ms..250ms)</source>
@@ -6357,10 +6253,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>列出、添加、删除或导入已保存的连接</translation>
     </message>
     <message>
-        <source>save a connection; --read-only, --match and --password-command are saved too</source>
-        <translation>保存连接；--read-only、--match 和 --password-command 也会一并保存</translation>
-    </message>
-    <message>
         <source>expected &apos;connections add NAME --uri URI&apos; or &apos;connections remove NAME&apos;</source>
         <translation>应为 &apos;connections add NAME --uri URI&apos; 或 &apos;connections remove NAME&apos;</translation>
     </message>
@@ -6561,12 +6453,6 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 of other kinds, %6 in total
-</source>
-        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，%5 次其他违规，共 %6 次
-</translation>
-    </message>
-    <message>
         <source>--match requires a pattern; use &apos;*&apos; to select all locks</source>
         <translation>--match 需要一个模式；使用 &apos;*&apos; 可选择所有锁</translation>
     </message>
@@ -6577,10 +6463,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>--filter can be specified only once; combine all conditions in one filter</source>
         <translation>--filter 只能指定一次；请将所有条件写在同一个 --filter 中</translation>
-    </message>
-    <message>
-        <source>alerts that would have fired as of %1: %2</source>
-        <translation>截至 %1 本会触发的告警：%2</translation>
     </message>
     <message>
         <source>maximum observation time (default: 45s; at most 5m)</source>
@@ -6599,10 +6481,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>新的 TTL，从现在开始计算</translation>
     </message>
     <message>
-        <source>release only if the lock is still held with this token; specify once for all keys, or once per key</source>
-        <translation>仅当锁的令牌仍为此值时才释放；可只指定一次（用于所有键），也可为每个键各指定一次</translation>
-    </message>
-    <message>
         <source>specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)</source>
         <translation>--expect-token 应只指定一次（用于所有键），或为每个键各指定一次（键：%1 个，令牌：%2 个）</translation>
     </message>
@@ -6613,10 +6491,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a pattern must match the whole key. To match part of a key, use &apos;*%1*&apos;</source>
         <translation>模式必须匹配整个键。要匹配键的一部分，请使用 &apos;*%1*&apos;</translation>
-    </message>
-    <message>
-        <source>a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing</source>
-        <translation>单次快照无法反映续期情况。添加 --duration 30s 可先监视续期，再列出锁</translation>
     </message>
     <message>
         <source>the token or holder matches this text exactly (case-insensitive)</source>
@@ -6648,10 +6522,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>%1: %2; holder %3; remaining %4</source>
-        <translation>%1：%2；持有者 %3；剩余 %4</translation>
-    </message>
-    <message>
         <source>%1: 1 lock.</source>
         <translation>%1：1 个锁。</translation>
     </message>
@@ -6680,10 +6550,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>exit code if the lock is already held (default: 1)</source>
         <translation>锁已被占用时的退出码（默认：1）</translation>
-    </message>
-    <message>
-        <source>send a test alert through this hook, then send a notification that the alert is resolved</source>
-        <translation>通过此钩子发送一条测试告警，随后发送告警恢复通知</translation>
     </message>
     <message>
         <source>list only these actions, such as force_release, restore or write_armed</source>
@@ -6718,10 +6584,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未找到锁的键模式。请在应用持有锁时重试，或换一个数据库（redis://HOST/1），或直接指定键：%1</translation>
     </message>
     <message>
-        <source>No keys match any declared family.</source>
-        <translation>没有键与已声明的锁库匹配。</translation>
-    </message>
-    <message>
         <source>list lock libraries and validate your custom lock families</source>
         <translation>列出支持的锁库，并校验自定义的锁库定义</translation>
     </message>
@@ -6730,20 +6592,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>预览释放操作：显示其影响、持有者及持有者的近期活动</translation>
     </message>
     <message>
-        <source>rate limit: at most N locks per second; press Ctrl+C to stop after the current lock</source>
-        <translation>速率限制：每秒最多处理 N 个锁；按 Ctrl+C 可在处理完当前锁后停止</translation>
-    </message>
-    <message>
         <source>how long to wait for the next holder to appear (default: 500ms)</source>
         <translation>等待下一个持有者出现的时长（默认：500ms）</translation>
     </message>
     <message>
         <source>force-release requires one of KEY, --match GLOB or --filter TEXT</source>
         <translation>force-release 需要指定 KEY、--match GLOB 或 --filter TEXT 中的一项</translation>
-    </message>
-    <message>
-        <source>--expect-token requires a KEY; with --match, each lock&apos;s token is compared with the one found during the scan</source>
-        <translation>--expect-token 需要指定 KEY；使用 --match 时，会将每个锁的令牌与扫描时读到的令牌比对</translation>
     </message>
     <message>
         <source>nothing was done, because your input did not match the confirmation text</source>
@@ -6760,10 +6614,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>show total hold times (longest first) instead of individual records</source>
         <translation>显示总持有时长（从长到短排列），而不是逐条记录</translation>
-    </message>
-    <message>
-        <source>how --stats groups its results (default: lock)</source>
-        <translation>--stats 结果的分组方式（默认：lock）</translation>
     </message>
     <message>
         <source>use --possible to show possible locks and why each one is uncertain</source>
@@ -6804,10 +6654,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>在临时的独立服务器上运行测试</translation>
     </message>
     <message>
-        <source>number of critical sections to start per second, regardless of latency</source>
-        <translation>每秒发起的临界区执行次数，不受延迟影响</translation>
-    </message>
-    <message>
         <source>write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)</source>
         <translation>将所有操作写入文件，每行一个 JSON 对象（文件名以 .edn 结尾时使用 Jepsen 格式）</translation>
     </message>
@@ -6818,10 +6664,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 is a replica; the lock may still exist on its master</source>
         <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
-    </message>
-    <message>
-        <source>using client tracking: Lockscope uses each lock&apos;s expiry time to infer why the lock disappeared (release, expiration or eviction)</source>
-        <translation>正在使用客户端跟踪：Lockscope 根据锁的过期时间推断锁消失的原因（释放、过期或淘汰）</translation>
     </message>
     <message>
         <source>polling; briefly held locks may be missed</source>
@@ -6852,10 +6694,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the exact key name (\xHH escapes are supported); use this option for keys that begin with a dash</source>
         <translation>精确的键名（支持 \xHH 转义）；以短横线开头的键请使用此选项</translation>
-    </message>
-    <message>
-        <source>expected a rate (per second) that is greater than 0 and at most %1</source>
-        <translation>应为大于 0 且不超过每秒 %1 的速率</translation>
     </message>
     <message>
         <source>include only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos; (see help filter)</source>
@@ -6904,16 +6742,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>诊断所有锁（d），或浏览问题列表（p）</translation>
     </message>
     <message>
-        <source>the lock is not held: only %1 of %2 masters agree, so there is no quorum</source>
-        <translation>该锁未被持有：%2 个主节点中只有 %1 个一致，未达到法定多数</translation>
-    </message>
-    <message>
         <source>--%1 requires a value, but the next argument is the option %2</source>
         <translation>--%1 需要一个值，但下一个参数是选项 %2</translation>
-    </message>
-    <message>
-        <source>prevent concurrent backups; the lock is renewed while the command runs and released when it exits</source>
-        <translation>防止备份任务并发运行；命令运行期间自动为锁续期，命令退出后释放锁</translation>
     </message>
     <message>
         <source>The holder has not released the lock within %1.</source>
@@ -6948,10 +6778,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>因抽样而跳过的键：%1（参见 --deep）</translation>
     </message>
     <message>
-        <source>record events until stopped; the history command and the Lockscope window can read the file while recording continues</source>
-        <translation>持续录制事件，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
-    </message>
-    <message>
         <source>record events overnight to a separate file</source>
         <translation>通宵录制事件，并保存到单独的文件</translation>
     </message>
@@ -6976,10 +6802,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>semaphore 策略的并发持有者数（默认：3）</translation>
     </message>
     <message>
-        <source>expected verdict: held (no violations; the default) or violated; exit with a nonzero code if the actual verdict differs</source>
-        <translation>预期结论：held（无违规，默认值）或 violated；实际结论不符时以非零退出码退出</translation>
-    </message>
-    <message>
         <source>the server sends no keyspace events, and --read-only prevents Lockscope from enabling them: %1</source>
         <translation>服务器未发送键空间事件，且使用 --read-only 时无法启用这些事件：%1</translation>
     </message>
@@ -6990,10 +6812,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>recording file to read (default: the connection&apos;s recording)</source>
         <translation>要读取的录制文件（默认：该连接的录制文件）</translation>
-    </message>
-    <message>
-        <source>limit on the server load caused by scans (default: auto)</source>
-        <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
     </message>
     <message>
         <source>move down or up (or use the arrows, PgUp, PgDn, Home, End or mouse)</source>
@@ -7028,14 +6846,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
     </message>
     <message>
-        <source>No alerts are firing, but rule evaluation covered only some of the locks on %1.</source>
-        <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
-    </message>
-    <message>
-        <source>hook %1 at %2: %3</source>
-        <translation>钩子 %1（%2）：%3</translation>
-    </message>
-    <message>
         <source>(acquired by %1 after %2)</source>
         <translation>（%2 后被 %1 获取）</translation>
     </message>
@@ -7056,14 +6866,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>mark a key as a lock (&apos;lock&apos;) or not a lock (&apos;none&apos;), or remove the mark (&apos;forget&apos;); --db selects the database</source>
         <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
-    </message>
-    <message>
-        <source>this dry run estimated some lock ages from idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its idle time unless the user has the +client|no-touch permission and the server is Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
-        <translation>本次试运行根据空闲时间推算了部分锁的持有时长，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。读取键会重置其空闲时间，除非用户拥有 +client|no-touch 权限，且服务器为 Redis 7.2 或更高版本（集群为 Redis 8.4 或 Valkey 9）。</translation>
-    </message>
-    <message>
-        <source>evaluate age conditions in the filter using the displayed lock age, even if it is unverified</source>
-        <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
     </message>
     <message>
         <source>token to restore (for hand-back)</source>
@@ -7100,14 +6902,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>截至 %2，共 %1 个锁</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>keys that contain &apos;…&apos; are truncated. To see one in full, run show KEY with the truncated name</source>
-        <translation>带有“…”的键已被截断。要查看完整的键，请用截断后的名称运行 show KEY</translation>
-    </message>
-    <message>
-        <source>if the --metrics port is in use, keep recording and wait for the port instead of exiting</source>
-        <translation>--metrics 端口被占用时继续录制并等待该端口可用，而不是退出</translation>
     </message>
     <message>
         <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked if you restore it. Type yes: </source>
@@ -7160,14 +6954,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>运行“lockscope-cli help filter”查看筛选语法。</translation>
     </message>
     <message>
-        <source>the key matches the pattern; a pattern without &apos;*&apos; or &apos;?&apos; matches any part of the key</source>
-        <translation>键与该模式匹配；不含“*”或“?”的模式可匹配键的任意部分</translation>
-    </message>
-    <message>
-        <source>match by state (likewise for &apos;family:&apos;, &apos;mode:&apos; and &apos;type:&apos;)</source>
-        <translation>按状态匹配（family:、mode: 和 type: 的用法相同）</translation>
-    </message>
-    <message>
         <source>exclude locks that match the term</source>
         <translation>排除匹配该条件的锁</translation>
     </message>
@@ -7200,10 +6986,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 命令只使用一个数据库，因此 --db 必须是单个数字</translation>
     </message>
     <message>
-        <source>the value is a lower (&gt;) or upper (&lt;) bound on the lock&apos;s age</source>
-        <translation>所示的值是该锁持有时长的下限（&gt;）或上限（&lt;）</translation>
-    </message>
-    <message>
         <source>Left/Right seek 10 s</source>
         <translation>左/右 跳转 10 秒</translation>
     </message>
@@ -7212,16 +6994,234 @@ are recorded here before any command is sent to the server.</source>
         <translation>按 y 不使用 MONITOR 继续；按 F 跳过负载检查并运行 MONITOR。</translation>
     </message>
     <message>
-        <source>find the problem lock, its holder, and what to do</source>
-        <translation>找出导致问题的锁，确定其持有者，并给出处理建议</translation>
-    </message>
-    <message>
         <source>the selection is incomplete: %1</source>
         <translation>部分匹配的锁可能未被选中：%1</translation>
     </message>
     <message>
-        <source>show who held each lock, when, and how each hold ended</source>
+        <source>prevent concurrent backups by holding and renewing the lock until the command exits</source>
+        <translation>防止备份任务并发运行；命令运行期间自动为锁续期，命令退出后释放锁</translation>
+    </message>
+    <message>
+        <source>keep the lock after lockscope-cli exits, and save its token to a file so that you can extend or release it later</source>
+        <translation>lockscope-cli 退出后继续持有锁，并将令牌保存到文件，以便之后续期或释放</translation>
+    </message>
+    <message>
+        <source>also issue a fencing token, using a counter stored alongside the lock</source>
+        <translation>同时发放防护令牌（由与锁一起存储的计数器生成）</translation>
+    </message>
+    <message>
+        <source>send a test alert through this hook, followed by a &apos;resolved&apos; notification</source>
+        <translation>通过此钩子发送一条测试告警，随后发送告警恢复通知</translation>
+    </message>
+    <message>
+        <source>start time for --rehearse</source>
+        <translation>--rehearse 的开始时间</translation>
+    </message>
+    <message>
+        <source>silenced until %1: %2 (reason: %3; set by %4)</source>
+        <translation>静默至 %1：%2（原因：%3；设置者：%4）</translation>
+    </message>
+    <message>
+        <source>No alerts are firing, but the rules were evaluated for only some of the locks on %1.</source>
+        <translation>当前没有告警触发，但告警规则仅对 %1 上的部分锁进行了评估。</translation>
+    </message>
+    <message>
+        <source>alerts that would have fired by %1: %2</source>
+        <translation>截至 %1 本会触发的告警：%2</translation>
+    </message>
+    <message>
+        <source>hook %1 ran at %2: %3</source>
+        <translation>钩子 %1 于 %2 运行：%3</translation>
+    </message>
+    <message>
+        <source>ask the holder to release the lock, and show how many subscribers received the request</source>
+        <translation>请求持有者释放锁，并显示收到请求的订阅者数量</translation>
+    </message>
+    <message>
+        <source>save a connection, including any --read-only, --match and --password-command options</source>
+        <translation>保存连接；--read-only、--match 和 --password-command 也会一并保存</translation>
+    </message>
+    <message>
+        <source>find problem locks and their holders, and suggest fixes</source>
+        <translation>找出导致问题的锁，确定其持有者，并给出处理建议</translation>
+    </message>
+    <message>
+        <source>no (%1 is a better match)</source>
+        <translation>否（%1 匹配度更高）</translation>
+    </message>
+    <message>
+        <source>No keys match any declared lock family.</source>
+        <translation>没有键与已声明的锁库匹配。</translation>
+    </message>
+    <message>
+        <source>key %1 (db %2 on %3) is no longer marked and will be classified automatically</source>
+        <translation>已清除 %1 的标记（位于 %3 的数据库 %2），此后将自动识别该键</translation>
+    </message>
+    <message>
+        <source>key %1 (db %2 on %3) is now listed as a lock</source>
+        <translation>%3 的数据库 %2 中的 %1 现在会被列为锁</translation>
+    </message>
+    <message>
+        <source>key %1 (db %2 on %3) is no longer treated as a lock</source>
+        <translation>%3 的数据库 %2 中的 %1 不再被视为锁</translation>
+    </message>
+    <message>
+        <source>this dry run estimated some lock ages from idle time. Reading a key resets its idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. To preserve idle times, grant the user the +client|no-touch permission. The server must also run Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
+        <translation>本次试运行根据空闲时间推算了部分锁的持有时长。读取键会重置其空闲时间，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。要保留空闲时间，请授予用户 +client|no-touch 权限。此外，服务器须为 Redis 7.2 或更高版本（集群需要 Redis 8.4 或 Valkey 9）。</translation>
+    </message>
+    <message>
+        <source>let the filter&apos;s age conditions use unverified lock ages, as displayed</source>
+        <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
+    </message>
+    <message>
+        <source>release only if the lock is still held with this token. Specify one token for all keys, or one per key</source>
+        <translation>仅当锁的令牌仍为此值时才释放；可只指定一次（用于所有键），也可为每个键各指定一次</translation>
+    </message>
+    <message>
+        <source>process at most N locks per second (Ctrl+C stops after the current lock)</source>
+        <translation>速率限制：每秒最多处理 N 个锁；按 Ctrl+C 可在处理完当前锁后停止</translation>
+    </message>
+    <message>
+        <source>skip related keys that are in other cluster slots</source>
+        <translation>在集群中：跳过其他槽位中的相关键</translation>
+    </message>
+    <message>
+        <source>--expect-token requires a KEY. With --match, each lock is checked against the token found during the scan</source>
+        <translation>--expect-token 需要指定 KEY；使用 --match 时，会将每个锁的令牌与扫描时读到的令牌比对</translation>
+    </message>
+    <message>
+        <source>the actions above were completed, but the report was not saved: %1</source>
+        <translation>上述操作已完成，但报告未能保存：%1</translation>
+    </message>
+    <message>
+        <source>show who held each lock and when, and whether it was released or expired</source>
         <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
+    </message>
+    <message>
+        <source>grouping for the --stats results (default: lock)</source>
+        <translation>--stats 结果的分组方式（默认：lock）</translation>
+    </message>
+    <message>
+        <source>anonymize keys, holders and servers in the --out file</source>
+        <translation>与 --out 配合使用：对键、持有者和服务器进行匿名化</translation>
+    </message>
+    <message>
+        <source>a single snapshot cannot show renewals. Add --duration 30s to watch the locks before they are listed</source>
+        <translation>单次快照无法反映续期情况。添加 --duration 30s 可先监视锁，再将其列出</translation>
+    </message>
+    <message>
+        <source>keys that contain &apos;…&apos; are truncated. To see a full key, run &apos;show KEY&apos; with the truncated name</source>
+        <translation>带有“…”的键已被截断。要查看完整的键，请用截断后的名称运行 show KEY</translation>
+    </message>
+    <message>
+        <source>record events until you stop the command. Meanwhile, you can read the recording with the history command or the Lockscope window</source>
+        <translation>持续录制事件，直到手动停止；录制期间，history 命令和 Lockscope 窗口仍可读取该文件</translation>
+    </message>
+    <message>
+        <source>if the --metrics port is in use, keep recording and wait for the port to become free instead of exiting</source>
+        <translation>--metrics 端口被占用时继续录制并等待该端口可用，而不是退出</translation>
+    </message>
+    <message>
+        <source>silenced until %1: alerts that match %2</source>
+        <translation>已静默至 %1：匹配 %2 的告警</translation>
+    </message>
+    <message>
+        <source>deployment behind Sentinel, master %1
+</source>
+        <translation>经由 Sentinel 的部署，主节点 %1
+</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 critical sections in %3 s, %4/s
+</source>
+        <translation>
+            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
+</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>fairness index %1, longest wait %2 ms, seed %3
+</source>
+        <translation>公平性指数 %1，最长等待 %2 毫秒，种子 %3
+</translation>
+    </message>
+    <message>
+        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 other violations (%6 in total)
+</source>
+        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，%5 次其他违规，共 %6 次
+</translation>
+    </message>
+    <message>
+        <source>start this many critical sections per second, regardless of latency</source>
+        <translation>每秒发起的临界区执行次数，不受延迟影响</translation>
+    </message>
+    <message>
+        <source>number of runs per strategy for --compare (default: 5)</source>
+        <translation>与 --compare 配合使用：每种策略的运行次数（默认：5）</translation>
+    </message>
+    <message>
+        <source>renew the lock at intervals of one third of its TTL</source>
+        <translation>每经过 TTL 的三分之一，就为锁续期一次</translation>
+    </message>
+    <message>
+        <source>expected verdict: &apos;held&apos; (no violations, the default) or &apos;violated&apos;. The exit code is nonzero if the actual verdict differs</source>
+        <translation>预期结论：held（无违规，默认值）或 violated；实际结论不符时以非零退出码退出</translation>
+    </message>
+    <message>
+        <source>Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.</source>
+        <translation>正在追踪：%1 / %2，锁数量：%3。按 Ctrl+C 停止。</translation>
+    </message>
+    <message>
+        <source>check how an application uses locks during its integration tests</source>
+        <translation>在应用的集成测试期间检查其加锁行为</translation>
+    </message>
+    <message>
+        <source>using client tracking: Lockscope infers from the expiry time whether the lock expired, was released or was evicted</source>
+        <translation>正在使用客户端跟踪：Lockscope 根据锁的过期时间推断锁消失的原因（释放、过期或淘汰）</translation>
+    </message>
+    <message>
+        <source>method used to detect changes (default: auto)</source>
+        <translation>变更检测方式（默认：auto）</translation>
+    </message>
+    <message>
+        <source>the key matches the pattern (without &apos;*&apos; or &apos;?&apos;, the pattern can match any part of the key)</source>
+        <translation>键与该模式匹配；不含“*”或“?”的模式可匹配键的任意部分</translation>
+    </message>
+    <message>
+        <source>match by state; &apos;family:&apos;, &apos;mode:&apos; and &apos;type:&apos; work the same way</source>
+        <translation>按状态匹配（family:、mode: 和 type: 的用法相同）</translation>
+    </message>
+    <message>
+        <source>expected a per-second rate greater than 0 and at most %1</source>
+        <translation>应为大于 0 且不超过每秒 %1 的速率</translation>
+    </message>
+    <message>
+        <source>outcome unknown; the action was not retried</source>
+        <translation>结果未知，未重试该操作</translation>
+    </message>
+    <message>
+        <source>%1: %2 (holder: %3, TTL: %4)</source>
+        <translation>%1：%2（持有者：%3，TTL：%4）</translation>
+    </message>
+    <message>
+        <source>to be restored on %1 (database %2); remaining time: %3</source>
+        <translation>将恢复到 %1（数据库 %2）；剩余时间：%3</translation>
+    </message>
+    <message>
+        <source>there is no recording for this server yet (expected at %2). To create one, run %1, or open the server in the Lockscope window</source>
+        <translation>此服务器还没有录制文件（预期路径：%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
+    </message>
+    <message>
+        <source>how much load scans may put on the server (default: auto)</source>
+        <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s age is at least (&gt;) or at most (&lt;) this value</source>
+        <translation>所示的值是该锁持有时长的下限（&gt;）或上限（&lt;）</translation>
+    </message>
+    <message>
+        <source>the lock is not held: only %1 of %2 masters agree on the holder, so there is no quorum</source>
+        <translation>该锁未被持有：%2 个主节点中只有 %1 个记录的持有者一致，未达到法定多数</translation>
     </message>
 </context>
 <context>
@@ -7403,10 +7403,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请至少选择两种策略</translation>
     </message>
     <message>
-        <source>Stopped. Completed runs are included.</source>
-        <translation>已停止。结果包含已完成的运行。</translation>
-    </message>
-    <message>
         <source>Comparison finished. Strategies with violations: %1.</source>
         <translation>比较完成。出现违规的策略：%1。</translation>
     </message>
@@ -7417,10 +7413,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The comparison was exported.</source>
         <translation>比较结果已导出。</translation>
-    </message>
-    <message>
-        <source>Not available during a run or while the settings are invalid</source>
-        <translation>运行期间或设置无效时不可用</translation>
     </message>
     <message>
         <source>Comparison progress</source>
@@ -7439,8 +7431,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在进行第 %1 次运行（共 %2 次）：%3</translation>
     </message>
     <message>
-        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the chart to them.</source>
+        <source>Values are means with 95% confidence intervals (Student&apos;s t-distribution). Select rows to show only those rows in the chart.</source>
         <translation>均值及 95% 置信区间（t 分布）。选中若干行后，图表只显示这些行。</translation>
+    </message>
+    <message>
+        <source>You cannot start a comparison while a test is running or the settings are invalid.</source>
+        <translation>测试运行期间或设置无效时，无法开始比较。</translation>
+    </message>
+    <message>
+        <source>Stopped. The results include only completed runs.</source>
+        <translation>已停止。结果仅包含已完成的运行。</translation>
     </message>
 </context>
 <context>
@@ -7469,10 +7469,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1前</translation>
     </message>
     <message>
-        <source>changes since %1 may be missing</source>
-        <translation>%1 以来的变化可能有遗漏</translation>
-    </message>
-    <message>
         <source>Outdated</source>
         <translation>已过时</translation>
     </message>
@@ -7487,10 +7483,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>on replica %1</source>
         <translation>在副本 %1 上扫描</translation>
-    </message>
-    <message>
-        <source>on the master, not on a replica</source>
-        <translation>在主节点而非副本上扫描</translation>
     </message>
     <message>
         <source>complete, live</source>
@@ -7567,6 +7559,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The number of locks that have changed since you paused the table. To resume, focus the table and press Space.</source>
         <translation>暂停表格后发生变化的锁的数量。在表格中按空格键可恢复更新。</translation>
+    </message>
+    <message>
+        <source>scanned on the master, not on a replica</source>
+        <translation>在主节点而非副本上扫描</translation>
+    </message>
+    <message>
+        <source>changes made since %1 may be missing</source>
+        <translation>%1 以来的变化可能有遗漏</translation>
     </message>
 </context>
 <context>
@@ -7710,10 +7710,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请输入用于输出密码的命令</translation>
     </message>
     <message>
-        <source>stored; type to replace it</source>
-        <translation>已保存；在此输入可替换</translation>
-    </message>
-    <message>
         <source>The password is not stored. Lockscope asks for it when the server requires one.</source>
         <translation>不保存密码。服务器要求密码时，Lockscope 会提示输入。</translation>
     </message>
@@ -7764,10 +7760,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Client tracking</source>
         <translation>客户端跟踪</translation>
-    </message>
-    <message>
-        <source>Puts the least load on the server and does not require the CONFIG command. Releases and expirations are inferred.</source>
-        <translation>对服务器造成的负载最小，且不需要 CONFIG 命令。释放和过期事件为推断结果。</translation>
     </message>
     <message>
         <source>Polling</source>
@@ -7844,6 +7836,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Lockscope remembers this setting for this server. Production servers are read-only unless you enable writes.</source>
         <translation>Lockscope 会记住该服务器的此项设置。除非启用写入，否则生产服务器为只读。</translation>
+    </message>
+    <message>
+        <source>This method puts the least load on the server and does not require the CONFIG command. Releases and expirations are inferred.</source>
+        <translation>此方式对服务器造成的负载最小，且不需要 CONFIG 命令。释放和过期事件为推断结果。</translation>
+    </message>
+    <message>
+        <source>password saved; type to replace it</source>
+        <translation>密码已保存；在此输入可替换</translation>
     </message>
 </context>
 <context>
@@ -8009,10 +8009,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>Sentinel 密码：</translation>
     </message>
     <message>
-        <source>stored; type here to replace it</source>
-        <translation>已保存；在此输入可替换</translation>
-    </message>
-    <message>
         <source>enter at least one node as host:port</source>
         <translation>请以 host:port 形式输入至少一个节点</translation>
     </message>
@@ -8055,6 +8051,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a Unix socket path must begin with &apos;/&apos;</source>
         <translation>Unix 套接字路径必须以“/”开头</translation>
+    </message>
+    <message>
+        <source>password stored; type here to replace it</source>
+        <translation>密码已保存；在此输入可替换</translation>
     </message>
 </context>
 <context>
@@ -8358,10 +8358,6 @@ are recorded here before any command is sent to the server.</source>
         <source>The damaged file was backed up.</source>
         <translation>已备份损坏的文件。</translation>
     </message>
-    <message>
-        <source>The connection&apos;s password will be removed when this window closes.</source>
-        <translation>关闭此窗口时将移除该连接的密码。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln connections could not be read and were left unchanged in the file.</source>
         <translation>
@@ -8371,6 +8367,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The password could not be copied to the new connection.</source>
         <translation>无法将密码复制到新连接。</translation>
+    </message>
+    <message>
+        <source>The connection&apos;s password will be deleted when you close this window.</source>
+        <translation>关闭此窗口时将删除该连接的密码。</translation>
     </message>
 </context>
 <context>
@@ -8388,10 +8388,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在等待 kubectl…</translation>
     </message>
     <message>
-        <source>This server is marked as production, so this tab has reconnected with writes disabled.</source>
-        <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
-    </message>
-    <message>
         <source>This link points to %1, which does not match any open or saved connection.</source>
         <translation>此链接指向 %1，与任何已打开或已保存的连接都不匹配。</translation>
     </message>
@@ -8406,6 +8402,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The environment setting (%1) could not be saved for this server and will be lost on restart.</source>
         <translation>无法为此服务器保存环境设置（%1），Lockscope 重启后该设置将丢失。</translation>
+    </message>
+    <message>
+        <source>This tab has reconnected with writes disabled because the server is marked as production.</source>
+        <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
     </message>
 </context>
 <context>
@@ -8431,8 +8431,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>不是锁：此键保存版本号或序列号，删除后会被重置</translation>
     </message>
     <message>
-        <source>not a lock: this key marks a semaphore as initialized. If the key is deleted, the next client recreates the semaphore, which then allows one holder too many</source>
-        <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个持有者</translation>
+        <source>not a lock: this key marks a semaphore as initialized. If the key is deleted, the next client recreates the semaphore with one extra permit</source>
+        <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个许可</translation>
     </message>
 </context>
 <context>
@@ -8444,18 +8444,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the scan has not finished</source>
         <translation>扫描尚未完成</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 (and %n more blind spots)</source>
-        <translation>
-            <numerusform>%1（另有 %n 个盲区）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n databases with keys were not scanned</source>
-        <translation>
-            <numerusform>有 %n 个包含键的数据库未扫描</numerusform>
-        </translation>
     </message>
     <message>
         <source>the server is unreachable</source>
@@ -8498,6 +8486,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>only one master in the quorum was scanned</source>
         <translation>只扫描了法定多数组中的一个主节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more coverage gaps)</source>
+        <translation>
+            <numerusform>%1（另有 %n 处未覆盖）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned</source>
+        <translation>
+            <numerusform>有 %n 个包含键的数据库未扫描</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8801,10 +8801,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 在此服务器上不可用</translation>
     </message>
     <message>
-        <source>you can still inspect a lock by name with show KEY</source>
-        <translation>仍可使用 show KEY 按名称查看锁</translation>
-    </message>
-    <message>
         <source>Lockscope polls the keys instead</source>
         <translation>Lockscope 将改为轮询键</translation>
     </message>
@@ -8873,20 +8869,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
     </message>
     <message>
-        <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead to reach every node</source>
-        <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST 以访问所有节点</translation>
-    </message>
-    <message>
         <source>check that the master (%2) is running, and connect to it</source>
         <translation>请确认主节点（%2）正在运行，并连接到该主节点</translation>
     </message>
     <message>
         <source>this address routes connections to different servers, each with its own locks</source>
         <translation>此地址会将连接转发到不同的服务器，每台服务器都有各自的锁</translation>
-    </message>
-    <message>
-        <source>check whether the original holders are still running, because work may be duplicated. Run the doctor command to check the server&apos;s persistence settings</source>
-        <translation>请检查原持有者是否仍在运行，因为任务可能被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
     </message>
     <message>
         <source>no node in the cluster serves this key&apos;s slot</source>
@@ -8909,10 +8897,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如需写入，请先停止正在使用该文件的程序</translation>
     </message>
     <message>
-        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
-        <translation>续期锁和释放大多数类型的锁都依赖脚本。请绕过代理，直接连接服务器</translation>
-    </message>
-    <message>
         <source>if you connected through a forwarded port, use --kube or ssh=HOST to reach every node. Otherwise, connect to the whole cluster: %2</source>
         <translation>如果您是通过转发端口连接的，请使用 --kube 或 ssh=HOST 以访问所有节点。否则，请连接到整个集群：%2</translation>
     </message>
@@ -8925,12 +8909,28 @@ are recorded here before any command is sent to the server.</source>
         <translation>此副本已与主节点断开，因此显示的锁已过时，也看不到新获取的锁</translation>
     </message>
     <message>
-        <source>retrying only adds load. From a connection that is already open, disconnect idle clients or raise the client limit</source>
-        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
-    </message>
-    <message>
         <source>whose address is shown by INFO replication</source>
         <translation>地址见 INFO replication 的输出</translation>
+    </message>
+    <message>
+        <source>nothing was changed. Connect to the whole cluster: %2. If you connected through a forwarded port, use --kube or ssh=HOST to reach every node</source>
+        <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST 以访问所有节点</translation>
+    </message>
+    <message>
+        <source>check whether the original holders are still running, because the same job could run twice. Run the doctor command to check the server&apos;s persistence settings</source>
+        <translation>请检查原持有者是否仍在运行，因为任务可能被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
+    </message>
+    <message>
+        <source>use an existing connection to disconnect idle clients or raise the client limit. Retrying only adds load</source>
+        <translation>请通过现有连接断开闲置的客户端，或提高客户端数上限。重试只会增加负载</translation>
+    </message>
+    <message>
+        <source>you can still inspect a lock by name with &apos;show KEY&apos;</source>
+        <translation>仍可使用 show KEY 按名称查看锁</translation>
+    </message>
+    <message>
+        <source>bypass the proxy and connect to the server directly. Lockscope needs scripts to renew locks and to release most lock types</source>
+        <translation>请绕过代理直接连接服务器。Lockscope 需要通过脚本续期锁，以及释放大多数类型的锁</translation>
     </message>
 </context>
 <context>
@@ -8940,20 +8940,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>键空间通知</translation>
     </message>
     <message>
-        <source>could not be checked: %1: %2</source>
-        <translation>无法检查：%1：%2</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
     <message>
         <source>The server&apos;s clock differs from this machine&apos;s</source>
         <translation>服务器的时钟与本机不一致</translation>
-    </message>
-    <message>
-        <source>cluster_state %1, %2 of %3 slots assigned, %4 on failing nodes</source>
-        <translation>cluster_state %1，已分配 %2/%3 个槽位，%4 个在故障节点上</translation>
     </message>
     <message>
         <source>The cluster serves all slots</source>
@@ -9106,20 +9098,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器不支持此命令</translation>
     </message>
     <message>
-        <source>cannot be checked in advance: ACL DRYRUN is not available (%1)</source>
-        <translation>无法预先检查：ACL DRYRUN 不可用（%1）</translation>
-    </message>
-    <message>
         <source>the server does not support this setting</source>
         <translation>服务器不支持此设置</translation>
     </message>
     <message>
         <source>Lockscope cannot enable notifications</source>
         <translation>Lockscope 无法启用通知</translation>
-    </message>
-    <message>
-        <source>version, role, memory and replicas are unknown</source>
-        <translation>版本、角色、内存和副本信息未知</translation>
     </message>
     <message>
         <source>locks cannot be listed; only individual keys can be inspected</source>
@@ -9192,10 +9176,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器的时钟与本机一致</translation>
     </message>
     <message>
-        <source>%1 ms ± %2 ms, measured with TIME</source>
-        <translation>%1 毫秒 ± %2 毫秒，使用 TIME 测量</translation>
-    </message>
-    <message>
         <source>The server clocks match</source>
         <translation>各服务器的时钟一致</translation>
     </message>
@@ -9222,10 +9202,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Use at least three masters.</source>
         <translation>至少使用三个主节点。</translation>
-    </message>
-    <message>
-        <source>One unavailable slot blocks all locks</source>
-        <translation>只要有一个槽位不可用，所有锁操作都会受阻</translation>
     </message>
     <message>
         <source>If one master and its replicas are down, the other masters also refuse lock operations.</source>
@@ -9256,10 +9232,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No lock can be acquired (OOM), so all jobs are blocked. Locks can still be released.</source>
         <translation>无法获取任何锁（OOM），因此所有作业都被阻塞。仍可释放锁。</translation>
-    </message>
-    <message>
-        <source>When memory is full, new locks are refused (OOM). Locks can still be released.</source>
-        <translation>内存已满时会拒绝新的锁（OOM）。仍可释放锁。</translation>
     </message>
     <message>
         <source>The default user cannot connect without a password</source>
@@ -9306,10 +9278,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器延迟较低</translation>
     </message>
     <message>
-        <source>%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms</source>
-        <translation>%1 次 PING：最小 %2 毫秒，中位数 %3 毫秒，最大 %4 毫秒</translation>
-    </message>
-    <message>
         <source>Check server and network load, and keep TTLs well above the latency.</source>
         <translation>请检查服务器和网络负载，并确保 TTL 远大于延迟。</translation>
     </message>
@@ -9346,10 +9314,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>续期时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
-        <source>Lock libraries identified by their scripts</source>
-        <translation>通过脚本识别的锁库</translation>
-    </message>
-    <message>
         <source>No lock library with a known defect was detected</source>
         <translation>未检测到存在已知缺陷的锁库</translation>
     </message>
@@ -9366,16 +9330,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器不报告锁变更</translation>
     </message>
     <message>
-        <source>Enable the event classes needed for locks. This adds a small cost to each write. The setting is lost on restart unless it is saved in the configuration file.</source>
-        <translation>请启用锁所需的事件类别。这会略微增加每次写入的开销。除非保存到配置文件，否则该设置会在重启后丢失。</translation>
-    </message>
-    <message>
         <source>Persistence of locks</source>
         <translation>锁的持久化</translation>
-    </message>
-    <message>
-        <source>appendonly no, save %1: only the last snapshot is restored</source>
-        <translation>appendonly no，save %1：只能恢复最近一次快照</translation>
     </message>
     <message>
         <source>%1 of %2 masters are reachable; the quorum is %3</source>
@@ -9412,10 +9368,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No lock can be acquired, extended or released until loading finishes.</source>
         <translation>加载完成之前，无法获取或释放任何锁，也无法延长其 TTL。</translation>
-    </message>
-    <message>
-        <source>role %1, master_link_status %2, last contact with the master %3 s ago</source>
-        <translation>角色 %1，master_link_status %2，上次与主节点通信是在 %3 秒前</translation>
     </message>
     <message>
         <source>If this server fails, no lock can be acquired or released, and there is no failover.</source>
@@ -9776,10 +9728,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>最近获取的锁可能在断电时丢失</translation>
     </message>
     <message>
-        <source>No action is needed if you can tolerate locks being unavailable while the server is down.</source>
-        <translation>如果可以接受服务器宕机期间锁不可用，则无需处理。</translation>
-    </message>
-    <message>
         <source>Recently acquired locks may be lost in a failover</source>
         <translation>最近获取的锁可能在故障转移时丢失</translation>
     </message>
@@ -9826,20 +9774,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果 CLIENT TRACKING 也被拒绝，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
     </message>
     <message>
-        <source>Lockscope cannot tell whether notifications are enabled until an event arrives. In addition, the doctor command runs fewer checks; %1</source>
-        <translation>收到事件之前，Lockscope 无法确定通知是否已启用。此外，doctor 命令的检查项也会减少；%1</translation>
-    </message>
-    <message>
         <source>without notifications, Lockscope falls back to polling and may miss short-lived locks</source>
         <translation>没有通知时，Lockscope 将改用轮询，可能漏掉短暂持有的锁</translation>
     </message>
     <message>
         <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock skew also affects libraries that store timestamps in their locks.</source>
         <translation>TTL 取决于服务器时钟，调整该时钟会使锁提前或推迟过期。时钟偏差还会影响在锁中保存时间戳的锁库。</translation>
-    </message>
-    <message>
-        <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the old master&apos;s, locks expire early or late by the difference.</source>
-        <translation>副本以绝对时间戳保存过期时间。如果被提升的副本与原主节点的时钟不一致，锁会提前或推迟过期，偏差等于两者的时钟差。</translation>
     </message>
     <message>
         <source>Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry times, and clock skew affects libraries that store timestamps in their locks.</source>
@@ -9862,10 +9802,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>网络上的攻击者可以读取密码和所有令牌，并冒充服务器。</translation>
     </message>
     <message>
-        <source>High latency reduces the time for which each lock is usable. A lock with a short TTL may expire before the client receives the reply that grants it.</source>
-        <translation>高延迟会缩短锁的可用时间。TTL 较短的锁可能在客户端得知获取成功之前就已过期。</translation>
-    </message>
-    <message>
         <source>Investigate the cause of the stalls, and use TTLs that exceed the longest stall.</source>
         <translation>请排查停顿的原因，并确保 TTL 大于最长的停顿时间。</translation>
     </message>
@@ -9878,24 +9814,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>持有者再次获取锁时会重新创建已不存在的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
-        <source>has locks on this server, but none of its safeUpdate scripts are in the script cache. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
-        <translation>在此服务器上有锁，但其 safeUpdate 脚本均未被缓存。该锁库很可能直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>Your locks work without notifications, but Lockscope must infer whether a lock expired or was released, and polling may miss short-lived locks.</source>
-        <translation>即使没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短暂持有的锁。</translation>
-    </message>
-    <message>
         <source>The operating system decides when to flush data to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
         <translation>写入磁盘的时机由操作系统决定，通常在 30 秒内。如果锁丢失，其他客户端可能在原持有者仍在运行时获取该锁。</translation>
-    </message>
-    <message>
-        <source>Sync every lock to disk before granting it, or delay the restart of a crashed master until the longest TTL has elapsed.</source>
-        <translation>请在授予每个锁之前先将其刷盘，或在主节点崩溃后，等最长的 TTL 过后再重启。</translation>
-    </message>
-    <message>
-        <source>appendonly no, no snapshots: all data is lost on restart</source>
-        <translation>appendonly no，无快照：重启后所有数据都会丢失</translation>
     </message>
     <message>
         <source>After a server crash, a lock becomes available immediately even though its holder is still running, so two clients can hold it at once.</source>
@@ -9928,10 +9848,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>List each independent server only once.</source>
         <translation>每台独立的服务器只能指定一次。</translation>
-    </message>
-    <message>
-        <source>These masters run on one machine, which is a single point of failure. If it restarts, a majority of the masters lose their locks at once.</source>
-        <translation>这些主节点运行在同一台机器上，存在单点故障风险。该机器重启时，过半数主节点会同时丢失锁。</translation>
     </message>
     <message>
         <source>Run the masters on machines in separate failure domains.</source>
@@ -9968,10 +9884,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>缺少这些权限时，Lockscope 可能遗漏锁、持有者或释放事件。</translation>
     </message>
     <message>
-        <source>A hung script cannot be killed until a long timeout elapses</source>
-        <translation>脚本卡死后，要等待很久才能将其终止</translation>
-    </message>
-    <message>
         <source>The server does not respond to any command, including SCRIPT KILL, until the script reaches the time limit. Locks may expire in the meantime.</source>
         <translation>在脚本运行达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
     </message>
@@ -10000,10 +9912,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>当前 Redis 用户未知</translation>
     </message>
     <message>
-        <source>pubsub: hard limit %1, soft limit %2 for %3 s</source>
-        <translation>pubsub：硬限制 %1，软限制 %2 持续 %3 秒</translation>
-    </message>
-    <message>
         <source>Configure the slow log to record commands that take longer than 10 ms.</source>
         <translation>请配置慢日志，记录耗时超过 10 毫秒的命令。</translation>
     </message>
@@ -10030,20 +9938,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>%2 个主节点中有 %1 个位于 %3</translation>
     </message>
     <message>
-        <source>%1: %2, replication lag %3 s, %4 behind</source>
-        <translation>%1：%2，延迟 %3 秒，数据落后 %4</translation>
-    </message>
-    <message>
         <source>user %1 lacks these permissions: %2</source>
         <translation>用户 %1 缺少以下权限：%2</translation>
     </message>
     <message>
         <source>Grant the missing permissions only to users who need to acquire or release locks.</source>
         <translation>请仅向需要获取或释放锁的用户授予缺少的权限。</translation>
-    </message>
-    <message>
-        <source>Use a dedicated user that can only watch locks (observer) or also manage them (operator). See docs/access-rights.md.</source>
-        <translation>请使用专用用户，使其只能监视锁（observer），或还可操作锁（operator）。参见 docs/access-rights.md。</translation>
     </message>
     <message>
         <source>If the master fails now, no replica will be promoted. No lock can then be acquired or released without manual intervention.</source>
@@ -10053,12 +9953,6 @@ are recorded here before any command is sent to the server.</source>
         <source>found %1 locks in %2</source>
         <translation>
             <numerusform>发现 %1 个锁，检查范围：%2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 locks have no TTL (%3); checked %4</source>
-        <translation>
-            <numerusform>%2 个锁中有 %1 个没有 TTL（%3）；检查范围：%4</numerusform>
         </translation>
     </message>
     <message>
@@ -10086,44 +9980,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
     </message>
     <message>
-        <source>%1 (slow calls: %2, max %3 ms)</source>
-        <translation>%1（慢调用 %2 次，最长 %3 ms）</translation>
-    </message>
-    <message>
         <source>checks the token and deletes the key in separate commands, so it may delete a lock that another client acquired in between</source>
         <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
-    </message>
-    <message>
-        <source>recreates a Redlock lock on any master where it is missing. A force-released lock can therefore reappear if it still exists on a majority of the masters</source>
-        <translation>会在丢失锁的主节点上重建 Redlock 锁。因此，只要过半数主节点上仍有该锁，被强制释放的锁就可能重新出现</translation>
-    </message>
-    <message>
-        <source>appendonly is yes; appendfsync was not reported</source>
-        <translation>appendonly 为 yes；未报告 appendfsync</translation>
     </message>
     <message>
         <source>If a master loses a lock on restart, a second client can reach a quorum and acquire the lock while the first client still holds it.</source>
         <translation>如果主节点在重启时丢失了锁，即使第一个客户端仍持有该锁，第二个客户端也可能在过半数主节点上获取成功。</translation>
     </message>
     <message>
-        <source>appendonly no; the server did not report its snapshot setting</source>
-        <translation>appendonly no；服务器未报告快照设置</translation>
-    </message>
-    <message>
-        <source>%1 masters tolerate no more failures than %2 masters, and an even number can result in a tie.</source>
-        <translation>%1 个主节点的容错能力并不比 %2 个主节点更高，而且偶数个节点可能出现平票。</translation>
-    </message>
-    <message>
-        <source>The master grants a lock before replicating it. If the master fails in between, the promoted replica can grant the same lock to a second client.</source>
-        <translation>主节点先授予锁，再进行复制。如果主节点在复制完成前发生故障，被提升的副本可能将同一个锁授予另一个客户端。</translation>
-    </message>
-    <message>
         <source>An isolated master keeps granting locks until it learns that it has been replaced. Meanwhile, the new master can grant the same locks.</source>
         <translation>被隔离的主节点在得知自己已被取代之前会继续授予锁。在此期间，新主节点也可能授予相同的锁。</translation>
-    </message>
-    <message>
-        <source>permissions of user %1 checked with ACL DRYRUN</source>
-        <translation>已通过 ACL DRYRUN 检查用户 %1 的权限</translation>
     </message>
     <message>
         <source>Without the client|no-touch permission, reading a key resets its idle time. Without the object|refcount permission, Lockscope cannot determine the age of a lock whose value is a small integer.</source>
@@ -10134,24 +10000,158 @@ are recorded here before any command is sent to the server.</source>
         <translation>一旦误操作或密码泄露，所有锁都可能被删除。</translation>
     </message>
     <message>
-        <source>Bring the missing Sentinels back online. Enough Sentinels must be reachable to form a majority and to meet the configured quorum. If some were decommissioned, reset the remaining ones, one at a time.</source>
-        <translation>请恢复失联的 Sentinel。可访问的 Sentinel 数量必须超过已知 Sentinel 总数的一半，并达到配置的 quorum 值。要移除已停用的 Sentinel，请逐个重置其余的 Sentinel。</translation>
-    </message>
-    <message>
-        <source>This Sentinel cannot vote on a failover, and clients that use the same address list must rely on the other Sentinels.</source>
-        <translation>此 Sentinel 无法参与故障转移投票，使用相同地址列表的客户端只能依赖其他 Sentinel。</translation>
-    </message>
-    <message>
-        <source>All locks found so far have a TTL, but some keys were not read and may be locks with no TTL.</source>
-        <translation>已读取的键中未发现没有 TTL 的锁，但未读取的键中可能存在这样的锁。</translation>
-    </message>
-    <message>
         <source>Lockscope cannot tell whether this release branch includes fixes for %1</source>
         <translation>Lockscope 无法确定此版本分支是否已修复 %1</translation>
     </message>
     <message>
-        <source>%1 is ahead of %4 by %2 ms ± %3 ms</source>
+        <source>this permission cannot be checked in advance: ACL DRYRUN is not available (%1)</source>
+        <translation>无法预先检查此权限：ACL DRYRUN 不可用（%1）</translation>
+    </message>
+    <message>
+        <source>the doctor command runs fewer checks, and Lockscope cannot tell whether notifications are enabled until an event arrives; %1</source>
+        <translation>doctor 命令的检查项会减少，且收到事件之前，Lockscope 无法确定通知是否已启用；%1</translation>
+    </message>
+    <message>
+        <source>the server&apos;s version, role, memory usage and replicas are unknown</source>
+        <translation>服务器的版本、角色、内存用量和副本信息未知</translation>
+    </message>
+    <message>
+        <source>could not be checked: %1 failed (%2)</source>
+        <translation>无法检查：%1 执行失败（%2）</translation>
+    </message>
+    <message>
+        <source>Pub/Sub output buffer: hard limit %1, soft limit %2 for %3 s</source>
+        <translation>Pub/Sub 输出缓冲区：硬限制 %1，软限制 %2 持续 %3 秒</translation>
+    </message>
+    <message>
+        <source>clock offset: %1 ms ± %2 ms, measured with TIME</source>
+        <translation>时钟偏差：%1 毫秒 ± %2 毫秒（通过 TIME 测得）</translation>
+    </message>
+    <message>
+        <source>the clock on %1 is ahead of %4 by %2 ms ± %3 ms</source>
         <translation>%1 的时钟比 %4 快 %2 毫秒 ± %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Replicas store expiry times as absolute timestamps. After a failover, any clock skew between the old and new masters makes locks expire early or late.</source>
+        <translation>副本以绝对时间戳保存过期时间。故障转移后，新旧主节点之间的时钟偏差会使锁提前或推迟过期。</translation>
+    </message>
+    <message>
+        <source>cluster_state is %1; %2 of %3 slots are assigned, with %4 on failing nodes</source>
+        <translation>cluster_state %1，已分配 %2/%3 个槽位，%4 个在故障节点上</translation>
+    </message>
+    <message>
+        <source>One unavailable slot blocks all lock operations</source>
+        <translation>只要有一个槽位不可用，所有锁操作都会受阻</translation>
+    </message>
+    <message>
+        <source>When memory is full, attempts to acquire a lock fail (OOM). Locks can still be released.</source>
+        <translation>内存已满时会拒绝新的锁（OOM）。仍可释放锁。</translation>
+    </message>
+    <message>
+        <source>%1 (slow calls: %2; slowest: %3 ms)</source>
+        <translation>%1（慢调用 %2 次，最长 %3 ms）</translation>
+    </message>
+    <message>
+        <source>latency of %1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms</source>
+        <translation>%1 次 PING 的延迟：最小 %2 毫秒，中位数 %3 毫秒，最大 %4 毫秒</translation>
+    </message>
+    <message>
+        <source>High latency leaves the holder less time to use a lock. A lock with a short TTL may expire before the client learns that it has acquired the lock.</source>
+        <translation>高延迟会缩短锁的可用时间。TTL 较短的锁可能在客户端得知获取成功之前就已过期。</translation>
+    </message>
+    <message>
+        <source>recreates a Redlock lock on any master that has lost it. As a result, a force-released lock can reappear if a majority of the masters still have it</source>
+        <translation>会在丢失锁的主节点上重建 Redlock 锁。因此，只要过半数主节点上仍有该锁，被强制释放的锁就可能重新出现</translation>
+    </message>
+    <message>
+        <source>probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock. The server contains this library&apos;s locks, but none of its safeUpdate scripts are in the script cache</source>
+        <translation>很可能直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁。服务器上有该锁库的锁，但其 safeUpdate 脚本均未被缓存</translation>
+    </message>
+    <message>
+        <source>Script-based detection of lock libraries</source>
+        <translation>通过脚本识别锁库</translation>
+    </message>
+    <message>
+        <source>Your locks work without notifications. However, Lockscope must then infer whether a lock expired or was released, and polling may miss short-lived locks.</source>
+        <translation>即使没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短暂持有的锁。</translation>
+    </message>
+    <message>
+        <source>Enable keyspace notifications for lock events. Notifications add a small overhead to each write. Save the setting in the configuration file so that it survives a restart.</source>
+        <translation>请为锁事件启用键空间通知。通知会略微增加每次写入的开销。请将该设置保存到配置文件，以免重启后丢失。</translation>
+    </message>
+    <message>
+        <source>appendonly is yes; the server did not report its appendfsync setting</source>
+        <translation>appendonly 为 yes；未报告 appendfsync</translation>
+    </message>
+    <message>
+        <source>Configure each master to sync every write to disk, or delay the restart of a crashed master until the longest TTL has elapsed.</source>
+        <translation>请将各主节点配置为每次写入都同步到磁盘，或在主节点崩溃后，等最长的 TTL 过后再重启。</translation>
+    </message>
+    <message>
+        <source>appendonly is off, so only the last snapshot is restored (save %1)</source>
+        <translation>appendonly 已关闭，因此只能恢复最近一次快照（save %1）</translation>
+    </message>
+    <message>
+        <source>appendonly is off and snapshots are disabled, so all data is lost on restart</source>
+        <translation>appendonly 已关闭且快照已禁用，重启后所有数据都会丢失</translation>
+    </message>
+    <message>
+        <source>appendonly is off; the server did not report its snapshot setting</source>
+        <translation>appendonly 已关闭；服务器未报告其快照设置</translation>
+    </message>
+    <message>
+        <source>A deployment with %1 masters is no more fault-tolerant than one with %2. An even number of masters can also result in a tie.</source>
+        <translation>%1 个主节点的容错能力并不比 %2 个主节点更高，而且偶数个节点可能出现平票。</translation>
+    </message>
+    <message>
+        <source>These masters run on one machine, which is a single point of failure. If that machine restarts, a majority of the masters lose their locks at once.</source>
+        <translation>这些主节点运行在同一台机器上，存在单点故障风险。该机器重启时，过半数主节点会同时丢失锁。</translation>
+    </message>
+    <message>
+        <source>role is %1 and master_link_status is %2; the last contact with the master was %3 s ago</source>
+        <translation>角色 %1，master_link_status %2，上次与主节点通信是在 %3 秒前</translation>
+    </message>
+    <message>
+        <source>No action is needed if it is acceptable for locks to be unavailable while the server is down.</source>
+        <translation>如果可以接受服务器宕机期间锁不可用，则无需处理。</translation>
+    </message>
+    <message>
+        <source>The master grants a lock before replicating it. If the master fails before the lock is replicated, the promoted replica can grant the same lock to a second client.</source>
+        <translation>主节点先授予锁，再进行复制。如果主节点在复制完成前发生故障，被提升的副本可能将同一个锁授予另一个客户端。</translation>
+    </message>
+    <message>
+        <source>%1: %2, replication lag %3 s, %4 behind the master</source>
+        <translation>%1：%2，复制延迟 %3 秒，数据落后主节点 %4</translation>
+    </message>
+    <message>
+        <source>the permissions of user %1 were checked with ACL DRYRUN</source>
+        <translation>已通过 ACL DRYRUN 检查用户 %1 的权限</translation>
+    </message>
+    <message>
+        <source>Use a dedicated user with the &apos;observer&apos; permissions (to watch locks) or the &apos;operator&apos; permissions (to watch and manage locks). See docs/access-rights.md.</source>
+        <translation>请使用专用用户，并授予 observer 权限（监视锁）或 operator 权限（监视和管理锁）。参见 docs/access-rights.md。</translation>
+    </message>
+    <message>
+        <source>A hung script can be killed only after a long timeout</source>
+        <translation>脚本卡死后，要等待很久才能将其终止</translation>
+    </message>
+    <message>
+        <source>Bring the missing Sentinels back online. Enough Sentinels must be reachable to form a majority and to meet the configured quorum. If any Sentinels were decommissioned, reset each remaining Sentinel in turn.</source>
+        <translation>请恢复失联的 Sentinel。可访问的 Sentinel 数量必须超过已知 Sentinel 总数的一半，并达到配置的 quorum 值。要移除已停用的 Sentinel，请逐个重置其余的 Sentinel。</translation>
+    </message>
+    <message>
+        <source>This Sentinel cannot vote on a failover. Clients configured with the same Sentinel addresses must rely on the other Sentinels.</source>
+        <translation>此 Sentinel 无法参与故障转移投票，使用相同地址列表的客户端只能依赖其他 Sentinel。</translation>
+    </message>
+    <message>
+        <source>All locks found so far have a TTL. However, some keys were not read, so there may still be locks with no TTL.</source>
+        <translation>已读取的键中未发现没有 TTL 的锁，但未读取的键中可能存在这样的锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 locks have no TTL (%3). Scope: %4</source>
+        <translation>
+            <numerusform>%2 个锁中有 %1 个没有 TTL（%3）；检查范围：%4</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10407,19 +10407,19 @@ are recorded here before any command is sent to the server.</source>
         <translation>键名和 TTL 表明这可能是登录失败后的账号锁定</translation>
     </message>
     <message>
-        <source>the elements may represent locked resources rather than holders</source>
-        <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
-    </message>
-    <message>
         <source>the key could instead be a cached flag or a rate limit counter</source>
         <translation>该键也可能是缓存的标志或限流计数器</translation>
     </message>
     <message>
-        <source>similar keys live longer than typical locks, so they probably store identifiers</source>
-        <translation>同类键的存活时间比一般的锁更长，保存的很可能是标识符</translation>
+        <source>the elements in this key may represent locked resources rather than holders</source>
+        <translation>此键中的元素可能是被锁定的资源，而不是持有者</translation>
     </message>
     <message>
-        <source>there are too many similarly named keys, or they live too long, so they are unlikely to be locks</source>
+        <source>similar keys live longer than typical locks, so these keys probably store IDs rather than locks</source>
+        <translation>同类键的存活时间比一般的锁更长，保存的很可能是 ID 而不是锁</translation>
+    </message>
+    <message>
+        <source>keys with similar names are too numerous or too long-lived, so they are unlikely to be locks</source>
         <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
     </message>
 </context>
@@ -10871,10 +10871,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>请用 --wait 延长等待时间，或联系持有者</translation>
     </message>
     <message>
-        <source>the command may have run and was not retried; check the lock before you continue</source>
-        <translation>命令可能已经执行，未进行重试；请先检查锁的状态再继续</translation>
-    </message>
-    <message>
         <source>this server is not part of a cluster. For a single master, use redis://HOST:PORT. For Sentinel, use redis-sentinel://HOST,HOST?master=NAME. For Redlock, specify one URI per master</source>
         <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
     </message>
@@ -10889,6 +10885,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this operation is not supported with the current server, file, program or settings</source>
         <translation>当前的服务器、文件、程序或设置不支持此操作</translation>
+    </message>
+    <message>
+        <source>the command may have run, so it was not retried; check the lock before you continue</source>
+        <translation>命令可能已经执行，因此未重试；请先检查锁的状态再继续</translation>
     </message>
 </context>
 <context>
@@ -10994,10 +10994,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>锁库</translation>
     </message>
     <message>
-        <source>Saving creates the file. The example rules have no effect until you uncomment them.</source>
-        <translation>保存时会创建该文件。示例规则在取消注释之前不起作用。</translation>
-    </message>
-    <message>
         <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
         <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
     </message>
@@ -11010,6 +11006,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Click Save to overwrite the external changes, or Revert to load them.</source>
         <translation>点击“保存”可覆盖外部更改，点击“还原”可加载外部更改。</translation>
+    </message>
+    <message>
+        <source>The file will be created when you save. The example rules have no effect until you uncomment them.</source>
+        <translation>保存时会创建该文件。示例规则在取消注释之前不起作用。</translation>
     </message>
 </context>
 <context>
@@ -11140,10 +11140,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>占位符 &lt;%1&gt; 出现了两次</translation>
     </message>
     <message>
-        <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
-        <translation>该行包含不可见字符：%1。请删除该字符；如果它是名称的一部分，请将其字节写作 \xHH</translation>
-    </message>
-    <message>
         <source>this line is outside any section; add a header such as [family NAME] above it</source>
         <translation>此行不属于任何节；请在其上方添加 [family NAME] 之类的节标题</translation>
     </message>
@@ -11208,10 +11204,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>键的类型与声明的类型不符</translation>
     </message>
     <message>
-        <source>no holder was found in the key at the location declared for this family</source>
-        <translation>在该键中未找到持有者（按此锁库声明的位置查找）</translation>
-    </message>
-    <message>
         <source>the pattern ends with a backslash</source>
         <translation>模式以反斜杠结尾</translation>
     </message>
@@ -11222,6 +11214,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this name must refer to a key other than the lock&apos;s own key</source>
         <translation>此名称不能解析为锁键本身</translation>
+    </message>
+    <message>
+        <source>the key has no holder information at the location that this family declares</source>
+        <translation>该键在此锁库声明的位置没有持有者信息</translation>
+    </message>
+    <message>
+        <source>the line contains an invisible character: %1. Remove the character. If it is part of the name, write its bytes as \xHH instead</source>
+        <translation>该行包含不可见字符：%1。请删除该字符；如果它是名称的一部分，请将其字节写作 \xHH</translation>
     </message>
 </context>
 <context>
@@ -11327,8 +11327,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>以下锁库没有匹配的键：%1</translation>
     </message>
     <message>
-        <source>belongs to another library&apos;s lock</source>
-        <translation>属于另一锁库的锁</translation>
+        <source>the key belongs to another library&apos;s lock</source>
+        <translation>该键属于另一锁库的锁</translation>
     </message>
 </context>
 <context>
@@ -11531,7 +11531,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请输入 stuck:（含冒号）</translation>
     </message>
     <message>
-        <source>%1 means seconds. For minutes, use %1m.</source>
+        <source>Without a unit, %1 means seconds. For minutes, use %1m.</source>
         <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
     </message>
 </context>
@@ -11578,16 +11578,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>要对某个条件取反，请在其前面直接加上 !</translation>
     </message>
     <message>
-        <source>not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
-        <translation>不是有效的条件。请用空格分隔各个条件。要搜索文本，请用双引号将其括起来</translation>
-    </message>
-    <message>
         <source>use only spaces to separate terms</source>
         <translation>只能用空格分隔各个条件</translation>
     </message>
     <message>
         <source>%1 supports only these operators: %2</source>
         <translation>%1 仅支持以下运算符：%2</translation>
+    </message>
+    <message>
+        <source>this is not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
+        <translation>不是有效的条件。请用空格分隔各个条件。要搜索文本，请用双引号将其括起来</translation>
     </message>
 </context>
 <context>
@@ -11649,10 +11649,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>重新搜索(&amp;L)</translation>
     </message>
     <message>
-        <source>Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
-        <translation>对键空间抽样，并列出疑似锁的键模式。不会更改服务器上的任何内容。</translation>
-    </message>
-    <message>
         <source>Searching for locks</source>
         <translation>正在查找锁</translation>
     </message>
@@ -11689,6 +11685,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%1：锁库 %2，发现 %3 个锁，置信度 %4</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>This search samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
+        <translation>此查找会对键空间抽样，并列出疑似锁的键模式。不会更改服务器上的任何内容。</translation>
     </message>
 </context>
 <context>
@@ -11737,10 +11737,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>历史视图为只读。按 Esc 返回实时视图。</translation>
     </message>
     <message>
-        <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境为只读。请先启用写入。</translation>
-    </message>
-    <message>
         <source>This connection is read-only</source>
         <translation>此连接为只读</translation>
     </message>
@@ -11751,6 +11747,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave presentation mode.</source>
         <translation>演示模式会隐藏持有者，因此无法强制释放。按 F8 退出演示模式。</translation>
+    </message>
+    <message>
+        <source>This production connection is read-only. Enable writes first.</source>
+        <translation>此生产连接为只读。请先启用写入。</translation>
     </message>
 </context>
 <context>
@@ -11934,16 +11934,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>第 %1 批（共 %2 批）包含所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
     </message>
     <message>
-        <source>Only one lock per action is allowed until you fix the safety limit setting: %1</source>
-        <translation>修正安全上限设置之前，每次操作只能处理 1 个锁：%1</translation>
-    </message>
-    <message>
         <source>Rereads the lock and asks for confirmation before making any changes</source>
         <translation>重新读取锁，并在进行任何更改之前请求确认</translation>
     </message>
     <message>
         <source>The holder has changed. Release the new holder&apos;s lock, or cancel.</source>
         <translation>持有者已变更。请释放新持有者的锁，或取消操作。</translation>
+    </message>
+    <message>
+        <source>Each action is limited to one lock until you fix the safety limit setting: %1</source>
+        <translation>修正安全上限设置之前，每次操作只能处理 1 个锁：%1</translation>
     </message>
 </context>
 <context>
@@ -12126,12 +12126,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>%Ln 个锁</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln without a prefix</source>
-        <translation>
-            <numerusform>%Ln 个没有前缀</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Group locks by holder, or by colon-separated key prefix</source>
         <translation>对锁分组：按持有者或按键前缀（以冒号分隔）</translation>
@@ -12154,16 +12148,18 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>%Ln 个锁的持有者未知</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln without a key prefix</source>
+        <translation>
+            <numerusform>%Ln 个没有键前缀</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GuiOptions</name>
     <message>
         <source>Read the password from the first line of this file.</source>
         <translation>从此文件的第一行读取密码。</translation>
-    </message>
-    <message>
-        <source>Databases, such as 0,3-5 or all (default: from the URI).</source>
-        <translation>数据库，例如 0,3-5 或 all（默认：取自 URI）。</translation>
     </message>
     <message>
         <source>How much load a scan may put on the server: auto, gentle or full.</source>
@@ -12242,10 +12238,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>变更检测方式：auto、notifications、tracking 或 poll（默认：上次使用的设置）。</translation>
     </message>
     <message>
-        <source>How often to rerun the password command (default: 4m). Use off to disable.</source>
-        <translation>重新运行密码命令的间隔（默认：4m）。off 表示禁用。</translation>
-    </message>
-    <message>
         <source>Color theme: light, dark or system.</source>
         <translation>配色主题：light、dark 或 system。</translation>
     </message>
@@ -12256,10 +12248,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a URI, a link or a recording</source>
         <translation>URI、链接或录制文件</translation>
-    </message>
-    <message>
-        <source>specify either a single recording or a server, but not both</source>
-        <translation>请指定一个录制文件或一台服务器，不能同时指定两者</translation>
     </message>
     <message>
         <source>Inspect and safely release distributed locks in Redis.</source>
@@ -12325,6 +12313,18 @@ are recorded here before any command is sent to the server.</source>
         <source>--enable-notifications requires --listen to be auto or notifications</source>
         <translation>--enable-notifications 要求 --listen 为 auto 或 notifications</translation>
     </message>
+    <message>
+        <source>Databases to watch, such as 0,3-5 or all (default: the database in the URI).</source>
+        <translation>要监视的数据库，例如 0,3-5 或 all（默认：URI 中的数据库）。</translation>
+    </message>
+    <message>
+        <source>How often to rerun the password command (default: 4m). Specify &apos;off&apos; to disable periodic reruns.</source>
+        <translation>重新运行密码命令的间隔（默认：4m）。指定 off 可禁用定期运行。</translation>
+    </message>
+    <message>
+        <source>specify either one recording or a server, not both</source>
+        <translation>请指定一个录制文件或一台服务器，不能同时指定两者</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Guide</name>
@@ -12341,10 +12341,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>连接(&amp;O)</translation>
     </message>
     <message>
-        <source>%1 will be looked up when the server responds.</source>
-        <translation>连接成功后将查找 %1。</translation>
-    </message>
-    <message>
         <source>%1 is not held.</source>
         <translation>%1 未被持有。</translation>
     </message>
@@ -12359,6 +12355,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The server is not one of your saved connections. Connect only if you trust the source of the link.</source>
         <translation>该服务器不在您已保存的连接中。请仅在信任链接来源时连接。</translation>
+    </message>
+    <message>
+        <source>Lockscope will look up %1 when the server responds.</source>
+        <translation>连接成功后将查找 %1。</translation>
     </message>
 </context>
 <context>
@@ -12466,10 +12466,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>审计日志 %1：%2</translation>
     </message>
     <message>
-        <source>written by a newer version of Lockscope</source>
-        <translation>由更高版本的 Lockscope 写入</translation>
-    </message>
-    <message>
         <source>entry %1 is missing</source>
         <translation>条目 %1 缺失</translation>
     </message>
@@ -12512,6 +12508,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the log has been replaced: entry %1 differs from the entry that was originally written</source>
         <translation>日志已被替换：条目 %1 与最初写入的不同</translation>
+    </message>
+    <message>
+        <source>the file was written by a newer version of Lockscope</source>
+        <translation>该文件由更高版本的 Lockscope 写入</translation>
     </message>
 </context>
 <context>
@@ -12706,10 +12706,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>录制令牌前缀(&amp;P)…</translation>
     </message>
     <message>
-        <source>Opens Preferences, where you can enable recording of token prefixes. You can then search application logs for a prefix</source>
-        <translation>打开首选项以启用令牌前缀录制，之后即可在应用日志中搜索该前缀</translation>
-    </message>
-    <message>
         <source>Selected lock only</source>
         <translation>仅限选中的锁</translation>
     </message>
@@ -12722,12 +12718,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
     </message>
     <message>
-        <source>No locks were recorded as held at that time.</source>
-        <translation>当时没有锁被持有的记录。</translation>
-    </message>
-    <message>
         <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above.</source>
         <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请在上方粘贴其完整令牌。</translation>
+    </message>
+    <message>
+        <source>Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets you find the token in application logs</source>
+        <translation>打开首选项以启用令牌前缀录制，之后即可根据前缀在应用日志中查找令牌</translation>
+    </message>
+    <message>
+        <source>The recording shows no held locks at that time.</source>
+        <translation>录制内容显示当时没有锁被持有。</translation>
     </message>
 </context>
 <context>
@@ -12932,10 +12932,6 @@ are recorded here before any command is sent to the server.</source>
         <source>%1 %2 (%3), idle for %4</source>
         <translation>%1 %2（%3），已空闲 %4</translation>
     </message>
-    <message>
-        <source>Probably still connected: %1.</source>
-        <translation>可能仍保持连接：%1。</translation>
-    </message>
     <message numerus="yes">
         <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
         <translation>
@@ -13003,10 +12999,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>无法读取锁，因此下一个持有者未知。</translation>
     </message>
     <message>
-        <source>Acquired by %2 after %1</source>
-        <translation>%1 后被 %2 获取</translation>
-    </message>
-    <message>
         <source>skipped: different holder</source>
         <translation>已跳过：持有者不同</translation>
     </message>
@@ -13059,12 +13051,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1（将被更改）</translation>
     </message>
     <message>
-        <source>This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)</source>
+        <source>Make sure that no other client has acquired the lock. Every holder of this lock writes the same token, so the token check cannot distinguish a dead holder from a new one.</source>
+        <translation>请确认没有其他客户端获取了该锁。此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。</translation>
+    </message>
+    <message>
+        <source>The holder is probably still connected: %1.</source>
+        <translation>持有者可能仍保持连接：%1。</translation>
+    </message>
+    <message>
+        <source>This user lacks the required permissions: %1 (to grant them, run ACL SETUSER %2 %3)</source>
         <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>
-        <source>Make sure that no other client has acquired the lock. Every holder of this lock writes the same token, so the token check cannot distinguish a dead holder from a new one.</source>
-        <translation>请确认没有其他客户端获取了该锁。此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和新的持有者。</translation>
+        <source>The lock was acquired by %2 after %1</source>
+        <translation>该锁在 %1 后被 %2 获取</translation>
     </message>
 </context>
 <context>
@@ -13225,10 +13225,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已执行的操作</translation>
     </message>
     <message>
-        <source>%1, for %2: %3 (%4)</source>
-        <translation>%1，持有 %2：%3 (%4)</translation>
-    </message>
-    <message>
         <source>Who had it</source>
         <translation>历任持有者</translation>
     </message>
@@ -13289,12 +13285,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>环境：</translation>
     </message>
     <message>
-        <source>%1, by %2: %3 (%4).</source>
-        <translation>%1，操作者 %2：%3（%4）。</translation>
+        <source>From %1, for %2, the holder was: %3 (%4)</source>
+        <translation>从 %1 起持有 %2，持有者：%3（%4）</translation>
     </message>
     <message>
-        <source>Holder&apos;s token at the time: %1.</source>
-        <translation>当时持有者的令牌：%1。</translation>
+        <source>At %1, user %2 performed this action: %3 (%4).</source>
+        <translation>%1，用户 %2 执行了以下操作：%3（%4）。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s token at the time was %1.</source>
+        <translation>当时持有者的令牌为 %1。</translation>
     </message>
 </context>
 <context>
@@ -13379,12 +13379,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>有 %Ln 个锁与此截断的名称匹配。请输入完整的键。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Matched an existing key by its display name (%Ln bytes).</source>
-        <translation>
-            <numerusform>已按显示名称匹配到现有的键（%Ln 字节）。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The key could not be looked up. Its name will be used exactly as typed.</source>
         <translation>无法查找该键。将原样使用输入的键名。</translation>
@@ -13392,6 +13386,12 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No lock matches this truncated name. The name will be used exactly as typed.</source>
         <translation>没有锁与此截断的名称匹配。将原样使用输入的名称。</translation>
+    </message>
+    <message numerus="yes">
+        <source>An existing key has this display name (%Ln bytes).</source>
+        <translation>
+            <numerusform>某个现有的键使用此显示名称（%Ln 字节）。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13484,10 +13484,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>每个临界区的获取尝试次数；最小值为 1</translation>
     </message>
     <message>
-        <source>Failed commands / writes with an unknown outcome (reply lost)</source>
-        <translation>失败的命令 / 结果未知的写入（响应丢失）</translation>
-    </message>
-    <message>
         <source>Locks that were lost before their holder released them</source>
         <translation>持有者释放之前就已丢失的锁</translation>
     </message>
@@ -13500,8 +13496,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>Jain 公平性指数（按各客户端的临界区数量计算）；1 表示所有客户端的份额相同</translation>
     </message>
     <message>
-        <source>Covers the last second while a run is in progress, and the whole run once it ends</source>
+        <source>During a run, this value covers the last second. Afterward, it covers the whole run</source>
         <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
+    </message>
+    <message>
+        <source>Number of failed commands / number of writes whose outcome is unknown because the reply was lost</source>
+        <translation>失败的命令数 / 因响应丢失而结果未知的写入数</translation>
     </message>
 </context>
 <context>
@@ -13757,7 +13757,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>运行长度的单位（秒或临界区数）</translation>
     </message>
     <message>
-        <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client starts the next one as soon as it finishes the previous one.</source>
+        <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client runs its critical sections back to back.</source>
         <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后立即开始新的临界区。</translation>
     </message>
 </context>
@@ -13796,10 +13796,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
     </message>
     <message>
-        <source>The lock service&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
-        <translation>锁服务的响应与任何有效的操作顺序都不一致。请导出报告以查看这些操作。</translation>
-    </message>
-    <message>
         <source>The lock was not tested, because no critical section was checked.</source>
         <translation>没有检查任何临界区，因此该锁未经测试。</translation>
     </message>
@@ -13836,6 +13832,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No valid order of operations can explain the lock service&apos;s replies. Export the report to see the operations.</source>
+        <translation>锁服务的响应与任何有效的操作顺序都不一致。请导出报告以查看这些操作。</translation>
     </message>
 </context>
 <context>
@@ -13906,10 +13906,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>租约过期</translation>
     </message>
     <message>
-        <source>%1 for %2, starting at %3</source>
-        <translation>%1，持续 %2，开始于 %3</translation>
-    </message>
-    <message>
         <source>During a run, each client has a lane that shows when the client is waiting for a lock or holding one.</source>
         <translation>运行期间，每个客户端都有一条泳道，显示该客户端何时在等待锁或持有锁。</translation>
     </message>
@@ -13926,6 +13922,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%Ln 个客户端，时间范围 %1 至 %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 (duration: %2, start: %3)</source>
+        <translation>%1（持续时间：%2，开始时间：%3）</translation>
     </message>
 </context>
 <context>
@@ -13950,16 +13950,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>连接于 %1 断开。表格显示的是最后已知的状态。正在重新连接…</translation>
     </message>
     <message>
-        <source>%1 of %2 masters up; unreachable: %3. Reconnecting…</source>
-        <translation>%2 个主节点中有 %1 个在线；无法访问：%3。正在重新连接…</translation>
+        <source>%1 of %2 masters are up. Cannot reach %3. Reconnecting…</source>
+        <translation>%2 个主节点中有 %1 个在线。无法访问 %3。正在重新连接…</translation>
     </message>
     <message>
-        <source>Changes since %1 may be missing. Rescanning…</source>
+        <source>Only %1 of %2 masters are up, but the quorum is %3. Cannot reach %4. Reconnecting…</source>
+        <translation>%2 个主节点中只有 %1 个在线，未达到法定多数（%3 个）。无法访问 %4。正在重新连接…</translation>
+    </message>
+    <message>
+        <source>Changes made since %1 may be missing. Rescanning…</source>
         <translation>%1 之后的变更可能有遗漏。正在重新扫描…</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 masters up (quorum: %3); unreachable: %4. Reconnecting…</source>
-        <translation>%2 个主节点中只有 %1 个在线，未达到法定多数（%3 个）；无法访问：%4。正在重新连接…</translation>
     </message>
 </context>
 <context>
@@ -14021,16 +14021,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>可能漏掉短暂持有的锁</translation>
     </message>
     <message>
-        <source>The server does not report why a lock disappeared. Lockscope infers from the expiry time whether the lock expired, was released or was evicted.</source>
+        <source>Either this user is not receiving keyspace notifications, or Lockscope cannot read the server&apos;s notification setting.</source>
+        <translation>此用户收不到键空间通知，或 Lockscope 无法读取服务器的通知设置。</translation>
+    </message>
+    <message>
+        <source>The server does not report why a lock disappeared. Lockscope uses the expiry time to infer whether the lock expired, was released or was evicted.</source>
         <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断该锁是已过期、被释放还是被淘汰。</translation>
     </message>
     <message>
-        <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks without a lock-like name may be missed. To include these locks, use --match or declare their family.</source>
+        <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be missed if their names do not look like lock names. To include these locks, use --match or declare their family.</source>
         <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
-    </message>
-    <message>
-        <source>Either this user is not receiving keyspace notifications, or Lockscope cannot read the server&apos;s notification setting.</source>
-        <translation>此用户收不到键空间通知，或 Lockscope 无法读取服务器的通知设置。</translation>
     </message>
 </context>
 <context>
@@ -14091,7 +14091,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器此前使用过 LFU 淘汰策略，因此空闲时间可能不准确</translation>
     </message>
     <message>
-        <source>before Redis 7.2, scripts can give a new key an old idle time</source>
+        <source>before Redis 7.2, a key created by a script may report an outdated idle time</source>
         <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
     </message>
 </context>
@@ -14214,10 +14214,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未确认</translation>
     </message>
     <message>
-        <source>The lock&apos;s key in Redis. Sorts in byte order.</source>
-        <translation>锁在 Redis 中的键。按字节顺序排序。</translation>
-    </message>
-    <message>
         <source>Library</source>
         <translation>锁库</translation>
     </message>
@@ -14258,16 +14254,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>等待者数量（如果锁库提供此信息）。</translation>
     </message>
     <message>
-        <source>lock %1, %2 %3 ago, last holder %4</source>
-        <translation>锁 %1，%3 前%2，最后的持有者 %4</translation>
-    </message>
-    <message>
         <source>Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to show the individual locks.</source>
         <translation>匹配 %1 的锁仅被持有几秒钟（%2）。按 Enter 或双击可显示各个锁。</translation>
-    </message>
-    <message>
-        <source>The remaining TTL. Sorts by expiry time; locks without a TTL come last.</source>
-        <translation>剩余 TTL。按过期时间排序；没有 TTL 的锁排在最后。</translation>
     </message>
     <message>
         <source>lock %1, %2, %3, %4, held for %5</source>
@@ -14276,14 +14264,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The host, process or name found in the token. If the token contains none of these, the token itself is shown.</source>
         <translation>从令牌中识别出的主机、进程或名称。如果令牌不含这些信息，则显示令牌本身。</translation>
-    </message>
-    <message>
-        <source>Time since the lock was acquired. ≥ means that the lock was already held when Lockscope started watching.</source>
-        <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。</translation>
-    </message>
-    <message>
-        <source>How strongly the evidence suggests that the lock is stuck, from 0 to 100. Sorts by score.</source>
-        <translation>锁已卡住的证据强度（0 到 100）。按分数排序。</translation>
     </message>
     <message>
         <source>The lock&apos;s state. This column sorts by severity, then by age.</source>
@@ -14300,6 +14280,26 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The renewal interval and the number of missed renewals. Sorting by this column lists overdue locks first.</source>
         <translation>续期间隔和错过的续期次数。按此列排序时，续期逾期的锁排在最前。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s key in Redis. This column sorts in byte order.</source>
+        <translation>锁在 Redis 中的键。此列按字节顺序排序。</translation>
+    </message>
+    <message>
+        <source>The remaining TTL. This column sorts by expiry time, and locks without a TTL come last.</source>
+        <translation>剩余 TTL。此列按过期时间排序，没有 TTL 的锁排在最后。</translation>
+    </message>
+    <message>
+        <source>Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started watching.</source>
+        <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。</translation>
+    </message>
+    <message>
+        <source>A score from 0 to 100 that shows how likely the lock is to be stuck. This column sorts by score.</source>
+        <translation>表示锁卡住可能性的分数（0 到 100）。此列按分数排序。</translation>
+    </message>
+    <message>
+        <source>lock %1 (%2 %3 ago), last held by %4</source>
+        <translation>锁 %1（%3 前%2），最后的持有者 %4</translation>
     </message>
 </context>
 <context>
@@ -14530,10 +14530,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%2 个主节点上的数据库 %1</translation>
     </message>
     <message>
-        <source>%1 is no longer connected; last seen %2 ago</source>
-        <translation>%1 已断开连接；最后一次出现于 %2前</translation>
-    </message>
-    <message>
         <source>unknown: the server does not permit CLIENT LIST</source>
         <translation>未知：服务器不允许执行 CLIENT LIST</translation>
     </message>
@@ -14566,10 +14562,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>相关键：</translation>
     </message>
     <message>
-        <source>Read directly from the key</source>
-        <translation>直接从键读取</translation>
-    </message>
-    <message>
         <source>before watching started</source>
         <translation>开始监视之前</translation>
     </message>
@@ -14588,6 +14580,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1% confidence</source>
         <translation>置信度 %1%</translation>
+    </message>
+    <message>
+        <source>%1 is no longer connected and was last seen %2 ago</source>
+        <translation>%1 已断开连接；最后一次出现于 %2前</translation>
+    </message>
+    <message>
+        <source>This value is read directly from the key</source>
+        <translation>此值直接从键读取</translation>
     </message>
 </context>
 <context>
@@ -14809,14 +14809,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未识别出锁库。该键与您指定的模式匹配，因此被列出。</translation>
     </message>
     <message>
-        <source>Probably a %1 lock (%2% confidence).</source>
-        <translation>很可能是 %1 锁（置信度 %2%）。</translation>
-    </message>
-    <message>
-        <source>Why this may not be a lock: %1.</source>
-        <translation>可能不是锁的原因：%1。</translation>
-    </message>
-    <message>
         <source>There is no evidence that this lock is stuck.</source>
         <translation>没有迹象表明此锁已卡住。</translation>
     </message>
@@ -14882,12 +14874,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>部分主节点无法访问，因此无法确定该锁是否被持有。上次检查时，%2 个主节点中有 %1 个报告了此持有者；至少需要 %3 个。</translation>
     </message>
     <message>
-        <source>The server last confirmed this lock %1 ago. Then the connection was interrupted or the server became unavailable. Checking again.</source>
+        <source>Lost on the server</source>
+        <translation>在服务器端丢失</translation>
+    </message>
+    <message>
+        <source>The server last confirmed this lock %1 ago. After that, the connection was interrupted or the server became unavailable. Checking again.</source>
         <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
     </message>
     <message>
-        <source>Lost on the server</source>
-        <translation>在服务器端丢失</translation>
+        <source>This is probably a %1 lock (%2% confidence).</source>
+        <translation>这很可能是 %1 锁（置信度 %2%）。</translation>
+    </message>
+    <message>
+        <source>This key may not be a lock: %1.</source>
+        <translation>此键可能不是锁：%1。</translation>
     </message>
 </context>
 <context>
@@ -14988,8 +14988,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器 %1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
     </message>
     <message>
-        <source>%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts; trace its master instead</source>
-        <translation>%1 是副本，在其上看不到客户端和失败的加锁尝试；请改为追踪其主节点</translation>
+        <source>%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts. Trace the master instead</source>
+        <translation>%1 是副本，在其上看不到客户端和失败的加锁尝试。请改为追踪主节点</translation>
     </message>
 </context>
 <context>
@@ -15025,10 +15025,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>%1（%n 个键）</numerusform>
         </translation>
     </message>
-    <message>
-        <source>other databases have keys: %1</source>
-        <translation>其他数据库中有键：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n keys were skipped because a sample of similar keys contained no locks</source>
         <translation>
@@ -15046,6 +15042,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>有 %n 个非空数据库未被扫描：%1。请使用 --db 选择这些数据库</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>other databases contain keys: %1</source>
+        <translation>其他数据库中有键：%1</translation>
     </message>
 </context>
 <context>
@@ -15270,16 +15270,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>；此请求未持有该锁</translation>
     </message>
     <message>
-        <source>the lock changed during every release attempt, so its holder is still running. Nothing was deleted</source>
-        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
-    </message>
-    <message>
         <source>%1 holders share this key&apos;s TTL, so changing it would affect all of them</source>
         <translation>此键的 TTL 由 %1 个持有者共用，更改它会影响所有持有者</translation>
-    </message>
-    <message>
-        <source>this key is not a lock: judging by its name or related keys, its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
-        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
     </message>
     <message>
         <source>the client ID and address are required to close a connection</source>
@@ -15296,6 +15288,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>; if the lock was acquired anyway, its token is %1</source>
         <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
+    </message>
+    <message>
+        <source>the lock changed during every release attempt, which means that its holder is still running. Nothing was deleted</source>
+        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
+    </message>
+    <message>
+        <source>this key is not a lock: its name or related keys indicate that its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
+        <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
     </message>
 </context>
 <context>
@@ -15392,10 +15392,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>锁</translation>
     </message>
     <message>
-        <source>Stuck</source>
-        <translation>疑似卡住</translation>
-    </message>
-    <message>
         <source>Alerts</source>
         <translation>告警</translation>
     </message>
@@ -15406,6 +15402,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Tokens and hosts are hidden until you press F8 again.</source>
         <translation>令牌和主机已隐藏，直到您再次按 F8。</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
     </message>
 </context>
 <context>
@@ -15729,8 +15729,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障报告已保存为 %1。</translation>
     </message>
     <message>
-        <source>Manual actions could not be included in the file: %1</source>
-        <translation>未能将人工操作记录写入文件：%1</translation>
+        <source>The saved file does not include the history of manual actions: %1</source>
+        <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
 </context>
 <context>
@@ -15849,10 +15849,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>移除此持有者及其所有许可，并保留其他持有者。等待者会在下次尝试时发现变更。被移除的持有者会在下次续期时发现许可已丢失。</translation>
     </message>
     <message>
-        <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
-        <translation>如果该键及其同组键仍保存此令牌，则删除这些键。过半数的键被删除后，持有者的 context 会立即被取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
-    </message>
-    <message>
         <source>Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the write lock instead.</source>
         <translation>接管读锁只能阻止写者，其他读者仍可获取该锁。请改为接管写锁。</translation>
     </message>
@@ -15867,10 +15863,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The other holders are not affected.</source>
         <translation>像该 gem 那样将此令牌归还到空闲令牌列表，供等待者获取。其他持有者不受影响。</translation>
-    </message>
-    <message>
-        <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
-        <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 将设为这些读者中最长的剩余 TTL。等待者会在下次尝试时发现变更。</translation>
     </message>
     <message>
         <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL is reset to its full value.</source>
@@ -15925,10 +15917,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果此主机仍持有锁，则删除字段 `lock` 和 `hostname`。神经网络数据会保留。</translation>
     </message>
     <message>
-        <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job by the second check. If the worker is still running, the job runs twice.</source>
-        <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，最迟会在第二次检查时将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
-    </message>
-    <message>
         <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not resumed.</source>
         <translation>移除此锁的字段并保留任务结果。未能获取该锁的任务已经失败，不会恢复执行。</translation>
     </message>
@@ -15947,10 +15935,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns the permit later, the semaphore will have one permit too many.</source>
         <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
-    </message>
-    <message>
-        <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. With version 8 of the gem, a waiting job is also woken. The removed job keeps running.</source>
-        <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。使用该 gem 的第 8 版时，还会唤醒一个等待中的作业。被移除的作业会继续运行。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal.</source>
@@ -15985,20 +15969,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果字段 `index` 的值仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
     <message>
-        <source>A lock in a declared family can be modified only if its token is stored in a string key. Otherwise, the lock can only be released.</source>
-        <translation>在自定义锁库中，只有字符串类型的锁（值为令牌）可以修改。其他锁只能释放，不能修改。</translation>
-    </message>
-    <message>
-        <source>If the holder has not changed, deletes the lock and empties its queue, just as the library does when releasing a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
-        <translation>如果持有者未变，则删除锁并清空其队列，与该锁库按名称释放锁的做法相同。等待者会自动重新排队，但顺序可能改变。</translation>
-    </message>
-    <message>
         <source>An expiry time cannot be set, because only the application knows the lease length. The key only records when each holder acquired or renewed its permit.</source>
         <translation>无法设置过期时间，因为只有应用程序知道租约时长。该键只保存各持有者获取或续期许可的时间。</translation>
-    </message>
-    <message>
-        <source>Unlocks one value in the group and wakes the waiters, as Redisson does, provided that the holder has not changed. The rest of the group remains locked.</source>
-        <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
     </message>
     <message>
         <source>There is no TTL to change, because this lock has only queued waiters and no holder.</source>
@@ -16017,16 +15989,44 @@ are recorded here before any command is sent to the server.</source>
         <translation>该键保存正在使用的令牌，因此不能设置 TTL。如果信号量过期，它会在客户端仍持有这些令牌时被重建。</translation>
     </message>
     <message>
-        <source>This lock cannot be taken over, because the sidekiq-unique-jobs gem removes locks without a matching job every 600 s.</source>
-        <translation>无法接管此锁，因为 sidekiq-unique-jobs 每 600 秒清除一次没有对应作业的锁。</translation>
-    </message>
-    <message>
         <source>Lockscope can release this lock, but cannot change its TTL or holder because the lock library is unknown.</source>
         <translation>Lockscope 可以释放此锁，但由于锁库未知，无法更改其 TTL 或持有者。</translation>
     </message>
     <message>
         <source>This lock&apos;s value is its expiry time. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
         <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
+    </message>
+    <message>
+        <source>A lock from a declared family can be modified only if its token is stored in a string key. Other locks can be released but not modified.</source>
+        <translation>在自定义锁库中，只有字符串类型的锁（值为令牌）可以修改。其他锁只能释放，不能修改。</translation>
+    </message>
+    <message>
+        <source>Deletes the job&apos;s lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues this job within two checks. If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍保存此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，最迟会在第二次检查时将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and empties its queue if the holder has not changed. The library does the same when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
+        <translation>如果持有者未变，则删除锁并清空其队列，与该锁库按名称释放锁的做法相同。等待者会自动重新排队，但顺序可能改变。</translation>
+    </message>
+    <message>
+        <source>Unlocks one value in the group if its holder has not changed, and wakes the waiters as Redisson does. The rest of the group remains locked.</source>
+        <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
+    </message>
+    <message>
+        <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s Go context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
+        <translation>如果该键及其同组键仍保存此令牌，则删除这些键。过半数的键被删除后，持有者的 Go context 会立即被取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
+    </message>
+    <message>
+        <source>This lock cannot be taken over. Every 600 s, the sidekiq-unique-jobs gem removes any lock that has no matching job.</source>
+        <translation>无法接管此锁，因为 sidekiq-unique-jobs 每 600 秒清除一次没有对应作业的锁。</translation>
+    </message>
+    <message>
+        <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. With version 8 of the gem, this action also wakes a waiting job. The removed job keeps running.</source>
+        <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。使用该 gem 的第 8 版时，还会唤醒一个等待中的作业。被移除的作业会继续运行。</translation>
+    </message>
+    <message>
+        <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest remaining TTL among those readers. Waiters detect the change on their next attempt.</source>
+        <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 将设为这些读者中最长的剩余 TTL。等待者会在下次尝试时发现变更。</translation>
     </message>
 </context>
 <context>
@@ -16136,10 +16136,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>文件已被删除</translation>
     </message>
     <message>
-        <source>recording stopped because the size limit is too small for this many locks; increase the limit</source>
-        <translation>大小上限不足以容纳这么多锁，录制已停止；请提高上限</translation>
-    </message>
-    <message>
         <source>other locks are not shown because this export contains only %1</source>
         <translation>未显示其他锁，因为此导出文件只包含%1</translation>
     </message>
@@ -16154,10 +16150,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the file was truncated</source>
         <translation>文件已被截断</translation>
-    </message>
-    <message>
-        <source>recorded databases: %1; locks in other databases were not recorded</source>
-        <translation>已录制的数据库：%1；其他数据库中的锁未录制</translation>
     </message>
     <message>
         <source>briefly held locks may not be listed: the server sent no change notifications, so the recorder used polling</source>
@@ -16178,10 +16170,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>force-released by %1: &quot;%2&quot;</source>
         <translation>被 %1 强制释放：“%2”</translation>
-    </message>
-    <message>
-        <source>holders overlapped %1: first %2, then %3</source>
-        <translation>持有者重叠（%1）：先是 %2，然后是 %3</translation>
     </message>
     <message>
         <source>%1 replaced %2 as master at %3</source>
@@ -16212,10 +16200,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>部分锁可能未列出，因为录制器无权读取部分键：%1</translation>
     </message>
     <message>
-        <source>locks that disappeared before their holder could be identified: at least %1</source>
-        <translation>在识别出持有者之前就已消失的锁：至少 %1 个</translation>
-    </message>
-    <message>
         <source>recording file %1: %2</source>
         <translation>录制文件 %1：%2</translation>
     </message>
@@ -16226,6 +16210,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>other holders are not shown because they were not selected for this export</source>
         <translation>此导出文件仅包含选定的持有者，因此不显示其他持有者</translation>
+    </message>
+    <message>
+        <source>recording stopped because the size limit is too small for the number of locks. Increase the limit</source>
+        <translation>大小上限不足以容纳这么多锁，录制已停止。请提高上限</translation>
+    </message>
+    <message>
+        <source>two holders overlapped %1: first %2, then %3</source>
+        <translation>两个持有者的持锁时间重叠（%1）：先是 %2，然后是 %3</translation>
+    </message>
+    <message>
+        <source>only locks in these databases were recorded: %1</source>
+        <translation>仅录制了以下数据库中的锁：%1</translation>
+    </message>
+    <message>
+        <source>some locks (at least %1) disappeared before their holder could be identified</source>
+        <translation>部分锁（至少 %1 个）在识别出持有者之前就已消失</translation>
     </message>
 </context>
 <context>
@@ -16251,10 +16251,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>录制失败</translation>
     </message>
     <message>
-        <source>Lock events are not being saved. Retrying automatically.</source>
-        <translation>当前无法保存锁事件。正在自动重试。</translation>
-    </message>
-    <message>
         <source>&amp;Copy file path</source>
         <translation>复制文件路径(&amp;C)</translation>
     </message>
@@ -16273,6 +16269,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>This window has been recording lock events since %1.</source>
         <translation>此窗口自 %1 起一直在录制锁事件。</translation>
+    </message>
+    <message>
+        <source>Lock events are not being saved. Lockscope is retrying automatically.</source>
+        <translation>当前无法保存锁事件。Lockscope 正在自动重试。</translation>
     </message>
 </context>
 <context>
@@ -16410,10 +16410,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>redis-cli 命令包含 shell 变量。请将变量替换为其值，或省略密码并在提示时输入</translation>
     </message>
     <message>
-        <source>only options in the form ?NAME=VALUE can follow &apos;sandbox:&apos;</source>
-        <translation>“sandbox:”之后只能是 ?NAME=VALUE 形式的选项</translation>
-    </message>
-    <message>
         <source>the database must be a non-negative integer</source>
         <translation>数据库编号必须是非负整数</translation>
     </message>
@@ -16546,10 +16542,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>此 redis-cli 命令在容器或其他机器上运行，其中的地址可能无法从本机访问。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
     </message>
     <message>
-        <source>you only need to enable writes on production connections</source>
-        <translation>只有生产连接才需要启用写入</translation>
-    </message>
-    <message>
         <source>the URI scheme must be followed by &apos;://&apos;</source>
         <translation>URI 的协议名后必须紧跟“://”</translation>
     </message>
@@ -16570,11 +16562,19 @@ are recorded here before any command is sent to the server.</source>
         <translation>选项 %1 后面的文本不是 URI 选项。如果该文本是另一台服务器的地址，请将其删除，每次只连接一台服务器</translation>
     </message>
     <message>
-        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh and at least one of socat, bash or nc</source>
+        <source>writes need to be enabled only for production connections</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>&apos;sandbox:&apos; can be followed only by options in the form ?NAME=VALUE</source>
+        <translation>“sandbox:”之后只能是 ?NAME=VALUE 形式的选项</translation>
+    </message>
+    <message>
+        <source>the address does not belong to a pod or service in this namespace, and the target pod cannot relay the connection. Specify a pod that has sh, plus socat, bash or nc</source>
         <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请另行指定一个 Pod（需装有 sh，以及 socat、bash 或 nc 中的任意一个）</translation>
     </message>
     <message>
-        <source>%1 has several ports, and none of their names suggests Redis. Specify the port in a URI, such as redis://%2:%3</source>
+        <source>%1 has several ports, and their names do not indicate which one is for Redis. Specify the port in a URI, such as redis://%2:%3</source>
         <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
     </message>
 </context>
@@ -16823,10 +16823,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已释放。服务器确认变更后，该行将消失。</translation>
     </message>
     <message>
-        <source>Not released: the lock is now held with another token, %1.</source>
-        <translation>未释放：该锁的令牌已变为 %1。</translation>
-    </message>
-    <message>
         <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in families.conf</source>
         <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 families.conf 中声明其结构</translation>
     </message>
@@ -16867,10 +16863,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未释放：%1。</translation>
     </message>
     <message>
-        <source>You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires.</source>
-        <translation>您已持有该锁（令牌为 %2，TTL 为 %1）。您可以在过期前将其交还。</translation>
-    </message>
-    <message>
         <source>the key is marked as “not a lock”</source>
         <translation>该键已被标记为“不是锁”</translation>
     </message>
@@ -16887,16 +16879,24 @@ are recorded here before any command is sent to the server.</source>
         <translation>操作后无法读取该键。请先检查该键再继续。</translation>
     </message>
     <message>
-        <source>the holder matches more than one connection, so you must select one: %1</source>
+        <source>The lock was already gone; nothing was deleted.</source>
+        <translation>锁已不存在；没有删除任何内容。</translation>
+    </message>
+    <message>
+        <source>more than one connection matches the holder, so you must select one: %1</source>
         <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
     </message>
     <message>
-        <source>%1 keys share this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
+        <source>%1 keys share this token and expiry time, but the limit is %2 keys per action. To release only this key, select it with a filter or a pattern</source>
         <translation>有 %1 个键的令牌和过期时间与此相同，但每次操作的上限为 %2 个。若只需释放此键，请用筛选条件或模式选中它</translation>
     </message>
     <message>
-        <source>The lock was already gone; nothing was deleted.</source>
-        <translation>锁已不存在；没有删除任何内容。</translation>
+        <source>You hold the lock with the token %2 and a TTL of %1. You can hand the lock back before it expires.</source>
+        <translation>您已持有该锁（令牌为 %2，TTL 为 %1）。您可以在过期前将其交还。</translation>
+    </message>
+    <message>
+        <source>Not released: the lock is now held with another token (%1).</source>
+        <translation>未释放：该锁的令牌已变为 %1。</translation>
     </message>
 </context>
 <context>
@@ -16926,12 +16926,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>无法核实此锁的持有时长：%1。如仍要释放，请从筛选条件中移除持有时长条件。</translation>
     </message>
     <message>
-        <source>these locks have too many holders to read, so only the holders that were read will be released: %1</source>
-        <translation>以下锁的持有者过多，无法全部读取，因此只会释放已读取到的持有者：%1</translation>
+        <source>these locks have too many holders to read in full, and unread holders will not be released: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取，未读取到的持有者不会被释放：%1</translation>
     </message>
     <message>
-        <source>only an upper or lower bound on the age is known</source>
-        <translation>仅知道持有时长的下限或上限</translation>
+        <source>only an upper or lower bound on the lock&apos;s age is known</source>
+        <translation>仅知道锁持有时长的下限或上限</translation>
     </message>
 </context>
 <context>
@@ -16998,10 +16998,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>哈希还包含其他数据，恢复操作会将其覆盖</translation>
     </message>
     <message>
-        <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
-        <translation>条目 %1 对应的操作未做任何更改（%2），因此无需恢复</translation>
-    </message>
-    <message>
         <source>entry %1 cannot be restored: %2</source>
         <translation>条目 %1 无法恢复：%2</translation>
     </message>
@@ -17054,20 +17050,24 @@ are recorded here before any command is sent to the server.</source>
         <translation>写入条目 %2 之后，服务器 %1 已被替换或重启（run_id 和复制 ID 已改变），因此该锁可能从未存在于这台服务器上。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
     <message>
-        <source>this lock must be held on a majority of its keys, but only one key was saved</source>
-        <translation>此锁需要持有其过半数的键，但只保存了一个键</translation>
-    </message>
-    <message>
         <source>entry %1 may already have been restored: the outcome of an earlier attempt (entry %2) is unknown</source>
         <translation>条目 %1 可能已恢复：先前一次恢复尝试（条目 %2）的结果未知</translation>
     </message>
     <message>
-        <source>this action did not remove the lock. The holder may have released it since then, so restoring it could create a lock with no holder</source>
-        <translation>此操作没有移除锁。持有者此后可能已将其释放，因此恢复操作可能会产生一个没有持有者的锁</translation>
-    </message>
-    <message>
         <source>entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the original server, or use --on-other-server to restore the lock here</source>
         <translation>条目 %1 属于 %2（数据库 %3），但当前连接的是 %4（数据库 %5）。请连接原服务器，或使用 --on-other-server 在当前服务器上恢复该锁</translation>
+    </message>
+    <message>
+        <source>this lock consists of several keys and requires a majority of them, but only one key was saved</source>
+        <translation>此锁由多个键组成，需要持有其中过半数的键，但只保存了一个键</translation>
+    </message>
+    <message>
+        <source>the action in entry %1 changed nothing (%2), so there is nothing to restore</source>
+        <translation>条目 %1 对应的操作未做任何更改（%2），因此无需恢复</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock. The holder may have released the lock since then, so a restore could create a lock with no holder</source>
+        <translation>此操作没有移除锁。持有者此后可能已将其释放，因此恢复操作可能会产生一个没有持有者的锁</translation>
     </message>
 </context>
 <context>
@@ -17129,10 +17129,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在等待服务器的响应</translation>
     </message>
     <message>
-        <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境为只读。请先启用写入。</translation>
-    </message>
-    <message>
         <source>for example: the worker was still running</source>
         <translation>例如：工作进程仍在运行</translation>
     </message>
@@ -17147,6 +17143,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 by %2, reason: %3</source>
         <translation>%1，操作者 %2，原因：%3</translation>
+    </message>
+    <message>
+        <source>This production connection is read-only. Enable writes first.</source>
+        <translation>此生产连接为只读。请先启用写入。</translation>
     </message>
 </context>
 <context>
@@ -17304,7 +17304,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>所有作业摘要的索引</translation>
     </message>
     <message>
-        <source>identifies what the inspected key is used for</source>
+        <source>indicates the purpose of the inspected key</source>
         <translation>标识所查看的键的用途</translation>
     </message>
 </context>
@@ -17447,10 +17447,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>删除(&amp;E)</translation>
     </message>
     <message>
-        <source>Other clients keep polling a lock</source>
-        <translation>其他客户端持续轮询某个锁</translation>
-    </message>
-    <message>
         <source>A trace finds a deadlock</source>
         <translation>追踪发现死锁</translation>
     </message>
@@ -17474,6 +17470,10 @@ are recorded here before any command is sent to the server.</source>
         <source>At least one lock matches the filter</source>
         <translation>至少有一个锁符合筛选条件</translation>
     </message>
+    <message>
+        <source>Other clients keep polling for a lock</source>
+        <translation>其他客户端持续轮询某个锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
@@ -17492,10 +17492,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the value is the key&apos;s expiry time in seconds</source>
         <translation>值是该键的到期时间（秒）</translation>
-    </message>
-    <message>
-        <source>the name, type and value match this library</source>
-        <translation>名称、类型和值与此锁库匹配</translation>
     </message>
     <message>
         <source>a lock-like name</source>
@@ -17990,10 +17986,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>名称和值符合锁的特征，但没有 TTL</translation>
     </message>
     <message>
-        <source>a flag value with a short TTL</source>
-        <translation>值为标志位，且 TTL 较短</translation>
-    </message>
-    <message>
         <source>a random UUID in a key with the suffix of a Bull job lock</source>
         <translation>键名后缀与 Bull 作业锁相同，值为随机 UUID</translation>
     </message>
@@ -18008,10 +18000,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a key prefixed with &apos;lock:owner:&apos; that has no TTL and contains a host name and process ID</source>
         <translation>键以“lock:owner:”开头，包含主机名和进程 ID，没有 TTL</translation>
-    </message>
-    <message>
-        <source>a key with a TTL and a lock-like name, whose value is 16 random bytes (base64url) followed by text</source>
-        <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）后接文本</translation>
     </message>
     <message>
         <source>a sorted set with &apos;semaphore:&apos; in its name that has a TTL and contains UUIDs with their acquisition times</source>
@@ -18062,16 +18050,28 @@ are recorded here before any command is sent to the server.</source>
         <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
     </message>
     <message>
-        <source>the user-specified key has a TTL and a token-like value</source>
-        <translation>该键由用户指定，有 TTL，且值形似令牌</translation>
-    </message>
-    <message>
         <source>the value records who acquired the lock, or when</source>
         <translation>值记录了加锁者或加锁时间</translation>
     </message>
     <message>
         <source>the field contains a Huey lock name</source>
         <translation>字段中包含 Huey 锁名称</translation>
+    </message>
+    <message>
+        <source>the key&apos;s name, type and value match this library&apos;s format</source>
+        <translation>键的名称、类型和值符合此锁库的格式</translation>
+    </message>
+    <message>
+        <source>the key was specified by the user and has a TTL and a token-like value</source>
+        <translation>该键由用户指定，有 TTL，且值形似令牌</translation>
+    </message>
+    <message>
+        <source>a key that has a short TTL and stores a flag</source>
+        <translation>值为标志位，且 TTL 较短</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a lock-like name, and contains 16 random bytes (base64url) followed by text</source>
+        <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）后接文本</translation>
     </message>
 </context>
 <context>
@@ -18209,14 +18209,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>适配器出错：%1</translation>
     </message>
     <message>
-        <source>No ordering of these operations is consistent with the lock service&apos;s replies: %1.</source>
-        <translation>以下操作无论如何排序，都与锁服务的响应不一致：%1。</translation>
-    </message>
-    <message>
-        <source>The number of waiting clients, and the number of attempts per second that failed because the lock was already held</source>
-        <translation>等待锁的客户端数，以及每秒因锁已被持有而失败的尝试次数</translation>
-    </message>
-    <message>
         <source>Select a strategy and a load, then click Start.
 
 The lab runs virtual clients that compete for the lock, injects the selected faults, and checks the safety and performance of every critical section.</source>
@@ -18239,6 +18231,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Safety violation: %1 detected in %2.</source>
         <translation>发现安全性违规：%2中出现 %1。</translation>
+    </message>
+    <message>
+        <source>Number of waiting clients, and failed attempts per second (lock already held)</source>
+        <translation>等待锁的客户端数，以及每秒因锁已被持有而失败的尝试次数</translation>
+    </message>
+    <message>
+        <source>The lock service&apos;s replies are inconsistent with every possible ordering of these operations: %1.</source>
+        <translation>以下操作无论如何排序，都与锁服务的响应不一致：%1。</translation>
     </message>
 </context>
 <context>
@@ -18762,10 +18762,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>启动以来 %1</translation>
     </message>
     <message>
-        <source>too many clients to list without blocking the server</source>
-        <translation>客户端太多，列出它们会阻塞服务器</translation>
-    </message>
-    <message>
         <source>scan %1 in progress: %2</source>
         <translation>第 %1 次扫描进行中：%2</translation>
     </message>
@@ -18818,16 +18814,20 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>每隔几秒获取一次客户端列表，用于识别持有者</translation>
     </message>
     <message>
-        <source>scan %1: %2, took %3</source>
+        <source>Libraries are detected from the scripts that the server has cached since it started (SCRIPT EXISTS). Library versions cannot be determined this way.</source>
+        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
+    </message>
+    <message>
+        <source>there are too many clients to list without blocking the server</source>
+        <translation>客户端太多，列出它们会阻塞服务器</translation>
+    </message>
+    <message>
+        <source>scan %1 covered %2 in %3</source>
         <translation>第 %1 次扫描：%2，用时 %3</translation>
     </message>
     <message>
-        <source>verification limited to %1 keys/s and %2/s</source>
-        <translation>校验速率上限：%1 个键/秒，%2/秒</translation>
-    </message>
-    <message>
-        <source>Libraries are detected from the scripts that the server has cached since it started (SCRIPT EXISTS). Library versions cannot be determined this way.</source>
-        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）判断。无法通过脚本确定锁库的版本。</translation>
+        <source>verification limit: %1 keys/s, bandwidth limit: %2/s</source>
+        <translation>校验速率上限：%1 个键/秒，带宽上限：%2/秒</translation>
     </message>
 </context>
 <context>
@@ -18970,7 +18970,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>因流量过大而推迟到下次扫描的事件：%1</translation>
     </message>
     <message>
-        <source>Merged with an already pending read: %1</source>
+        <source>Events merged into a pending read: %1</source>
         <translation>已合并到待处理读取中的事件：%1</translation>
     </message>
 </context>
@@ -19133,16 +19133,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>仅检查了前 %1 个操作的线性一致性。</translation>
     </message>
     <message>
-        <source>one holder at a time as long as the server keeps its data</source>
-        <translation>只要服务器不丢失数据，同一时间就只有一个持有者</translation>
-    </message>
-    <message>
         <source>%1: &apos;%2&apos; must not be 0</source>
         <translation>%1：“%2”不能为 0</translation>
-    </message>
-    <message>
-        <source>%1 has no parameter &apos;%2&apos;; valid parameters: %3</source>
-        <translation>%1 没有参数“%2”；有效参数：%3</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a valid value for &apos;%3&apos;</source>
@@ -19329,10 +19321,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>进程已退出，退出码为 %1</translation>
     </message>
     <message>
-        <source>%1 before it replied to %2</source>
-        <translation>%1，此时尚未响应 %2</translation>
-    </message>
-    <message>
         <source>a reply needs &quot;ok&quot; (true or false) or &quot;error&quot;</source>
         <translation>响应必须包含 &quot;ok&quot;（true 或 false）或 &quot;error&quot;</translation>
     </message>
@@ -19413,10 +19401,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>用 SET NX PX 获取锁，通过原子的“比较并删除”操作释放锁</translation>
     </message>
     <message>
-        <source>one holder at a time, as long as the server keeps its data and every holder finishes before its lock expires</source>
-        <translation>只要服务器不丢数据，且每个持有者都在锁过期前完成，同一时间就只有一个持有者</translation>
-    </message>
-    <message>
         <source>releases the lock in separate steps: GET, a comparison in the client, then DEL</source>
         <translation>分步释放锁：先执行 GET，在客户端比较令牌，再执行 DEL</translation>
     </message>
@@ -19431,10 +19415,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command</source>
         <translation>用 SETNX 获取锁，再用单独的 EXPIRE 命令设置 TTL</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx, as long as no client crashes between the two commands</source>
-        <translation>只要没有客户端在两条命令之间崩溃，安全性就与 set-nx 相同</translation>
     </message>
     <message>
         <source>enter the command that starts the adapter</source>
@@ -19471,10 +19451,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>the duration must be between 1 ms and one day</source>
         <translation>时长必须在 1 毫秒到一天之间</translation>
-    </message>
-    <message>
-        <source>the rate must be at most 1000000 sections per second</source>
-        <translation>速率不能超过每秒 1000000 个临界区</translation>
     </message>
     <message>
         <source>the number of connections must be at most 10000</source>
@@ -19615,10 +19591,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>请在每次响应后刷新标准输出，并且不要等待已被持有的锁。如果适配器只是较慢，请调大 --timeout</translation>
     </message>
     <message>
-        <source>your own locking code, with one process per client</source>
-        <translation>您自己的加锁代码，每个客户端一个进程</translation>
-    </message>
-    <message>
         <source>crashes a client immediately after it acquires a lock (default: for=1s)</source>
         <translation>使一个客户端在获取锁后立即崩溃（默认：for=1s）</translation>
     </message>
@@ -19721,18 +19693,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>适配器能够为其持有的锁续期。</translation>
     </message>
     <message>
-        <source>the adapter must support the &apos;extend&apos; request to renew locks. %1</source>
-        <translation>适配器必须支持 &apos;extend&apos; 请求才能为锁续期。%1</translation>
-    </message>
-    <message>
-        <source>the same as your lock library&apos;s</source>
-        <translation>与您的锁库提供的保证相同</translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (by default, sets them back by twice the TTL for the rest of the run; override with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
-    </message>
-    <message>
         <source>delays replication, kills the master and promotes the replica (&apos;for&apos; sets the replication lag; default: for=50ms)</source>
         <translation>延迟复制，终止主节点并提升副本（“for”设置复制延迟；默认：for=50ms）</translation>
     </message>
@@ -19759,10 +19719,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>%1 (%2 outlived their TTL); slowest lock recovery: %3 ms</source>
-        <translation>%1 个（%2 个在 TTL 到期后仍然存在）；锁恢复可用的最长耗时：%3 毫秒</translation>
-    </message>
-    <message>
         <source>The server&apos;s replies cannot be explained by any ordering of these operations:</source>
         <translation>以下操作无论如何排序，都无法解释服务器的响应：</translation>
     </message>
@@ -19775,16 +19731,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>每秒 %1 个临界区（延迟从计划开始时间算起）</translation>
     </message>
     <message>
-        <source>The lock was never acquired for %1 of %2 scheduled critical sections. The rate was too high, or there were too few clients.</source>
-        <translation>计划的 %2 个临界区中有 %1 个始终未获取到锁。原因是速率太高或客户端太少。</translation>
-    </message>
-    <message>
         <source>injecting this fault requires a direct connection, not an SSH tunnel</source>
         <translation>注入此故障需要直接连接，不能通过 SSH 隧道</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx; in addition, waiters acquire the lock in order of arrival</source>
-        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
     </message>
     <message>
         <source>writes from a holder whose lock has expired are blocked, as long as the protected resource rejects older tokens</source>
@@ -19795,20 +19743,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>阻止两个客户端同时运行，也无法应对防护计数器丢失</translation>
     </message>
     <message>
-        <source>the same safety as set-nx; in addition, waiters receive the lock&apos;s remaining TTL</source>
-        <translation>与 set-nx 相同的安全性；等待者还能得知锁的剩余 TTL</translation>
-    </message>
-    <message>
         <source>prevent writer starvation (new readers can always acquire the lock while other readers hold it)</source>
         <translation>防止写者饥饿（只要已有读者持有锁，新的读者就总能获取该锁）</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx; waiters acquire a released lock within two round trips instead of at their next poll</source>
-        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
-    </message>
-    <message>
-        <source>only one holder at a time, even if a minority of masters fail (assuming bounded clock drift and pauses)</source>
-        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
     </message>
     <message>
         <source>protect against clients that keep working after their lock has expired (there is no fencing token), or against data loss when masters restart</source>
@@ -19831,10 +19767,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>在续期时校验令牌（原持有者可能延长新持有者的租约并继续工作）</translation>
     </message>
     <message>
-        <source>one holder at a time, as long as no client is delayed</source>
-        <translation>只要没有客户端出现延迟，同一时间就只有一个持有者</translation>
-    </message>
-    <message>
         <source>release the lock atomically (if the lock expires between GET and DEL, a client may delete the next holder&apos;s lock)</source>
         <translation>以原子方式释放锁（如果锁在 GET 和 DEL 之间过期，客户端可能删除下一个持有者的锁）</translation>
     </message>
@@ -19851,16 +19783,84 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>应对持有者在发送 EXPIRE 前崩溃的情况（锁永远不会释放）</translation>
     </message>
     <message>
-        <source>nothing once the lock expires</source>
-        <translation>锁过期后没有任何保证</translation>
-    </message>
-    <message>
         <source>protect work that outlasts the lock (once the lock expires, another client can enter the critical section)</source>
         <translation>保护锁过期后仍在继续的工作（锁一旦过期，其他客户端即可进入临界区）</translation>
     </message>
     <message>
         <source>the %1 fault requires the proxy; enable the proxy before starting the run</source>
         <translation>%1 故障需要代理；请在运行开始前启用代理</translation>
+    </message>
+    <message>
+        <source>to renew locks, the adapter must support the &apos;extend&apos; request. %1</source>
+        <translation>适配器必须支持 &apos;extend&apos; 请求才能为锁续期。%1</translation>
+    </message>
+    <message>
+        <source>%1 before replying to the %2 request</source>
+        <translation>%1，此时尚未响应 %2 请求</translation>
+    </message>
+    <message>
+        <source>runs your own locking code, with one process per client</source>
+        <translation>运行您自己的加锁代码，每个客户端一个进程</translation>
+    </message>
+    <message>
+        <source>the guarantees depend on your lock library</source>
+        <translation>具体保证取决于您的锁库</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients by the offset in by= for the duration in for= (default: back by twice the TTL, for the rest of the run)</source>
+        <translation>调整所有客户端的模拟时钟，by= 指定偏移量，for= 指定时长（默认：回拨两倍 TTL，直到运行结束）</translation>
+    </message>
+    <message>
+        <source>%1 has no parameter named &apos;%2&apos; (valid parameters: %3)</source>
+        <translation>%1 没有名为“%2”的参数（有效参数：%3）</translation>
+    </message>
+    <message>
+        <source>the rate must be at most 1000000 critical sections per second</source>
+        <translation>速率不能超过每秒 1000000 个临界区</translation>
+    </message>
+    <message>
+        <source>%1 (%2 outlived their TTL); longest time until a lock was available again: %3 ms</source>
+        <translation>%1 个（%2 个在 TTL 到期后仍然存在）；锁恢复可用的最长耗时：%3 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 of %2 scheduled critical sections did not run because no client acquired the lock for them. The rate was too high, or there were too few clients.</source>
+        <translation>计划的 %2 个临界区中有 %1 个因未获取到锁而没有执行。原因是速率太高或客户端太少。</translation>
+    </message>
+    <message>
+        <source>this strategy is as safe as set-nx, and waiters acquire the lock in order of arrival</source>
+        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
+    </message>
+    <message>
+        <source>this strategy is as safe as set-nx, and waiters are told the lock&apos;s remaining TTL</source>
+        <translation>与 set-nx 相同的安全性；等待者还能得知锁的剩余 TTL</translation>
+    </message>
+    <message>
+        <source>this strategy is as safe as set-nx, and waiters acquire a released lock within two round trips instead of at their next poll</source>
+        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
+    </message>
+    <message>
+        <source>only one client holds the lock at a time, even if a minority of masters fail (assuming that clock drift and pauses are bounded)</source>
+        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
+    </message>
+    <message>
+        <source>only one client holds the lock at a time, as long as the server keeps its data and every holder finishes before its lock expires</source>
+        <translation>只要服务器不丢数据，且每个持有者都在锁过期前完成，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>only one client holds the lock at a time, as long as no client is delayed</source>
+        <translation>只要没有客户端出现延迟，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>only one client holds the lock at a time, as long as the server keeps its data</source>
+        <translation>只要服务器不丢失数据，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>this strategy is as safe as set-nx, as long as no client crashes between SETNX and EXPIRE</source>
+        <translation>只要没有客户端在 SETNX 和 EXPIRE 之间崩溃，安全性就与 set-nx 相同</translation>
+    </message>
+    <message>
+        <source>no protection after the lock expires</source>
+        <translation>锁过期后不提供任何保护</translation>
     </message>
 </context>
 <context>
@@ -20142,10 +20142,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>，错过 %1 次</translation>
     </message>
     <message>
-        <source>Held for %1 without a renewal. The lock expires in %2.</source>
-        <translation>已持有 %1，期间未续期。锁将在 %2 后过期。</translation>
-    </message>
-    <message>
         <source>However, the lock was renewed %1 ago, possibly from another connection.</source>
         <translation>但该锁在 %1前被续期过，可能是通过其他连接。</translation>
     </message>
@@ -20182,11 +20178,15 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>该锁原本每 %1 续期一次，但续期已停止。上次续期：%2前。错过的续期：%3 次。如果不再续期，该锁将会过期。</translation>
     </message>
     <message>
-        <source>Held for %1. The p99 hold time for %3 is %4 (sample size: %2).</source>
-        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（样本数：%2）。</translation>
+        <source>The lock has been held for %1 without a renewal. It expires in %2.</source>
+        <translation>该锁已被持有 %1，期间未续期，将在 %2 后过期。</translation>
     </message>
     <message>
-        <source>The token refers to connection %1 (%2), which was last seen %3 ago and is now gone.</source>
+        <source>The lock has been held for %1. The p99 hold time for locks matching %3 is %4 (sample size: %2).</source>
+        <translation>该锁已被持有 %1，而匹配 %3 的锁的 p99 持有时长为 %4（样本数：%2）。</translation>
+    </message>
+    <message>
+        <source>The token refers to connection %1 (%2), which no longer exists. The connection was last seen %3 ago.</source>
         <translation>令牌指向的连接 %1（%2）现已不存在，最后一次出现是在 %3前。</translation>
     </message>
 </context>
@@ -20814,10 +20814,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>已订阅</translation>
     </message>
     <message>
-        <source>Additional locks: %1. The JSON output lists all of them.</source>
-        <translation>另有 %1 个锁。JSON 输出会列出所有锁。</translation>
-    </message>
-    <message>
         <source>Traced for %1. Commands: %2. Locks: %3. Problems: %4.</source>
         <translation>已追踪 %1。命令：%2。锁：%3。问题：%4。</translation>
     </message>
@@ -20902,10 +20898,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在两条命令之间崩溃，锁将永不过期。</translation>
     </message>
     <message>
-        <source>The cycle has lasted for at least %1.</source>
-        <translation>环路已持续至少 %1。</translation>
-    </message>
-    <message>
         <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
         <translation>多个客户端争用 %1。尝试失败次数：%2。获取次数：%3。仍在等待的客户端数：%4。</translation>
     </message>
@@ -20920,10 +20912,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Check whether the holder is still running before you force-release the lock. A longer trace can detect a holder that renews the lock infrequently.</source>
         <translation>强制释放锁之前，请检查持有者是否仍在运行。延长追踪时间可以发现续期不频繁的持有者。</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
-        <translation>%1 删除了由 %3 获取的锁 %2。应用可能是有意移交此锁，作业队列通常会这样做。</translation>
     </message>
     <message>
         <source>the capture ends in the middle of its first command</source>
@@ -21072,20 +21060,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
-        <source>The lock was last acquired or renewed %1 ago, assuming that the holder uses the same TTL as the waiters.</source>
-        <translation>假设持有者与等待者使用相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
-    </message>
-    <message>
         <source>the capture uses times of day (as shown by profilers) instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
         <translation>捕获内容中的时间为分析器的时分秒格式，而不是 Unix 时间戳；请用以下命令捕获：redis-cli MONITOR &gt; FILE</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2 while %3 held it. The token was not checked atomically.</source>
-        <translation>%1 删除了 %3 正持有的锁 %2，且未以原子方式校验令牌。</translation>
-    </message>
-    <message>
-        <source>%1 tried to renew or release %2 after the lock had expired (up to %3 late).</source>
-        <translation>%1 在 %2 过期后才尝试续期或释放该锁（最多晚了 %3）。</translation>
     </message>
     <message>
         <source>Several threads may share these addresses, so the cycle does not prove a deadlock. To confirm a deadlock, take thread dumps of the clients.</source>
@@ -21128,15 +21104,39 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>可能发生了死锁：%1 的持有者同样不活跃，双方可能都在等待对方的锁。请获取等待者的线程转储进行核实。只有持有者为锁续期时，追踪才能确认死锁。</translation>
     </message>
     <message>
-        <source>Keys omitted: %1. They may be one-time tokens rather than locks, because they were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
-        <translation>已省略 %1 个键。这些键从创建到删除，没有发生任何争用、续期或令牌校验，因此可能是一次性令牌而不是锁。如需包含其中某个键，请按键名追踪。</translation>
-    </message>
-    <message>
         <source>%1 receives %2 commands per second (%3/s of incoming traffic). MONITOR could saturate the server&apos;s CPU.</source>
         <translation>%1 每秒收到 %2 条命令（入站流量：每秒 %3）。MONITOR 可能使服务器的 CPU 饱和。</translation>
     </message>
     <message>
-        <source>%1 has %2 of free memory, but may need to buffer %3 if the trace stalls. The server would then reject writes or evict keys, including locks.</source>
+        <source>Locks not shown: %1. The JSON output lists all locks.</source>
+        <translation>另有 %1 个锁未显示。JSON 输出会列出所有锁。</translation>
+    </message>
+    <message>
+        <source>If the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.</source>
+        <translation>假设持有者与等待者使用相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
+    </message>
+    <message>
+        <source>Keys omitted: %1. These keys were created and deleted without any contention, renewal or token check, so they may be one-time tokens rather than locks. To include a key, trace it by name.</source>
+        <translation>已省略 %1 个键。这些键从创建到删除，没有发生任何争用、续期或令牌校验，因此可能是一次性令牌而不是锁。如需包含其中某个键，请按键名追踪。</translation>
+    </message>
+    <message>
+        <source>%1 deleted the lock %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
+        <translation>%1 删除了由 %3 获取的锁 %2。应用可能是有意移交此锁，作业队列通常会这样做。</translation>
+    </message>
+    <message>
+        <source>%1 deleted the lock %2 while %3 held it. The token was not checked atomically.</source>
+        <translation>%1 删除了 %3 正持有的锁 %2，且未以原子方式校验令牌。</translation>
+    </message>
+    <message>
+        <source>%1 tried to renew or release %2 up to %3 after the lock had expired.</source>
+        <translation>%1 在 %2 过期后才尝试续期或释放该锁（最多晚了 %3）。</translation>
+    </message>
+    <message>
+        <source>The wait cycle has lasted for at least %1.</source>
+        <translation>等待环路已持续至少 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but may need to buffer %3 of output if the trace stalls. The server would then reject writes or evict keys, including locks.</source>
         <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
     </message>
 </context>
@@ -21301,10 +21301,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>追踪会显示每个锁的持有者和等待者，并检测死锁等加锁缺陷。</translation>
     </message>
     <message>
-        <source>Additional findings: %1. Save the report to see all findings.</source>
-        <translation>另有 %1 项发现。保存报告即可查看全部内容。</translation>
-    </message>
-    <message>
         <source>H&amp;ost names…</source>
         <translation>主机名(&amp;O)…</translation>
     </message>
@@ -21331,8 +21327,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>Results of the trace of all locks, started at %1.</source>
-        <translation>所有锁的追踪结果，开始时间：%1。</translation>
+        <source>Results for all locks, traced at %1.</source>
+        <translation>所有锁的结果，追踪时间：%1。</translation>
+    </message>
+    <message>
+        <source>Findings not shown: %1. Save the report to see all findings.</source>
+        <translation>另有 %1 项发现未显示。保存报告即可查看全部内容。</translation>
     </message>
 </context>
 <context>
@@ -21370,11 +21370,11 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
     </message>
     <message>
-        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST, so it cannot show locking bugs or waiters that poll.</source>
+        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST, so it cannot show locking bugs or clients that poll for a lock.</source>
         <translation>未运行 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST，无法显示加锁缺陷或采用轮询方式的等待者。</translation>
     </message>
     <message>
-        <source>Lockscope stopped the trace because its process was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
+        <source>The trace was stopped because the Lockscope process was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
         <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
     </message>
 </context>
@@ -21764,14 +21764,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>等待中的请求会轮询 `lock` 字段并递增 `wait` 字段。</translation>
     </message>
     <message>
-        <source>There are no waiters: a request for the same query returns the job that is already running.</source>
-        <translation>没有等待者：相同查询的请求会返回已在运行的作业。</translation>
-    </message>
-    <message>
-        <source>No waiter queue or channel is declared for this family.</source>
-        <translation>此锁库未声明等待队列或频道。</translation>
-    </message>
-    <message>
         <source>Waiting requests poll the key every 6 seconds.</source>
         <translation>等待中的请求每 6 秒轮询一次该键。</translation>
     </message>
@@ -21800,10 +21792,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>作业在队列中等待，而不是等待这个锁。</translation>
     </message>
     <message>
-        <source>Waiters poll the lock. The key NAME.writer records only one waiting writer.</source>
-        <translation>等待者轮询该锁。键 NAME.writer 中只记录一个等待中的写者。</translation>
-    </message>
-    <message>
         <source>There are no waiters: Atlantis prevents other pull requests from running a plan for this project.</source>
         <translation>没有等待者：Atlantis 会拒绝其他拉取请求对该项目执行 plan。</translation>
     </message>
@@ -21826,6 +21814,18 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Waiters cannot be counted per lock, because they either poll or subscribe to a channel shared by all locks in the registry.</source>
         <translation>等待者采用轮询，或订阅注册表中所有锁共用的频道，因此无法按锁统计。</translation>
+    </message>
+    <message>
+        <source>No waiter queue or channel is declared for this lock library.</source>
+        <translation>此锁库未声明等待队列或频道。</translation>
+    </message>
+    <message>
+        <source>Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.</source>
+        <translation>等待者轮询该锁。键 NAME.writer 中只记录一个等待中的写者。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a duplicate query returns the job that is already running.</source>
+        <translation>没有等待者：相同查询的请求会返回已在运行的作业。</translation>
     </message>
 </context>
 <context>
@@ -21861,10 +21861,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>since %1</source>
         <translation>自 %1 起</translation>
-    </message>
-    <message>
-        <source>changes since %1 may be missing</source>
-        <translation>%1 以来的变化可能有遗漏</translation>
     </message>
     <message>
         <source>Incomplete</source>
@@ -21917,6 +21913,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>large groups of similar keys were sampled</source>
         <translation>已对包含大量相似键的分组进行抽样</translation>
+    </message>
+    <message>
+        <source>changes made since %1 may be missing</source>
+        <translation>%1 以来的变化可能有遗漏</translation>
     </message>
 </context>
 <context>

@@ -300,7 +300,8 @@ QString ActivityModel::textOf(const LockEvent& event, ActivityColumn column) con
         return event.forcedBy.isEmpty() ? lockEventTitle(event) : forcedByText(event);
     case ActivityColumn::Key:
         if (event.kind == LockEventKind::Gap)
-            return tr("events since %1 may be missing; all locks were rescanned").arg(wallTimeText(event.sinceMs));
+            return tr("events that occurred after %1 may be missing; all locks were rescanned")
+                .arg(wallTimeText(event.sinceMs));
         return displayText(event.key, maximumKeyCharacters);
     case ActivityColumn::Token:
         return event.unread ? tr("unknown") : tokenText(event.token, maximumTokenCharacters);

@@ -60,9 +60,9 @@ NoticeLook lookOf(const Notice& notice)
 
 QString silenceText(const Notice& notice)
 {
-    return notice.silenced
-        ? AlertsPanel::tr("Silenced until %1: %2").arg(wallTimeText(notice.silenced->untilMs), notice.silenced->reason)
-        : QString();
+    return notice.silenced ? AlertsPanel::tr("Silenced until %1 (reason: %2)")
+                                 .arg(wallTimeText(notice.silenced->untilMs), notice.silenced->reason)
+                           : QString();
 }
 
 QString lockLine(const NoticedLock& lock)

@@ -40,7 +40,7 @@ constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The number of locks is below"), 1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock has no TTL"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Consecutive expiries reach"), 3 },
-    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Other clients keep polling a lock"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Other clients keep polling for a lock"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A trace finds a deadlock"), -1 },
 } };
 static_assert(conditionChoices.back().title != nullptr);

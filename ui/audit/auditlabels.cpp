@@ -47,8 +47,7 @@ QString restoreOutcomeText(const RestoreResult& result)
                 "lockscope::Audit", "The lock has been renewed, released or acquired again since its TTL was changed.");
         if (result.isOneHolder)
             return QCoreApplication::translate("lockscope::Audit",
-                "The lock cannot be restored for this holder because it has been acquired again since it was "
-                "released.");
+                "The lock was acquired again after its release, so it cannot be restored for this holder.");
         return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(

@@ -233,8 +233,8 @@ void AuditWindow::setServers(const QList<ConnectionSpec>& masters)
             m_hasMovingMasters = true;
     }
     m_scope->setItemText(0, m_hasMovingMasters ? tr("This environment") : tr("This deployment"));
-    m_scope->setToolTip(m_hasMovingMasters ? tr("Entries from all servers in this environment are shown, because an "
-                                                "action may have been logged under a former master.")
+    m_scope->setToolTip(m_hasMovingMasters ? tr("An action may have been logged under a former master, so entries from "
+                                                "all servers in this environment are shown.")
                                            : QString());
     m_scope->setCurrentIndex(0);
     m_scope->setHidden(m_nodes.isEmpty());
@@ -364,7 +364,7 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
         return m_message->showError(verdict.error());
     if (verdict->whole)
         return m_message->showMessage(Tone::Positive,
-            tr("The hash chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
+            tr("The hash chain is intact (%Ln entries).", nullptr, int(verdict->entries)),
             verdict->rows == 0
                 ? QString()
                 : tr(

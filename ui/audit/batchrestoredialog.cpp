@@ -163,7 +163,7 @@ QString BatchRestoreDialog::obstacle() const
         return tr("Waiting for the server's reply");
     if (!deployment || deployment->isReadOnly())
         return deployment && deployment->writeAccess().needsArming()
-            ? tr("Production is read-only. Enable writes first.")
+            ? tr("This production connection is read-only. Enable writes first.")
             : tr("This connection is read-only");
     if (!m_outcomes.contains(RestoreOutcome::Possible))
         return tr("Nothing to restore");

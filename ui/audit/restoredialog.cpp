@@ -200,7 +200,7 @@ void RestoreDialog::updateButtons()
     if (m_busy)
         missing = tr("Waiting for the server's reply");
     else if (refused && m_deployment && m_deployment->writeAccess().needsArming())
-        missing = tr("Production is read-only. Enable writes first.");
+        missing = tr("This production connection is read-only. Enable writes first.");
     else if (refused)
         missing = tr("This connection is read-only");
     else if (m_possible && !reasoned)

@@ -137,7 +137,7 @@ void WallBoard::showPicture()
         return m_picture->show(tr("No reply"), Tone::Danger,
             tr("the data is %1 old").arg(durationText(silenceOf(status, SystemClock::instance().now()))));
     case Health::Rescanning:
-        return m_picture->show(tr("Rescanning"), Tone::Warning, tr("changes since %1 may be missing").arg(since));
+        return m_picture->show(tr("Rescanning"), Tone::Warning, tr("changes made since %1 may be missing").arg(since));
     case Health::Scanning:
         return m_picture->show(tr("Scanning"), Tone::Warning, tr("the first scan is not complete"));
     case Health::Partial:

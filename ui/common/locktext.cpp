@@ -128,8 +128,8 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
     const QString since = ageText(record.verifiedAt, now);
     if (link == LinkState::Ready)
         return QCoreApplication::translate("lockscope::LockText",
-            "The server last confirmed this lock %1 ago. Then the connection was interrupted or the server became "
-            "unavailable. Checking again.")
+            "The server last confirmed this lock %1 ago. After that, the connection was interrupted or the server "
+            "became unavailable. Checking again.")
             .arg(since);
     return QCoreApplication::translate("lockscope::LockText",
         "The connection is lost. The server last confirmed this lock %1 ago, so the lock may be gone or have a new "
@@ -148,12 +148,13 @@ QString lockConfidenceText(const LockRecord& record)
     if (record.family == FamilyId::None)
         return QCoreApplication::translate("lockscope::LockText",
             "No lock library was recognized. The key is listed because it matches your pattern.");
-    const QString sure = QCoreApplication::translate("lockscope::LockText", "Probably a %1 lock (%2% confidence).")
-                             .arg(FamilyRegistry::instance().name(record.family))
-                             .arg(qRound(record.confidence * 100));
+    const QString sure
+        = QCoreApplication::translate("lockscope::LockText", "This is probably a %1 lock (%2% confidence).")
+              .arg(FamilyRegistry::instance().name(record.family))
+              .arg(qRound(record.confidence * 100));
     if (const QString doubt = doubtText(record); !doubt.isEmpty())
         return sure + QLatin1Char(' ')
-            + QCoreApplication::translate("lockscope::LockText", "Why this may not be a lock: %1.").arg(doubt);
+            + QCoreApplication::translate("lockscope::LockText", "This key may not be a lock: %1.").arg(doubt);
     if (!isLockDoubtful(record))
         return sure;
     return sure + QLatin1Char(' ')

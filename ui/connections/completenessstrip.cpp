@@ -69,12 +69,12 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
         parts += status.memberCount() > 1 ? CompletenessStrip::tr("on replicas")
                                           : CompletenessStrip::tr("on replica %1").arg(status.scan.replica);
     else if (!status.scan.whyMaster.isEmpty())
-        parts += CompletenessStrip::tr("on the master, not on a replica");
+        parts += CompletenessStrip::tr("scanned on the master, not on a replica");
     if (status.listening == ListenMode::Tracking && !status.gapOpen)
         parts += CompletenessStrip::tr(
             "updated live since the last scan; released locks cannot be distinguished from expired ones");
     if (status.gapOpen)
-        parts += CompletenessStrip::tr("changes since %1 may be missing").arg(wallTimeText(status.gapSinceMs));
+        parts += CompletenessStrip::tr("changes made since %1 may be missing").arg(wallTimeText(status.gapSinceMs));
     return parts.join(QStringLiteral(", "));
 }
 

@@ -159,8 +159,8 @@ void ConnectionEditor::buildScope()
     add(ListenChoice::Notifications, tr("Keyspace notifications"),
         tr("Reports whether each lock expired or was released. Falls back to polling if notifications are off."));
     add(ListenChoice::Tracking, tr("Client tracking"),
-        tr("Puts the least load on the server and does not require the CONFIG command. Releases and expirations are "
-           "inferred."));
+        tr("This method puts the least load on the server and does not require the CONFIG command. Releases and "
+           "expirations are inferred."));
     add(ListenChoice::Poll, tr("Polling"),
         tr("Scans the keyspace repeatedly instead of subscribing to events. Briefly held locks may be missed."));
     m_listen->setObjectName(QStringLiteral("listen"));
@@ -444,7 +444,7 @@ void ConnectionEditor::showPasswordRows()
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
     m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used for this session only; not stored")
             : !takesOne                                          ? m_source->currentText()
-            : isKept                                             ? tr("stored; type to replace it")
+            : isKept                                             ? tr("password saved; type to replace it")
                                                                  : QString());
     switch (chosen) {
     case PasswordSource::Keychain:

@@ -255,7 +255,7 @@ void ConnectionFields::offerRecentUris(const QStringList& uris)
 void ConnectionFields::setSentinelPasswordStored()
 {
     m_sentinelLogin->setChecked(true);
-    m_sentinelPassword->setPlaceholderText(tr("stored; type here to replace it"));
+    m_sentinelPassword->setPlaceholderText(tr("password stored; type here to replace it"));
 }
 
 bool ConnectionFields::hasSentinelCredentials() const { return way() == Way::Sentinel && m_sentinelLogin->isChecked(); }

@@ -381,7 +381,7 @@ void ConnectionsDialog::offerUndo(const QList<Removed>& removed)
     m_notice->showMessage(Tone::Info,
         removed.size() == 1 ? tr("%1 was deleted.").arg(removed.first().connection.name)
                             : tr("%Ln connections were deleted.", nullptr, int(removed.size())),
-        tr("The connection's password will be removed when this window closes."));
+        tr("The connection's password will be deleted when you close this window."));
     m_undoButton->setFocus();
 }
 

@@ -266,7 +266,7 @@ void Connector::protect()
     choice.environment = Environment::Production;
     connectTo(choice);
     m_notice.showMessage(Tone::Warning,
-        tr("This server is marked as production, so this tab has reconnected with writes disabled."),
+        tr("This tab has reconnected with writes disabled because the server is marked as production."),
         heldLocks ? tr("The locks that you acquired in this tab are no longer being renewed and will expire.")
                   : QString());
 }

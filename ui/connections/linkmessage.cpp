@@ -47,11 +47,11 @@ void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
     const bool isEnough = status.quorum == 0 || status.membersUp() >= status.quorum;
     const QString names = missing.join(QStringLiteral(", "));
     strip.showMessage(isEnough ? Tone::Warning : Tone::Danger,
-        isEnough ? LinkMessage::tr("%1 of %2 masters up; unreachable: %3. Reconnecting…")
+        isEnough ? LinkMessage::tr("%1 of %2 masters are up. Cannot reach %3. Reconnecting…")
                        .arg(status.membersUp())
                        .arg(status.memberCount())
                        .arg(names)
-                 : LinkMessage::tr("Only %1 of %2 masters up (quorum: %3); unreachable: %4. Reconnecting…")
+                 : LinkMessage::tr("Only %1 of %2 masters are up, but the quorum is %3. Cannot reach %4. Reconnecting…")
                        .arg(status.membersUp())
                        .arg(status.memberCount())
                        .arg(status.quorum)
@@ -70,7 +70,7 @@ void showLinkMessage(MessageStrip& strip, const WatchStatus& status)
         showMissingMasters(strip, status);
     else if (isLinked && status.gapOpen)
         strip.showMessage(Tone::Warning,
-            LinkMessage::tr("Changes since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
+            LinkMessage::tr("Changes made since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
     else if (!status.troubles.isEmpty())
         strip.showTroubles(status.error ? status.troubles + QList { *status.error } : status.troubles);
     else if (status.error)

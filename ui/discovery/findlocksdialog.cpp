@@ -63,8 +63,8 @@ void FindLocksDialog::build()
 {
     setWindowTitle(tr("Find my locks"));
     resize(fitToScreen(*this, { 760, 460 }));
-    auto* explanation = new QLabel(
-        tr("Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server."),
+    auto* explanation = new QLabel(tr("This search samples the keyspace and suggests key patterns that look like "
+                                      "locks. Nothing is changed on the server."),
         this);
     explanation->setWordWrap(true);
     m_summary->setWordWrap(true);

@@ -248,7 +248,7 @@ void FamiliesDialog::readFile()
         m_editor->setReadOnly(true);
     } else if (m_isTemplate) {
         m_message->showMessage(Tone::Info, tr("There is no families file yet."),
-            tr("Saving creates the file. The example rules have no effect until you uncomment them."));
+            tr("The file will be created when you save. The example rules have no effect until you uncomment them."));
     } else {
         m_message->clear();
     }

@@ -40,7 +40,7 @@ QString verdictOf(const FamilySighting& sighting, const FamilyRegistry& registry
     if (*sighting.objection)
         return QCoreApplication::translate("lockscope::FamilyFile", sighting.objection);
     return sighting.takenBy == FamilyId::None
-        ? FamilyPreview::tr("belongs to another library's lock")
+        ? FamilyPreview::tr("the key belongs to another library's lock")
         : FamilyPreview::tr("%1 is a better match").arg(registry.name(sighting.takenBy));
 }
 

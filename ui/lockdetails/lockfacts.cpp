@@ -36,7 +36,7 @@ QString connectionText(const LockRecord& record, const WatchStatus& status, Stea
         return LockFacts::tr("%1 is connected from %2")
             .arg(displayText(record.extras->doubts->identity, 80), displayText(record.extras->doubts->address, 80));
     if (record.extras->doubts && record.extras->doubts->link == HolderLink::Gone)
-        return LockFacts::tr("%1 is no longer connected; last seen %2 ago")
+        return LockFacts::tr("%1 is no longer connected and was last seen %2 ago")
             .arg(displayText(record.extras->doubts->identity, 80),
                 durationText(std::chrono::duration_cast<Milliseconds>(now - record.extras->doubts->lastConnected)));
     switch (status.clientEvidence) {
@@ -113,7 +113,7 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
         if (row == Lease)
             form->addRow(QString(), m_bar);
     }
-    form->labelForField(m_values[Value])->setToolTip(tr("Read directly from the key"));
+    form->labelForField(m_values[Value])->setToolTip(tr("This value is read directly from the key"));
 }
 
 void LockFacts::show(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)

@@ -256,7 +256,7 @@ void GroupsPanel::showSummary(const LockGroups& groups)
         text += QStringLiteral(", ")
             + (grouping() == LockGrouping::Holder
                     ? tr("%Ln with an unknown holder", nullptr, int(groups.ungrouped.locks))
-                    : tr("%Ln without a prefix", nullptr, int(groups.ungrouped.locks)));
+                    : tr("%Ln without a key prefix", nullptr, int(groups.ungrouped.locks)));
     m_summary->setText(text);
 }
 

@@ -101,7 +101,7 @@ QString ownHolderText() { return translated(QT_TRANSLATE_NOOP("lockscope::LockCo
 QString lockEndSentence(const LockEnding& ending, SteadyTime now)
 {
     const auto age = std::chrono::duration_cast<Milliseconds>(now - ending.at);
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2 %3 ago, last holder %4"))
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1 (%2 %3 ago), last held by %4"))
         .arg(displayText(ending.last.key, 128), lockEndText(ending), durationText(age),
             holderText(presentable(ending.last)));
 }

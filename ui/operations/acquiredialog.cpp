@@ -230,7 +230,7 @@ void AcquireDialog::showProgress()
     }
     m_progress->setRange(0, int(std::min<qint64>(wait.count(), std::numeric_limits<int>::max())));
     m_progress->setValue(int(std::min<qint64>(passed.count(), m_progress->maximum())));
-    m_waited->setText(tr("Another client holds the lock. Time waited: %1 of at most %2.")
+    m_waited->setText(tr("Another client holds the lock. Waited %1 so far (timeout: %2).")
                           .arg(durationText(passed), durationText(wait)));
 }
 

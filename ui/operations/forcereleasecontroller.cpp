@@ -53,7 +53,7 @@ QString ForceReleaseController::refusal() const
         return tr("Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave "
                   "presentation mode.");
     if (deployment->isReadOnly() && deployment->writeAccess().needsArming())
-        return tr("Production is read-only. Enable writes first.");
+        return tr("This production connection is read-only. Enable writes first.");
     if (deployment->isReadOnly())
         return tr("This connection is read-only");
     if (m_session.status().link != LinkState::Ready)

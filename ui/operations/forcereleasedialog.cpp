@@ -190,7 +190,7 @@ void ForceReleaseDialog::buildLimit(const Options& options)
         options.limitFault.isEmpty()
             ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
                 int(options.limit))
-            : tr("Only one lock per action is allowed until you fix the safety limit setting: %1")
+            : tr("Each action is limited to one lock until you fix the safety limit setting: %1")
                   .arg(options.limitFault));
     m_nextBatch = m_limit->addButton(tr("Next %n locks…", nullptr, int(std::min(m_leftCount, options.limit))));
     m_nextBatch->setObjectName(QStringLiteral("nextBatch"));

@@ -155,7 +155,7 @@ QString KeyField::noteOf(const QByteArray& key) const
         return {};
     const QString shown = displayText(key);
     return shown.toUtf8() == m_typed
-        ? tr("Matched an existing key by its display name (%Ln bytes).", nullptr, int(key.size()))
+        ? tr("An existing key has this display name (%Ln bytes).", nullptr, int(key.size()))
         : tr("Interpreted as %1").arg(shown);
 }
 

@@ -28,8 +28,9 @@ QString doneText(const ForceReleaseResult& result)
         return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock now has a TTL of %1."))
             .arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::TakeOver:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                        "You hold the lock with the token %2 and a TTL of %1. You can hand it back before it expires."))
+        return text(
+            QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
+                "You hold the lock with the token %2 and a TTL of %1. You can hand the lock back before it expires."))
             .arg(durationText(Milliseconds(result.target.ttlMs)),
                 tokenText(result.target.newToken, maximumTokenCharacters));
     case LockAct::HandBack:
@@ -139,7 +140,7 @@ QString releaseResultText(const ForceReleaseResult& result)
             return QCoreApplication::translate("lockscope::ReleaseReview", "Not released: %1.")
                 .arg(result.error->detail);
         return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Not released: the lock is now held with another token, %1.")
+            "lockscope::ReleaseReview", "Not released: the lock is now held with another token (%1).")
             .arg(tokenText(result.token, maximumTokenCharacters));
     case ReleaseOutcome::Refused:
         return refusedText(result);

@@ -168,8 +168,8 @@ QWidget* HistoryPage::buildPrefixHint()
     text->setForegroundRole(QPalette::PlaceholderText);
     auto* button = new QPushButton(tr("Record token &prefixes…"));
     button->setObjectName(QStringLiteral("historyTokenPrefixes"));
-    button->setToolTip(tr("Opens Preferences, where you can enable recording of token prefixes. You can then search "
-                          "application logs for a prefix"));
+    button->setToolTip(tr("Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets "
+                          "you find the token in application logs"));
     connect(button, &QPushButton::clicked, this, &HistoryPage::preferencesWanted);
     auto* layout = new QHBoxLayout(m_prefixHint);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -395,7 +395,7 @@ void HistoryPage::showState()
     else if (isFiltered || !limitTexts(*history).isEmpty())
         m_empty->setText(tr("No matching lock activity was recorded. Try a longer period or a different filter."));
     else
-        m_empty->setText(tr("No locks were recorded as held at that time."));
+        m_empty->setText(tr("The recording shows no held locks at that time."));
     m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
     m_coverage->setVisible(!m_coverage->text().isEmpty());
     m_prefixHint->setVisible(!m_isOpened && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());

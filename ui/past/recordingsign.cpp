@@ -69,7 +69,7 @@ void RecordingSign::refresh()
                "recording.")
                 + QLatin1Char('\n') + presentable(status->file));
     say(Tone::Danger, QStringLiteral("danger"), tr("Recording failed"),
-        tr("Lock events are not being saved. Retrying automatically.") + QLatin1Char('\n')
+        tr("Lock events are not being saved. Lockscope is retrying automatically.") + QLatin1Char('\n')
             + presentable(status->error ? errorMessage(*status->error) : status->file));
 }
 

@@ -120,7 +120,7 @@ QString clientEvidenceText(ClientEvidence evidence)
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
-        return ServerText::tr("too many clients to list without blocking the server");
+        return ServerText::tr("there are too many clients to list without blocking the server");
     case ClientEvidence::Unknown:
         break;
     }
@@ -153,7 +153,7 @@ QString passText(const WatchStatus& status)
               .arg(locale.toString(qulonglong(whole.keysScanned)), locale.toString(qulonglong(whole.keysExpected)));
     if (whole.passRunning)
         return ServerText::tr("scan %1 in progress: %2").arg(whole.pass).arg(keys);
-    return ServerText::tr("scan %1: %2, took %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
+    return ServerText::tr("scan %1 covered %2 in %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
 }
 
 QString scanSourceText(const WatchStatus& status)
@@ -174,7 +174,7 @@ QString budgetText(const WatchStatus& status)
 {
     if (status.budgetKeysPerSecond <= 0)
         return ServerText::tr("currently unlimited");
-    return ServerText::tr("verification limited to %1 keys/s and %2/s")
+    return ServerText::tr("verification limit: %1 keys/s, bandwidth limit: %2/s")
         .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
 }
 

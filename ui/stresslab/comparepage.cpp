@@ -130,8 +130,8 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
-                     "chart to them."));
+    note->setText(tr("Values are means with 95% confidence intervals (Student's t-distribution). Select rows to show "
+                     "only those rows in the chart."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
     auto* layout = labparts::section(box, tr("Comparison results and this session's runs"));
@@ -188,9 +188,10 @@ void ComparePage::updateState()
     for (int i = 0; i < m_strategies->count(); ++i)
         chosen += m_strategies->item(i)->checkState() == Qt::Checked ? 1 : 0;
     m_start->setEnabled(!m_comparison && !m_isBusy && chosen >= 2);
-    m_start->setToolTip(m_isBusy ? tr("Not available during a run or while the settings are invalid")
-            : chosen < 2         ? tr("Select at least two strategies")
-                                 : tr("%Ln runs", nullptr, chosen * m_repeats->value()));
+    m_start->setToolTip(m_isBusy
+            ? tr("You cannot start a comparison while a test is running or the settings are invalid.")
+            : chosen < 2 ? tr("Select at least two strategies")
+                         : tr("%Ln runs", nullptr, chosen * m_repeats->value()));
     m_stop->setEnabled(m_comparison != nullptr);
     m_progress->setVisible(m_comparison != nullptr);
     m_export->setEnabled(!m_comparison && m_last);
@@ -247,7 +248,7 @@ void ComparePage::onFinished()
     if (error)
         m_message->showError(*error);
     else if (m_last->interrupted)
-        m_message->showMessage(Tone::Neutral, tr("Stopped. Completed runs are included."));
+        m_message->showMessage(Tone::Neutral, tr("Stopped. The results include only completed runs."));
     else if (m_last->isViolated())
         m_message->showMessage(
             Tone::Danger, tr("Comparison finished. Strategies with violations: %1.").arg(violatedNames(*m_last)));

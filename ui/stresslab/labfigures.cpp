@@ -29,14 +29,14 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Covers the last second while a run is in progress, and the whole run once it ends"),
+        tr("During a run, this value covers the last second. Afterward, it covers the whole run"),
         tr("Median and p99 latency of successful acquisition attempts"), tr("Total time spent waiting for a lock"),
         tr("Acquisition attempts per critical section; the minimum is 1"),
         tr("Locks that were lost before their holder released them"),
         tr("Jain's fairness index, based on the number of critical sections per client; 1 means that all clients had "
            "an equal share"),
         tr("Locks left behind by clients that crashed or never received a reply"),
-        tr("Failed commands / writes with an unknown outcome (reply lost)") };
+        tr("Number of failed commands / number of writes whose outcome is unknown because the reply was lost") };
     auto* layout = new WrapLayout(this, { 18, 6 });
     layout->setContentsMargins(0, 4, 0, 4);
     for (size_t i = 0; i < figureCount; ++i) {

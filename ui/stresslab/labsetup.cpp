@@ -212,9 +212,8 @@ QWidget* LabSetup::buildDetails()
     m_rate->setSingleStep(100);
     m_rate->setSuffix(tr(" sections/s"));
     m_rate->setSpecialValueText(tr("closed loop"));
-    m_rate->setToolTip(
-        tr("The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, "
-           "each client starts the next one as soon as it finishes the previous one."));
+    m_rate->setToolTip(tr("The number of critical sections scheduled to start per second, regardless of latency. In "
+                          "closed-loop mode, each client runs its critical sections back to back."));
     m_connections->setSpecialValueText(tr("automatic"));
     m_readers->setSuffix(QStringLiteral(" %"));
     m_seed->setAccessibleName(tr("Seed"));

@@ -105,8 +105,8 @@ QString verdictSentence(const StressReport& report)
         break;
     }
     if (report.violations.empty())
-        return LabVerdict::tr("The lock service's replies are not consistent with any valid order of operations. "
-                              "Export the report to see the operations.");
+        return LabVerdict::tr("No valid order of operations can explain the lock service's replies. Export the report "
+                              "to see the operations.");
     // Later violations are often consequences of the first.
     const auto known = std::ranges::find_if(
         report.violations, [](const Violation& one) { return one.cause != ViolationCause::Unknown; });

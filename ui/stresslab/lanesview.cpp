@@ -168,7 +168,7 @@ QString LanesView::textAt(const QPoint& at) const
     m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
         if (span.client == client && span.from <= time && span.until >= time)
             text += QLatin1Char('\n')
-                + tr("%1 for %2, starting at %3")
+                + tr("%1 (duration: %2, start: %3)")
                       .arg(tr(activities[size_t(span.kind)]), lengthText(span.until - span.from),
                           runTimeText(span.from));
     });

@@ -66,8 +66,7 @@ RunView::RunView(QWidget* parent)
     , m_latency(new LabPlot(tr("Acquire, ms"), tr("Median and p99 latency of successful acquisition attempts"),
           LabPlot::Scale::Logarithmic, { tr("p50"), tr("p99") }, this))
     , m_contention(new LabPlot(tr("Contention"),
-          tr("The number of waiting clients, and the number of attempts per second that failed because the lock was "
-             "already held"),
+          tr("Number of waiting clients, and failed attempts per second (lock already held)"),
           LabPlot::Scale::TwoLinear, { tr("waiting"), tr("refused/s") }, this))
     , m_lanes(new LanesView(this))
     , m_model(new ViolationModel(this))
@@ -352,8 +351,9 @@ void RunView::showVerdict(const StressReport& report)
     QStringList details;
     const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
     if (isDisordered)
-        details.append(tr("No ordering of these operations is consistent with the lock service's replies: %1.")
-                           .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
+        details.append(
+            tr("The lock service's replies are inconsistent with every possible ordering of these operations: %1.")
+                .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
         details.append(tr("Fencing blocked %1 stale writes.", nullptr, pluralCount(report.oracle.staleWritesBlocked))
                            .arg(countText(double(report.oracle.staleWritesBlocked))));

@@ -151,8 +151,8 @@ void Guide::showKey(const QByteArrayList& readings, int database)
     QTimer::singleShot(quietPatience, this, [this, key = readings.first(), visit = m_visit] {
         if (visit != m_visit || !m_session.deployment())
             return;
-        m_notice.showMessage(
-            Tone::Info, tr("%1 will be looked up when the server responds.").arg(displayText(key, longestGuideText)));
+        m_notice.showMessage(Tone::Info,
+            tr("Lockscope will look up %1 when the server responds.").arg(displayText(key, longestGuideText)));
         m_isWaitingTold = true;
     });
 }

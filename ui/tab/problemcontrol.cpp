@@ -116,7 +116,7 @@ void ProblemControl::askForFile()
         m_context.notice.showMessage(job.historyRead ? Tone::Positive : Tone::Warning,
             tr("The incident was saved as %1.").arg(job.file),
             job.historyRead ? QString()
-                            : tr("Manual actions could not be included in the file: %1")
+                            : tr("The saved file does not include the history of manual actions: %1")
                                   .arg(errorMessage(job.historyRead.error())));
     };
     openSaveDialog(m_context.window, request, [this, wanted, tell](const QString& file) {

@@ -23,7 +23,7 @@ QString eventsTip(const WatchStatus& status)
     QStringList lines { StatusPanel::tr("Time since the displayed data was last updated"),
         StatusPanel::tr("Events: %1/s").arg(statusRateText(status.eventsPerSecond)) };
     lines += StatusPanel::tr("Total: %1").arg(locale.toString(status.eventsTotal));
-    lines += StatusPanel::tr("Merged with an already pending read: %1").arg(locale.toString(status.eventsMerged));
+    lines += StatusPanel::tr("Events merged into a pending read: %1").arg(locale.toString(status.eventsMerged));
     if (status.eventsDeferred > 0)
         lines += StatusPanel::tr("Events deferred to the next scan because of high traffic: %1")
                      .arg(locale.toString(status.eventsDeferred));

@@ -183,7 +183,7 @@ QTreeWidgetItem* BlockingTreeView::addWaiter(QTreeWidgetItem* above, const Trace
     if (waiter.style != TracedWaiter::Style::Polling)
         style = waiter.style == TracedWaiter::Style::Blocked ? tr("blocked") : tr("subscribed");
     item->setIcon(Role, themedIcon(QStringLiteral("state-due")));
-    item->setText(Activity, tr("waiting ≥ %1, %2").arg(durationText(Milliseconds(waiter.waitingMs)), style));
+    item->setText(Activity, tr("waiting ≥ %1 (%2)").arg(durationText(Milliseconds(waiter.waitingMs)), style));
     return item;
 }
 

@@ -264,7 +264,7 @@ void TracePage::showSummary(const TraceReport& report)
     const QString start = m_trace.flow().reportStart().toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
     const QString origin = key
         ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePageKey), start)
-        : tr("Results of the trace of all locks, started at %1.").arg(start);
+        : tr("Results for all locks, traced at %1.").arg(start);
     m_origin->setText(report.isFinal ? origin + u' ' + tr("Times are relative to the end of the trace.") : origin);
     QStringList details = report.notes;
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
@@ -304,7 +304,7 @@ void TracePage::showFindings(const TraceReport& report)
         m_cards.at(i)->showFinding(*findings.at(i), report);
     }
     m_moreFindings->setText(
-        tr("Additional findings: %1. Save the report to see all findings.").arg(findings.size() - count));
+        tr("Findings not shown: %1. Save the report to see all findings.").arg(findings.size() - count));
     m_moreFindings->setVisible(findings.size() > count);
     m_findings->setVisible(count > 0);
     QTimer::singleShot(0, this, &TracePage::fitFindings); // after the layouts

@@ -72,11 +72,10 @@ public:
         : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
             Cli::tr("acquire a lock, or hold one while a command runs"),
             { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
-                  Cli::tr("prevent concurrent backups; the lock is renewed while the command runs and released when it "
-                          "exits") },
+                  Cli::tr("prevent concurrent backups by holding and renewing the lock until the command exits") },
                 { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
-                    Cli::tr("keep the lock after lockscope-cli exits, and save the token to a file for the extend and "
-                            "release commands") } } })
+                    Cli::tr("keep the lock after lockscope-cli exits, and save its token to a file so that you can "
+                            "extend or release it later") } } })
     {
         invocation().isForOwnLock = true;
         add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
@@ -84,7 +83,7 @@ public:
         add(tokenOptions(invocation(), m_token));
         add({ "conflict-exit", "N", Cli::tr("exit code if the lock is already held (default: 1)"),
             number(m_conflictStatus, 0, 255) });
-        add({ "fence", "", Cli::tr("also issue a fencing token from a counter stored alongside the lock"),
+        add({ "fence", "", Cli::tr("also issue a fencing token, using a counter stored alongside the lock"),
             flag(m_fence) });
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));

@@ -84,13 +84,12 @@ AlertsCommand::AlertsCommand()
                 Cli::tr("silence alerts for these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
-    add({ "test-hook", "NAME",
-        Cli::tr("send a test alert through this hook, then send a notification that the alert is resolved"),
+    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, followed by a 'resolved' notification"),
         text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
-    add({ "since", "WHEN", Cli::tr("with --rehearse: start time"), moment(m_since) });
+    add({ "since", "WHEN", Cli::tr("start time for --rehearse"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("end time for --rehearse"), moment(m_until) });
     add({ "for", "TIME", Cli::tr("duration of the silence (in seconds if no unit is given); 0 removes the silence"),
         duration(m_for, { Milliseconds(1000) }) });
@@ -191,14 +190,14 @@ Result<int> AlertsCommand::show(Session& session) const
     if (!silences)
         return fail(silences.error());
     for (const Silence& silence : *silences)
-        session.note(Cli::tr("silenced until %1: %2 (%3, %4)")
+        session.note(Cli::tr("silenced until %1: %2 (reason: %3; set by %4)")
                          .arg(wallTimeText(silence.untilMs), silence.match, silence.reason, silence.by));
     for (const HookRun& run : state->runs.last(std::min(state->runs.size(), hooksShown))) {
         if (!run.hasSucceeded)
             session.complain(hookText(run));
     }
     if (notices.isEmpty() && !coverage.isComplete())
-        session.note(Cli::tr("No alerts are firing, but rule evaluation covered only some of the locks on %1.")
+        session.note(Cli::tr("No alerts are firing, but the rules were evaluated for only some of the locks on %1.")
                          .arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
@@ -264,7 +263,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         return session.exitStatus(0);
     }
     session.noteCoverage(coverageOf(historyOf(*recording, period), period));
-    session.note(Cli::tr("alerts that would have fired as of %1: %2").arg(wallTimeText(knownMs)).arg(told));
+    session.note(Cli::tr("alerts that would have fired by %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

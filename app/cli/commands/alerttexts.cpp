@@ -108,7 +108,7 @@ QByteArray noticeOutput(const Notice& notice, bool json)
 QString hookText(const HookRun& run)
 {
     const QString text
-        = Cli::tr("hook %1 at %2: %3")
+        = Cli::tr("hook %1 ran at %2: %3")
               .arg(run.hook, wallTimeText(run.atMs), run.hasSucceeded ? Cli::tr("delivered") : run.result);
     return run.output.isEmpty()
         ? text

@@ -48,7 +48,7 @@ AskCommand::AskCommand()
     : Command(
         { "ask", CommandGroup::OthersLocks, Argument::Key, "KEY", Cli::tr("ask the holder of a lock to release it"),
             { { QStringLiteral("lockscope-cli ask lock:orders:42 --reason 'the shop is closed'"),
-                  Cli::tr("send the request and show the number of subscribers") },
+                  Cli::tr("ask the holder to release the lock, and show how many subscribers received the request") },
                 { QStringLiteral("lockscope-cli ask lock:orders:42 --wait 1s || lockscope-cli show lock:orders:42"),
                     Cli::tr("exit with code 1 if the same holder still has the lock") } } })
 {

@@ -197,7 +197,7 @@ public:
             Cli::tr("list, add, remove or import saved connections"),
             { { QStringLiteral("lockscope-cli connections"), Cli::tr("list the names that --connection accepts") },
                 { QStringLiteral("lockscope-cli connections add shop --uri redis://db-1 --environment production"),
-                    Cli::tr("save a connection; --read-only, --match and --password-command are saved too") },
+                    Cli::tr("save a connection, including any --read-only, --match and --password-command options") },
                 { QStringLiteral("lockscope-cli connections --json > connections.json"),
                     Cli::tr("export the connections without passwords, to share them with a colleague") } } })
     {

@@ -59,7 +59,7 @@ private:
 
 DiagnoseCommand::DiagnoseCommand()
     : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
-        Cli::tr("find the problem lock, its holder, and what to do"),
+        Cli::tr("find problem locks and their holders, and suggest fixes"),
         { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
               Cli::tr("scan, watch and trace all locks, then report any problems") },
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),

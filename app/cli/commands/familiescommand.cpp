@@ -66,7 +66,7 @@ QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting
         return QCoreApplication::translate("lockscope::FamilyFile", sighting.objection);
     return sighting.takenBy == FamilyId::None
         ? Cli::tr("no")
-        : Cli::tr("no: %1 is a better match").arg(registry.name(sighting.takenBy));
+        : Cli::tr("no (%1 is a better match)").arg(registry.name(sighting.takenBy));
 }
 
 QString previewText(const FamilyOverview& overview)
@@ -79,7 +79,7 @@ QString previewText(const FamilyOverview& overview)
             verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
             sighting.ttlMs < 0 ? QStringLiteral("-") : durationText(Milliseconds(sighting.ttlMs)) });
     if (rows.size() == 1)
-        return Cli::tr("No keys match any declared family.") + QLatin1Char('\n');
+        return Cli::tr("No keys match any declared lock family.") + QLatin1Char('\n');
     return familyTable(rows);
 }
 
@@ -218,10 +218,10 @@ Result<int> FamiliesCommand::markKey(Session& session) const
     if (!marked)
         return fail(marked.error());
     const char* text = !m_mark ? QT_TRANSLATE_NOOP("lockscope::Cli",
-                           "%1 in db %2 of %3 is no longer marked and will be classified automatically")
+                           "key %1 (db %2 on %3) is no longer marked and will be classified automatically")
         : m_mark == KeyMark::Lock
-        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is now listed as a lock")
-        : QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is no longer treated as a lock");
+        ? QT_TRANSLATE_NOOP("lockscope::Cli", "key %1 (db %2 on %3) is now listed as a lock")
+        : QT_TRANSLATE_NOOP("lockscope::Cli", "key %1 (db %2 on %3) is no longer treated as a lock");
     session.note(Cli::tr(text).arg(displayText(*m_markedKey)).arg(database).arg(server));
     return 0;
 }

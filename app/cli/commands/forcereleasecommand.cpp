@@ -109,10 +109,11 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
         session.note(Cli::tr(
             "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
     if (selection.usesIdleTime() && session.invocation().dryRun)
-        session.note(Cli::tr("this dry run estimated some lock ages from idle time, so the real run may skip those "
-                             "locks. If that happens, pass each KEY and --expect-token TOKEN. Reading a key resets its "
-                             "idle time unless the user has the +client|no-touch permission and the server is Redis "
-                             "7.2 or later (for clusters, Redis 8.4 or Valkey 9)."));
+        session.note(
+            Cli::tr("this dry run estimated some lock ages from idle time. Reading a key resets its idle time, so the "
+                    "real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. To "
+                    "preserve idle times, grant the user the +client|no-touch permission. The server must also run "
+                    "Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9)."));
 }
 
 /// Replaces each typed key with the key that it shows.
@@ -222,18 +223,18 @@ ForceReleaseCommand::ForceReleaseCommand()
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
-    add({ "unproven-age", "",
-        Cli::tr("evaluate age conditions in the filter using the displayed lock age, even if it is unverified"),
+    add({ "unproven-age", "", Cli::tr("let the filter's age conditions use unverified lock ages, as displayed"),
         flag(m_unprovenAge) });
     add(deepOption(invocation()));
     add({ "expect-token", "TOKEN",
-        Cli::tr("release only if the lock is still held with this token; specify once for all keys, or once per key"),
+        Cli::tr(
+            "release only if the lock is still held with this token. Specify one token for all keys, or one per key"),
         texts(m_expectTokens), true });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
     add(confirmationOptions(invocation()));
-    add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; press Ctrl+C to stop after the current lock"),
+    add({ "rate", "N", Cli::tr("process at most N locks per second (Ctrl+C stops after the current lock)"),
         rate(m_rate) });
     add({ "report", "FILE", Cli::tr("write the result for each lock as CSV, or as JSON if the file name ends in .json"),
         text(m_reportFile) });
@@ -261,7 +262,7 @@ void ForceReleaseCommand::addActs()
     add({ "new-token", "TOKEN", Cli::tr("token to restore (for hand-back)"), bytes(m_newToken) });
     add({ "client", "ID", Cli::tr("ID of the client to disconnect (for kill-connection)"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
-    add({ "partly", "", Cli::tr("in a cluster: skip related keys in other slots"), flag(m_partly) });
+    add({ "partly", "", Cli::tr("skip related keys that are in other cluster slots"), flag(m_partly) });
 }
 
 Status ForceReleaseCommand::checkAct() const
@@ -293,7 +294,7 @@ Status ForceReleaseCommand::checkSelection() const
     if (tokens > 0 && m_anyToken)
         return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
     if (takesMany() && tokens > 0)
-        return usage(Cli::tr("--expect-token requires a KEY; with --match, each lock's token is compared with the one "
+        return usage(Cli::tr("--expect-token requires a KEY. With --match, each lock is checked against the token "
                              "found during the scan"));
     if (!takesMany() && tokens == 0 && !m_anyToken)
         return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
@@ -447,7 +448,8 @@ void ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
     const Status written = saveFile(
         m_reportFile, isJson ? releaseReportJson(request, results) : csvFile(releaseReportCsv(request, results)));
     if (!written)
-        session.complain(Cli::tr("the actions above were completed, but %1").arg(errorMessage(written.error())));
+        session.complain(Cli::tr("the actions above were completed, but the report was not saved: %1")
+                             .arg(errorMessage(written.error())));
 }
 
 int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const

@@ -173,7 +173,7 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("show who held each lock, when, and how each hold ended"),
+        Cli::tr("show who held each lock and when, and whether it was released or expired"),
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
@@ -189,10 +189,10 @@ HistoryCommand::HistoryCommand()
     add(recordingOption(m_file));
     add({ "stats", "", Cli::tr("show total hold times (longest first) instead of individual records"),
         flag(m_statistics) });
-    add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups its results (default: lock)"),
+    add({ "by", "lock|prefix|holder", Cli::tr("grouping for the --stats results (default: lock)"),
         oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
     add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
-    add({ "hide-names", "", Cli::tr("with --out: anonymize keys, holders and servers"), flag(m_hidesNames) });
+    add({ "hide-names", "", Cli::tr("anonymize keys, holders and servers in the --out file"), flag(m_hidesNames) });
 }
 
 Status HistoryCommand::check()

@@ -187,8 +187,8 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         parts.insert(1, Cli::tr("keys skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
     session.note(parts.join(QStringLiteral(" - ")));
     if (m_stuck && !isWatched())
-        session.note(
-            Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to watch for renewals before listing"));
+        session.note(Cli::tr(
+            "a single snapshot cannot show renewals. Add --duration 30s to watch the locks before they are listed"));
     const auto problems
         = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
     if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
@@ -268,7 +268,7 @@ Result<int> ListCommand::run(Session& session)
     };
     if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
-            Cli::tr("keys that contain '…' are truncated. To see one in full, run show KEY with the truncated name"));
+            Cli::tr("keys that contain '…' are truncated. To see a full key, run 'show KEY' with the truncated name"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -48,8 +48,8 @@ private:
 RecordCommand::RecordCommand()
     : Command({ "record", CommandGroup::Past, Argument::None, "", Cli::tr("record lock events for later analysis"),
         { { QStringLiteral("lockscope-cli record"),
-              Cli::tr("record events until stopped; the history command and the Lockscope window can read the file "
-                      "while recording continues") },
+              Cli::tr("record events until you stop the command. Meanwhile, you can read the recording with the "
+                      "history command or the Lockscope window") },
             { QStringLiteral("lockscope-cli record --out night.lockrec --duration 8h"),
                 Cli::tr("record events overnight to a separate file") },
             { QStringLiteral("lockscope-cli record --alerts"),
@@ -85,7 +85,8 @@ RecordCommand::RecordCommand()
             return {};
         } });
     add({ "wait-for-port", "",
-        Cli::tr("if the --metrics port is in use, keep recording and wait for the port instead of exiting"),
+        Cli::tr(
+            "if the --metrics port is in use, keep recording and wait for the port to become free instead of exiting"),
         flag(m_waitsForPort) });
     add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));

@@ -83,7 +83,8 @@ Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertR
     if (ends)
         session.note(Cli::tr("%1 is no longer silenced").arg(silence.match));
     else
-        session.note(Cli::tr("silenced until %1: %2").arg(wallTimeText(silence.untilMs), silence.match));
+        session.note(
+            Cli::tr("silenced until %1: alerts that match %2").arg(wallTimeText(silence.untilMs), silence.match));
     return 0;
 }
 

@@ -120,7 +120,7 @@ QString Stress::mastersLine(const StressReport& report)
         masters.append(server.value(QStringLiteral("endpoint")));
     const QString topology = report.servers.first().value(QStringLiteral("topology"));
     if (topology == QLatin1StringView("sentinel"))
-        return Cli::tr("behind Sentinel, master %1\n").arg(masters.first());
+        return Cli::tr("deployment behind Sentinel, master %1\n").arg(masters.first());
     if (topology == QLatin1StringView("cluster"))
         return Cli::tr("cluster with masters %1\n").arg(masters.join(QStringLiteral(", ")));
     return {};
@@ -153,7 +153,7 @@ QString Stress::violationLine(const Violation& violation)
 QString Stress::text(const StressReport& report) const
 {
     const StressCounters& counters = report.counters;
-    QString text = Cli::tr("%1: %2 sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
+    QString text = Cli::tr("%1: %2 critical sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
                        .arg(QString::fromLatin1(report.config.strategy))
                        .arg(counters.sections)
                        .arg(double(report.elapsed) / 1e9, 0, 'f', 2)
@@ -174,7 +174,7 @@ QString Stress::text(const StressReport& report) const
                     .arg(counters.failedAttempts)
                     .arg(counters.interruptedAttempts())
                     .arg(counters.unfinishedWaits);
-    text += Cli::tr("fairness %1, longest wait %2 ms, seed %3\n")
+    text += Cli::tr("fairness index %1, longest wait %2 ms, seed %3\n")
                 .arg(counters.sections > 0 ? QString::number(report.fairness, 'f', 3) : QStringLiteral("-"))
                 .arg(milliseconds(report.longestWait))
                 .arg(report.config.seed);
@@ -201,7 +201,7 @@ QString Stress::verdictLines(const StressReport& report)
     const OracleCounts& oracle = report.oracle;
     const quint64 named = oracle.overlaps + oracle.lostUpdates + oracle.foreignDeletes + oracle.stuckOrphans;
     QString text = Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client's lock, %4 orphans, "
-                           "%5 of other kinds, %6 in total\n")
+                           "%5 other violations (%6 in total)\n")
                        .arg(oracle.overlaps)
                        .arg(oracle.lostUpdates)
                        .arg(report.config.usesAdapter() ? QStringLiteral("?") : QString::number(oracle.foreignDeletes))
@@ -317,7 +317,7 @@ void StressCommand::addLoad()
     add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
-    add({ "rate", "N", Cli::tr("number of critical sections to start per second, regardless of latency"),
+    add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
         rate(m_config.rate) });
     add({ "connections", "N",
         Cli::tr("number of connections; set this equal to --clients to give each client its own connection"),
@@ -355,11 +355,11 @@ void StressCommand::addLocks()
                 m_compared.append(name.trimmed().toUtf8());
             return m_compared.isEmpty() ? usage(Cli::tr("expected at least two strategies: A,B")) : Status();
         } });
-    add({ "repeats", "N", Cli::tr("with --compare: runs per strategy (default: 5)"), number(m_repeats) });
+    add({ "repeats", "N", Cli::tr("number of runs per strategy for --compare (default: 5)"), number(m_repeats) });
     add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
         duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
     add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
-    add({ "renew", "", Cli::tr("renew the lock each time one third of its TTL has elapsed"), flag(m_config.renew) });
+    add({ "renew", "", Cli::tr("renew the lock at intervals of one third of its TTL"), flag(m_config.renew) });
     add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
     add({ "readers", "PERCENT",
@@ -382,7 +382,7 @@ void StressCommand::addReports()
             "write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)"),
         text(m_config.historyFile) });
     add({ "expect", "VERDICT",
-        Cli::tr("expected verdict: held (no violations; the default) or violated; exit with a nonzero code if the "
+        Cli::tr("expected verdict: 'held' (no violations, the default) or 'violated'. The exit code is nonzero if the "
                 "actual verdict differs"),
         oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
     add({ "record", "FILE", Cli::tr("save the run's critical sections as a recording; to open it, run lockscope FILE"),

@@ -75,7 +75,7 @@ private:
             if (finding.severity != TraceSeverity::Info && !m_shown.contains(line))
                 text += *m_shown.insert(line);
         }
-        text += Cli::tr("Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.")
+        text += Cli::tr("Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.")
                     .arg(durationText(Milliseconds(report.durationMs)), durationText(duration),
                         QString::number(report.locks.size()));
         m_session.streams().err->write(text.toUtf8());
@@ -114,7 +114,7 @@ TraceCommand::TraceCommand()
         { { QStringLiteral("lockscope-cli trace lock:orders:42 --duration 3s --yes"),
               Cli::tr("show who holds this lock and who is waiting for it") },
             { QStringLiteral("lockscope-cli trace --duration 3s --yes --fail-on-findings"),
-                Cli::tr("check an application's locking during its integration tests") } } })
+                Cli::tr("check how an application uses locks during its integration tests") } } })
 {
     add({ "duration", "DURATION", Cli::tr("how long to run MONITOR (default: 10s; at most 5m)"),
         duration(m_duration, { Milliseconds(1000), Milliseconds(100), longestTraceDuration }) });

@@ -35,8 +35,8 @@ constexpr size_t mostEvents = 100'000;
 QString consequence(const WatchStatus& status)
 {
     if (status.listening == ListenMode::Tracking)
-        return Cli::tr("using client tracking: Lockscope uses each lock's expiry time to infer why the lock "
-                       "disappeared (release, expiration or eviction)");
+        return Cli::tr("using client tracking: Lockscope infers from the expiry time whether the lock expired, was "
+                       "released or was evicted");
     return Cli::tr("polling; briefly held locks may be missed");
 }
 
@@ -505,7 +505,7 @@ WatchCommand::WatchCommand()
     const auto readListen = oneOf(
         { QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"), QStringLiteral("poll") },
         watch.listen, &listenChoiceByName);
-    add({ "listen", "auto|notifications|tracking|poll", Cli::tr("change detection method (default: auto)"),
+    add({ "listen", "auto|notifications|tracking|poll", Cli::tr("method used to detect changes (default: auto)"),
         [this, readListen](const QString& name) {
             invocation().isListenGiven = true;
             return readListen(name);

@@ -114,8 +114,7 @@ Option::Reader rate(double& place)
         bool isNumber = false;
         const double read = typed.toDouble(&isNumber);
         if (!isNumber || !(read > 0) || read > largest)
-            return usage(
-                Cli::tr("expected a rate (per second) that is greater than 0 and at most %1").arg(qint64(largest)));
+            return usage(Cli::tr("expected a per-second rate greater than 0 and at most %1").arg(qint64(largest)));
         place = read;
         return {};
     };

@@ -45,7 +45,7 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::OutcomeUnknown:
         break;
     }
-    return Cli::tr("outcome unknown, not retried");
+    return Cli::tr("outcome unknown; the action was not retried");
 }
 
 QString plannedText(const ForceReleaseResult& expected)
@@ -131,7 +131,7 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
     const QString left = !found.exists ? QStringLiteral("-")
         : found.ttlMs < 0              ? Cli::tr("no TTL")
                                        : durationText(Milliseconds(found.ttlMs));
-    return Cli::tr("%1: %2; holder %3; remaining %4")
+    return Cli::tr("%1: %2 (holder: %3, TTL: %4)")
                .arg(displayText(candidate.seen.key), plannedText(expected),
                    found.owner.isEmpty() ? holder : QString(holder + u' ' + hintsText(found.owner)), left)
         + QLatin1Char('\n');
@@ -188,7 +188,7 @@ QString restoreOutcomeText(const RestoreResult& result)
     case RestoreOutcome::Restored:
         return Cli::tr("restored; remaining %1").arg(restoredTtlText(result.ttlMs));
     case RestoreOutcome::Possible:
-        return Cli::tr("to be restored on %1, database %2; remaining %3")
+        return Cli::tr("to be restored on %1 (database %2); remaining time: %3")
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
         if (result.isTtlChange)
@@ -203,7 +203,7 @@ QString restoreOutcomeText(const RestoreResult& result)
     case RestoreOutcome::OutcomeUnknown:
         break;
     }
-    return Cli::tr("outcome unknown, not retried");
+    return Cli::tr("outcome unknown; the action was not retried");
 }
 
 } // namespace

@@ -18,8 +18,8 @@ Result<Recording> openRecording(Session& session, const QString& file)
     const QString path = file.isEmpty() ? standardRecording(session.invocation().deployment.specs) : file;
     if (file.isEmpty() && !QFileInfo::exists(path))
         return fail(ErrorKind::Unreadable,
-            Cli::tr("there is no recording for this server yet (%2). To create one, run %1, or open the server in the "
-                    "Lockscope window")
+            Cli::tr("there is no recording for this server yet (expected at %2). To create one, run %1, or open the "
+                    "server in the Lockscope window")
                 .arg(SuggestedCommand("record").text(commandTarget(session.invocation())), path));
     Result<Recording> recording = Recording::open(path);
     if (recording)

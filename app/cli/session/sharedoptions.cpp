@@ -343,7 +343,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
             duration(typed.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
         { "json", "", Cli::tr("print JSON: a single document, or one object per line for streaming output"),
             flag(invocation.json) },
-        { "pace", "auto|gentle|full", Cli::tr("limit on the server load caused by scans (default: auto)"),
+        { "pace", "auto|gentle|full", Cli::tr("how much load scans may put on the server (default: auto)"),
             oneOf({ QStringLiteral("auto"), QStringLiteral("gentle"), QStringLiteral("full") }, deployment.watch.pace,
                 &paceByName) },
         { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed to watch locks"),

@@ -95,7 +95,7 @@ constexpr std::array keyHelps {
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
     KeyHelp { ">20 m <20 m",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "the value is a lower (>) or upper (<) bound on the lock's age") },
+        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least (>) or at most (<) this value") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },

@@ -44,7 +44,7 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
         TextStyle::Strong } };
     if (const LookedVotes votes = lookedVotes(seen); votes.winning < votes.quorum)
         answers += { {},
-            Cli::tr("the lock is not held: only %1 of %2 masters agree, so there is no quorum")
+            Cli::tr("the lock is not held: only %1 of %2 masters agree on the holder, so there is no quorum")
                 .arg(votes.winning)
                 .arg(seen.nodes.size()),
             TextStyle::Warning };

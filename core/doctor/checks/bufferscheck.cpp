@@ -51,7 +51,7 @@ public:
                 setting.error.value_or(makeError(ErrorKind::NotSupported)));
             return;
         }
-        QString evidence = DoctorText::tr("pubsub: hard limit %1, soft limit %2 for %3 s")
+        QString evidence = DoctorText::tr("Pub/Sub output buffer: hard limit %1, soft limit %2 for %3 s")
                                .arg(limitText(limits->hard), limitText(limits->soft))
                                .arg(limits->seconds);
         const qint64 cut = node.infoNumber("client_output_buffer_limit_disconnections", 0);

@@ -30,7 +30,7 @@ public:
         Finding& finding = findings.add(isOff ? Severity::Warning : Severity::Ok,
             isOff ? DoctorText::tr("The server's clock differs from this machine's")
                   : DoctorText::tr("The server's clock matches this machine's"),
-            DoctorText::tr("%1 ms ± %2 ms, measured with TIME")
+            DoctorText::tr("clock offset: %1 ms ± %2 ms, measured with TIME")
                 .arg(offsetText(node.clock->offsetUs), offsetText(node.clock->uncertaintyUs)));
         if (!isOff)
             return;
@@ -70,13 +70,13 @@ private:
         Finding& finding = findings.add(severity,
             severity == Severity::Ok ? DoctorText::tr("The server clocks match")
                                      : DoctorText::tr("The server clocks differ"),
-            DoctorText::tr("%1 is ahead of %4 by %2 ms ± %3 ms")
+            DoctorText::tr("the clock on %1 is ahead of %4 by %2 ms ± %3 ms")
                 .arg(late.name(), offsetText(skew.offsetUs), offsetText(skew.uncertaintyUs), early.name()));
         if (severity == Severity::Ok)
             return;
         finding.why = isReplicated
-            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. If a promoted replica's clock "
-                             "differs from the old master's, locks expire early or late by the difference.")
+            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. After a failover, any clock skew "
+                             "between the old and new masters makes locks expire early or late.")
             : DoctorText::tr("Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry "
                              "times, and clock skew affects libraries that store timestamps in their locks.");
         finding.mend = DoctorText::tr("Synchronize all servers with NTP, and configure NTP to adjust the clocks "

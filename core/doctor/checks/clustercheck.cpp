@@ -50,11 +50,12 @@ private:
         const QByteArray state = infoField(info, "cluster_state");
         const int assigned = int(infoNumber(info, "cluster_slots_assigned", 0));
         const qint64 failing = infoNumber(info, "cluster_slots_fail", 0) + infoNumber(info, "cluster_slots_pfail", 0);
-        const QString evidence = DoctorText::tr("cluster_state %1, %2 of %3 slots assigned, %4 on failing nodes")
-                                     .arg(serverText(state))
-                                     .arg(assigned)
-                                     .arg(clusterSlotCount)
-                                     .arg(failing);
+        const QString evidence
+            = DoctorText::tr("cluster_state is %1; %2 of %3 slots are assigned, with %4 on failing nodes")
+                  .arg(serverText(state))
+                  .arg(assigned)
+                  .arg(clusterSlotCount)
+                  .arg(failing);
         if (state == "ok" && assigned == clusterSlotCount && failing == 0) {
             findings.add(Severity::Ok, DoctorText::tr("The cluster serves all slots"), evidence);
             return;
@@ -82,8 +83,9 @@ private:
         const ServerSetting full = node.setting("cluster-require-full-coverage");
         if (!full.value || *full.value != "yes")
             return;
-        Finding& finding = findings.add(Severity::Info, DoctorText::tr("One unavailable slot blocks all locks"),
-            QStringLiteral("cluster-require-full-coverage yes"));
+        Finding& finding
+            = findings.add(Severity::Info, DoctorText::tr("One unavailable slot blocks all lock operations"),
+                QStringLiteral("cluster-require-full-coverage yes"));
         finding.why
             = DoctorText::tr("If one master and its replicas are down, the other masters also refuse lock operations.");
         finding.mend = DoctorText::tr(

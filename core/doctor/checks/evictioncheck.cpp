@@ -97,7 +97,8 @@ private:
             evidenceOf(memory));
         if (!isFull)
             return;
-        finding.why = DoctorText::tr("When memory is full, new locks are refused (OOM). Locks can still be released.");
+        finding.why = DoctorText::tr(
+            "When memory is full, attempts to acquire a lock fail (OOM). Locks can still be released.");
         finding.mend = DoctorText::tr("Free up memory, or raise the limit if the machine has memory to spare.");
         finding.commands = { more };
     }

@@ -80,7 +80,7 @@ void judgeSlowCommands(const std::vector<SlowCommand>& commands, FindingList& fi
         return;
     QStringList parts;
     for (size_t i = 0; i < std::min(commands.size(), mostNamed); ++i)
-        parts += DoctorText::tr("%1 (slow calls: %2, max %3 ms)")
+        parts += DoctorText::tr("%1 (slow calls: %2; slowest: %3 ms)")
                      .arg(serverText(commands[i].name), QString::number(commands[i].count),
                          QString::number(double(commands[i].worstUs) / 1000, 'f', 1));
     Finding& finding = findings.add(commands.front().worstUs > slowScriptUs ? Severity::Warning : Severity::Info,
@@ -129,13 +129,13 @@ private:
         const bool isSlow = median > slowRoundTrip;
         Finding& finding = findings.add(isSlow ? Severity::Warning : Severity::Ok,
             isSlow ? DoctorText::tr("Server latency is high") : DoctorText::tr("Server latency is low"),
-            DoctorText::tr("%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms")
+            DoctorText::tr("latency of %1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms")
                 .arg(sorted.size())
                 .arg(millisecondsText(sorted.front()), millisecondsText(median), millisecondsText(sorted.back())));
         if (!isSlow)
             return;
-        finding.why = DoctorText::tr("High latency reduces the time for which each lock is usable. A lock with a short "
-                                     "TTL may expire before the client receives the reply that grants it.");
+        finding.why = DoctorText::tr("High latency leaves the holder less time to use a lock. A lock with a short TTL "
+                                     "may expire before the client learns that it has acquired the lock.");
         finding.mend = DoctorText::tr("Check server and network load, and keep TTLs well above the latency.");
     }
     static void judgeScripts(const NodeAnswers& node, const SlowScripts& slow, FindingList& findings)

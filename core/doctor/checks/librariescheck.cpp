@@ -58,13 +58,13 @@ constexpr std::array defects {
         true },
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "recreates a Redlock lock on any master where it is missing. A force-released lock can therefore reappear "
-            "if it still exists on a majority of the masters") },
+            "recreates a Redlock lock on any master that has lost it. As a result, a force-released lock can reappear "
+            "if a majority of the masters still have it") },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
-    "has locks on this server, but none of its safeUpdate scripts are in the script cache. The library probably "
-    "releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder's lock");
+    "probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder's lock. "
+    "The server contains this library's locks, but none of its safeUpdate scripts are in the script cache");
 
 /// Libraries that are seen by their scripts or their locks, and are known to release what is not their own.
 class LibrariesCheck final : public Check {
@@ -79,7 +79,7 @@ public:
         const Words command = fingerprintCommand(*node.scope().registry);
         if (const Result<KeptReply>& exists = node.answer(command); !exists)
             findings.addUnreadable(
-                DoctorText::tr("Lock libraries identified by their scripts"), { "SCRIPT", "EXISTS" }, exists.error());
+                DoctorText::tr("Script-based detection of lock libraries"), { "SCRIPT", "EXISTS" }, exists.error());
     }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
     {

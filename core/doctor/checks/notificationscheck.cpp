@@ -38,11 +38,11 @@ public:
         }
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not report lock changes"),
             DoctorText::tr("%1, missing %2").arg(evidence, QString::fromLatin1(missing)));
-        finding.why = DoctorText::tr("Your locks work without notifications, but Lockscope must infer whether a lock "
-                                     "expired or was released, and polling may miss short-lived locks.");
+        finding.why = DoctorText::tr("Your locks work without notifications. However, Lockscope must then infer "
+                                     "whether a lock expired or was released, and polling may miss short-lived locks.");
         finding.mend
-            = DoctorText::tr("Enable the event classes needed for locks. This adds a small cost to each write. The "
-                             "setting is lost on restart unless it is saved in the configuration file.");
+            = DoctorText::tr("Enable keyspace notifications for lock events. Notifications add a small overhead to "
+                             "each write. Save the setting in the configuration file so that it survives a restart.");
         finding.commands = { QStringLiteral("CONFIG SET notify-keyspace-events %1")
                                  .arg(QString::fromLatin1(mergedNotifyFlags(needed, *flags.value))),
             QStringLiteral("CONFIG REWRITE") };

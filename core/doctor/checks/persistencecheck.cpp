@@ -10,7 +10,7 @@ namespace {
 QString withFsync(const ServerSetting& fsync)
 {
     return fsync.value ? DoctorText::tr("appendonly yes, appendfsync %1").arg(serverText(*fsync.value))
-                       : DoctorText::tr("appendonly is yes; appendfsync was not reported");
+                       : DoctorText::tr("appendonly is yes; the server did not report its appendfsync setting");
 }
 
 /// Whether a restart forgets locks.
@@ -72,8 +72,8 @@ private:
         }
         finding.why = DoctorText::tr("If a master loses a lock on restart, a second client can reach a quorum and "
                                      "acquire the lock while the first client still holds it.");
-        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay the restart of a crashed "
-                                      "master until the longest TTL has elapsed.");
+        finding.mend = DoctorText::tr("Configure each master to sync every write to disk, or delay the restart of a "
+                                      "crashed master until the longest TTL has elapsed.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
         finding.source = QStringLiteral("https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/");
     }
@@ -83,10 +83,11 @@ private:
         const bool hasSnapshots = save.value && !save.value->isEmpty();
         Finding& finding = findings.add(node.scope().isQuorumGroup ? Severity::Serious : Severity::Warning,
             DoctorText::tr("Locks are lost on restart"),
-            hasSnapshots ? DoctorText::tr("appendonly no, save %1: only the last snapshot is restored")
+            hasSnapshots ? DoctorText::tr("appendonly is off, so only the last snapshot is restored (save %1)")
                                .arg(serverText(*save.value))
-                : save.value ? DoctorText::tr("appendonly no, no snapshots: all data is lost on restart")
-                             : DoctorText::tr("appendonly no; the server did not report its snapshot setting"));
+                : save.value
+                ? DoctorText::tr("appendonly is off and snapshots are disabled, so all data is lost on restart")
+                : DoctorText::tr("appendonly is off; the server did not report its snapshot setting"));
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a master loses a lock on restart, a second client can reach a quorum and acquire the "
                              "lock while the first client still holds it.")

@@ -64,8 +64,8 @@ private:
         } else if (masters % 2 == 0) {
             Finding& finding = findings.add(
                 Severity::Warning, DoctorText::tr("The Redlock deployment has an even number of masters"), evidence);
-            finding.why = DoctorText::tr(
-                "%1 masters tolerate no more failures than %2 masters, and an even number can result in a tie.")
+            finding.why = DoctorText::tr("A deployment with %1 masters is no more fault-tolerant than one with %2. An "
+                                         "even number of masters can also result in a tie.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -110,8 +110,8 @@ private:
             Finding& finding = findings.add(Severity::Warning,
                 DoctorText::tr("A majority of the masters run on one machine"),
                 DoctorText::tr("%1 of %2 masters run on %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
-            finding.why = DoctorText::tr("These masters run on one machine, which is a single point of failure. If it "
-                                         "restarts, a majority of the masters lose their locks at once.");
+            finding.why = DoctorText::tr("These masters run on one machine, which is a single point of failure. If "
+                                         "that machine restarts, a majority of the masters lose their locks at once.");
             finding.mend = DoctorText::tr("Run the masters on machines in separate failure domains.");
         }
     }

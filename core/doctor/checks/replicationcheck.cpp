@@ -61,7 +61,7 @@ private:
             if (trouble.trouble == Trouble::ClusterNode)
                 continue; // the cluster's check has it
             findings.addTrouble(Severity::Serious, trouble,
-                DoctorText::tr("role %1, master_link_status %2, last contact with the master %3 s ago")
+                DoctorText::tr("role is %1 and master_link_status is %2; the last contact with the master was %3 s ago")
                     .arg(serverText(node.info("role")), serverText(node.info("master_link_status")))
                     .arg(node.infoNumber("master_last_io_seconds_ago")),
                 DoctorText::tr("Locks cannot be acquired on a replica. A replica lags behind its master and relies on "
@@ -92,7 +92,7 @@ private:
         finding.mend = failsOver
             ? DoctorText::tr("Add a replica to this master.")
             : DoctorText::tr(
-                "No action is needed if you can tolerate locks being unavailable while the server is down.");
+                "No action is needed if it is acceptable for locks to be unavailable while the server is down.");
     }
     static void judgeFailoverLoss(const NodeAnswers& node, const QList<Replica>& replicas, FindingList& findings)
     {
@@ -104,8 +104,8 @@ private:
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
                              "acquire the same lock on that node. Redlock assumes that masters fail independently.")
-            : DoctorText::tr("The master grants a lock before replicating it. If the master fails in between, the "
-                             "promoted replica can grant the same lock to a second client.");
+            : DoctorText::tr("The master grants a lock before replicating it. If the master fails before the lock is "
+                             "replicated, the promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
             ? DoctorText::tr("Disable automatic failover for Redlock masters.")
             : DoctorText::tr(
@@ -155,7 +155,7 @@ private:
         QStringList late;
         for (const Replica& replica : replicas) {
             if (replica.isLate())
-                late.append(DoctorText::tr("%1: %2, replication lag %3 s, %4 behind")
+                late.append(DoctorText::tr("%1: %2, replication lag %3 s, %4 behind the master")
                                 .arg(replica.address,
                                     replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"))
                                 .arg(replica.lagSeconds)

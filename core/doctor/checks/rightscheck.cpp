@@ -81,7 +81,7 @@ private:
     {
         if (missing.isEmpty()) {
             findings.add(Severity::Ok, DoctorText::tr("This user can watch locks"),
-                DoctorText::tr("permissions of user %1 checked with ACL DRYRUN").arg(who));
+                DoctorText::tr("the permissions of user %1 were checked with ACL DRYRUN").arg(who));
             return;
         }
         Finding& finding
@@ -107,7 +107,7 @@ private:
     {
         if (missing.rights.isEmpty() && missing.absent.isEmpty()) {
             findings.add(Severity::Ok, DoctorText::tr("This user can acquire and release locks"),
-                DoctorText::tr("permissions of user %1 checked with ACL DRYRUN").arg(who));
+                DoctorText::tr("the permissions of user %1 were checked with ACL DRYRUN").arg(who));
             return;
         }
         QStringList evidence;
@@ -135,8 +135,8 @@ private:
             DoctorText::tr("This user has more permissions than lock operations require"),
             DoctorText::tr("user %1 can run FLUSHALL").arg(who));
         finding.why = DoctorText::tr("A mistake or a stolen password could wipe out every lock.");
-        finding.mend = DoctorText::tr("Use a dedicated user that can only watch locks (observer) or also manage them "
-                                      "(operator). See docs/access-rights.md.");
+        finding.mend = DoctorText::tr("Use a dedicated user with the 'observer' permissions (to watch locks) or the "
+                                      "'operator' permissions (to watch and manage locks). See docs/access-rights.md.");
     }
 };
 

@@ -34,7 +34,7 @@ public:
         }
         Finding& finding = findings.add(limit <= 0 ? Severity::Warning : Severity::Info,
             limit <= 0 ? DoctorText::tr("A hung script cannot be killed")
-                       : DoctorText::tr("A hung script cannot be killed until a long timeout elapses"),
+                       : DoctorText::tr("A hung script can be killed only after a long timeout"),
             evidence);
         finding.why = DoctorText::tr("The server does not respond to any command, including SCRIPT KILL, until the "
                                      "script reaches the time limit. Locks may expire in the meantime.");

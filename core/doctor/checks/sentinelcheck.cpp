@@ -50,7 +50,7 @@ private:
                                      "acquired or released without manual intervention.");
         finding.mend = DoctorText::tr(
             "Bring the missing Sentinels back online. Enough Sentinels must be reachable to form a majority and to "
-            "meet the configured quorum. If some were decommissioned, reset the remaining ones, one at a time.");
+            "meet the configured quorum. If any Sentinels were decommissioned, reset each remaining Sentinel in turn.");
         finding.commands = { QStringLiteral("SENTINEL SENTINELS NAME"), QStringLiteral("SENTINEL RESET NAME") };
     }
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode
@@ -70,8 +70,8 @@ private:
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel in the URI is unreachable"),
             DoctorText::tr("%1: %2").arg(sentinel.name, refusalText(sentinel.words.error())));
-        finding.why = DoctorText::tr("This Sentinel cannot vote on a failover, and clients that use the same address "
-                                     "list must rely on the other Sentinels.");
+        finding.why = DoctorText::tr("This Sentinel cannot vote on a failover. Clients configured with the same "
+                                     "Sentinel addresses must rely on the other Sentinels.");
         finding.mend = DoctorText::tr("Bring the Sentinel back online, or correct the address.");
     }
 };

@@ -82,8 +82,8 @@ private:
         }
         Finding& finding = findings.add(coverage.isComplete() ? Severity::Info : Severity::Unknown,
             DoctorText::tr("Some keys were not checked for a TTL"), evidence);
-        finding.why = DoctorText::tr(
-            "All locks found so far have a TTL, but some keys were not read and may be locks with no TTL.");
+        finding.why = DoctorText::tr("All locks found so far have a TTL. However, some keys were not read, so there "
+                                     "may still be locks with no TTL.");
         if (coverage.isComplete() || sample.isCutShort)
             finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
     }
@@ -91,7 +91,7 @@ private:
         FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Locks without a TTL"),
-            DoctorText::tr("%1 of %2 locks have no TTL (%3); checked %4", nullptr, pluralCount(locks))
+            DoctorText::tr("%1 of %2 locks have no TTL (%3). Scope: %4", nullptr, pluralCount(locks))
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));

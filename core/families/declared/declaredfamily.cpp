@@ -22,10 +22,10 @@ constexpr const char* otherType
 constexpr const char* otherToken
     = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not match the declared format");
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "A lock in a declared family can be modified only if its token is stored in a string key. Otherwise, the lock can "
-    "only be released.");
+    "A lock from a declared family can be modified only if its token is stored in a string key. Other locks can be "
+    "released but not modified.");
 constexpr const char* declaredNoHolder = QT_TRANSLATE_NOOP(
-    "lockscope::FamilyFile", "no holder was found in the key at the location declared for this family");
+    "lockscope::FamilyFile", "the key has no holder information at the location that this family declares");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long to be a token");
@@ -36,7 +36,7 @@ constexpr const char* declaredQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", 
 constexpr const char* wakeRole = QT_TRANSLATE_NOOP("lockscope::Roles", "list used to wake a waiter");
 constexpr const char* declaredFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", "fencing counter");
 constexpr const char* undeclaredWaiters
-    = QT_TRANSLATE_NOOP("lockscope::Waiters", "No waiter queue or channel is declared for this family.");
+    = QT_TRANSLATE_NOOP("lockscope::Waiters", "No waiter queue or channel is declared for this lock library.");
 
 constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the "

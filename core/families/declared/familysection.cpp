@@ -183,8 +183,8 @@ bool FamilySection::isSeen(QByteArrayView text)
     const QString unseen = unseenIn(text);
     if (!unseen.isEmpty())
         addFault(FamilyFileText::tr(isUtf8(text) ? QT_TRANSLATE_NOOP("lockscope::FamilyFile",
-                                        "the line contains an invisible character: %1. Remove the character or, if it "
-                                        "is part of the name, write its bytes as \\xHH")
+                                        "the line contains an invisible character: %1. Remove the character. If it is "
+                                        "part of the name, write its bytes as \\xHH instead")
                                                  : QT_TRANSLATE_NOOP("lockscope::FamilyFile",
                                                      "the line contains %1: save the file as UTF-8, or write the byte "
                                                      "as \\xHH if it is part of the name"))

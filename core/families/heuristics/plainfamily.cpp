@@ -21,7 +21,7 @@ constexpr const char* namedByOperator = QT_TRANSLATE_NOOP("lockscope::Rules", "s
 constexpr const char* namedWithTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key was specified by the user and has a TTL");
 constexpr const char* namedWithToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the user-specified key has a TTL and a token-like value");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the key was specified by the user and has a TTL and a token-like value");
 
 /// Longer values under a name without a lock, and without a TTL, are not looked at.
 constexpr qsizetype longestHolder = 96;

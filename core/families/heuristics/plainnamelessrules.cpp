@@ -31,7 +31,8 @@ constexpr const char* recordOfLock
 constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
 constexpr const char* storesDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires");
-constexpr const char* flagAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a flag value with a short TTL");
+constexpr const char* flagAndTtl
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a short TTL and stores a flag");
 
 constexpr const char* mayBeStatus
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value may be a status rather than a lock");

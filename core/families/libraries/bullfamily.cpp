@@ -21,8 +21,8 @@ constexpr const char* bullStalledRole = QT_TRANSLATE_NOOP("lockscope::Roles", "j
 constexpr const char* bullInQueue
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue rather than on this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the job's lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues the job "
-    "by the second check. If the worker is still running, the job runs twice.");
+    "Deletes the job's lock if it still has this token. Bull checks for stalled jobs every 30 s and requeues this job "
+    "within two checks. If the worker is still running, the job runs twice.");
 
 constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP("lockscope::Afterwards",
     "the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job");

@@ -87,8 +87,8 @@ public:
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {
         return { WaiterSource::Kind::None, {},
-            QT_TRANSLATE_NOOP(
-                "lockscope::Waiters", "Waiters poll the lock. The key NAME.writer records only one waiting writer.") };
+            QT_TRANSLATE_NOOP("lockscope::Waiters",
+                "Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }

@@ -17,7 +17,7 @@ namespace {
 constexpr const char* redislockNameAndToken = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url");
 constexpr const char* nameAndMetadata = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a key with a TTL and a lock-like name, whose value is 16 random bytes (base64url) followed by text");
+    "a key that has a TTL and a lock-like name, and contains 16 random bytes (base64url) followed by text");
 constexpr const char* redislockTokenOnly
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and contains 16 random bytes encoded as base64url");
 constexpr const char* metadataRule = QT_TRANSLATE_NOOP("lockscope::Rules", "metadata appended to the token");

@@ -106,8 +106,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, redisQueuedLocksReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "If the holder has not changed, deletes the lock and empties its queue, just as the library does when "
-                "releasing a lock by name. Waiters rejoin the queue automatically, possibly in a different order.") };
+                "Deletes the lock and empties its queue if the holder has not changed. The library does the same when "
+                "it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

@@ -164,8 +164,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Unlocks one value in the group and wakes the waiters, as Redisson does, provided that the holder has "
-                "not changed. The rest of the group remains locked.") };
+                "Unlocks one value in the group if its holder has not changed, and wakes the waiters as Redisson does. "
+                "The rest of the group remains locked.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

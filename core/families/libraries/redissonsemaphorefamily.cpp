@@ -54,7 +54,7 @@ public:
         return { "Redisson RSemaphore (Java)", "`NAME`: string, the number of free permits",
             "none: no holder is stored", "none: a permit that is never returned is lost",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "if the holder later returns its permit, the semaphore ends up with an extra permit") };
+                "if the holder later returns its permit, the semaphore will have one permit too many") };
     }
 
     // A number in a string may be anything. Below the plain family's own guess unless Redisson's scripts are on the

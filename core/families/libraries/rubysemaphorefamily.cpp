@@ -52,8 +52,8 @@ public:
             "one number per permit, with its acquisition time as the value; the job ID for sidekiq-unique-jobs",
             "none: a killed client keeps its token unless `stale_client_timeout` is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running, and its `unlock` call returns the token to the pool even if another client "
-                "has since acquired it. The pool then admits one holder too many") };
+                "the holder keeps running. Its `unlock` call returns the token to the pool even if another client has "
+                "since acquired that token. The pool then allows one more holder than its limit") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

@@ -19,8 +19,8 @@ constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters are notified through client-side caching, and Redis does not report which key each waiter tracks.");
 constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the "
-    "holder's context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released "
-    "individually.");
+    "holder's Go context is canceled immediately. In a cluster, the sibling keys are in other slots and must be "
+    "released individually.");
 
 constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
 
@@ -100,8 +100,8 @@ public:
     }
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "this lock must be held on a majority of its keys, but only one key was saved");
+        return QT_TRANSLATE_NOOP("lockscope::Restore",
+            "this lock consists of several keys and requires a majority of them, but only one key was saved");
     }
 };
 

@@ -62,8 +62,8 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock cannot be taken over, because the sidekiq-unique-jobs gem removes locks without a matching job every "
-    "600 s.");
+    "This lock cannot be taken over. Every 600 s, the sidekiq-unique-jobs gem removes any lock that has no matching "
+    "job.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)
@@ -212,8 +212,8 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Removes this job from the lock. If no other job holds the lock, the lock's digest, description and "
-                "index entries are also deleted. With version 8 of the gem, a waiting job is also woken. The removed "
-                "job keeps running.") };
+                "index entries are also deleted. With version 8 of the gem, this action also wakes a waiting job. The "
+                "removed job keeps running.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

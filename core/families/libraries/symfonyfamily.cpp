@@ -105,7 +105,7 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Removes this token and the exclusive marker. Other readers keep the lock, and the key's TTL is set to "
-                "the longest of their remaining TTLs. Waiters detect the change on their next attempt.") };
+                "the longest remaining TTL among those readers. Waiters detect the change on their next attempt.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -17,7 +17,7 @@ constexpr const char* freePermits = QT_TRANSLATE_NOOP("lockscope::Counts",
     "not a lock: this key counts the free permits of a semaphore. If it is deleted, no client can acquire a permit");
 constexpr const char* semaphoreMark = QT_TRANSLATE_NOOP("lockscope::Counts",
     "not a lock: this key marks a semaphore as initialized. If the key is deleted, the next client recreates the "
-    "semaphore, which then allows one holder too many");
+    "semaphore with one extra permit");
 constexpr const char* runningJobs = QT_TRANSLATE_NOOP("lockscope::Counts",
     "not a lock: this key counts running jobs. If it is deleted, the concurrency limit can be exceeded");
 constexpr const char* limitOrSize = QT_TRANSLATE_NOOP(

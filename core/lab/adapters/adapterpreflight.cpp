@@ -16,7 +16,7 @@ Status admitAdapter(const AdapterCheckReport& check, const StressConfig& config,
             continue;
         if (step.kind == Kind::Extend && step.outcome == AdapterCheckStep::Outcome::Failed)
             return fail(ErrorKind::Adapter,
-                StressText::tr("the adapter must support the 'extend' request to renew locks. %1").arg(step.text));
+                StressText::tr("to renew locks, the adapter must support the 'extend' request. %1").arg(step.text));
         if (!config.isSandbox() && (step.kind == Kind::Prefix || step.kind == Kind::Acquire))
             return fail(ErrorKind::Adapter,
                 StressText::tr("the adapter failed its check in a sandbox, so it was not run on your server. %1")

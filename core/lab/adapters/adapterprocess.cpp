@@ -166,7 +166,7 @@ void AdapterProcess::onExit(int status, QProcess::ExitStatus how)
     QString reason = how == QProcess::CrashExit ? StressText::tr("the process was killed by signal %1").arg(status)
                                                 : StressText::tr("the process exited with status %1").arg(status);
     if (!m_open.empty())
-        reason = StressText::tr("%1 before it replied to %2").arg(reason, m_open.front().operation);
+        reason = StressText::tr("%1 before replying to the %2 request").arg(reason, m_open.front().operation);
     abort(reason);
     reportFailure();
 }

@@ -28,8 +28,8 @@ StrategyFacts adapterStrategyFacts()
 {
     StrategyFacts facts;
     facts.name = adapterStrategyName;
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "your own locking code, with one process per client");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as your lock library's");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "runs your own locking code, with one process per client");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "the guarantees depend on your lock library");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "support Cluster, TLS, SSH or the clock-jump fault");
     facts.usesQuorum = true;
     facts.mayRefuseFreeLock = true;

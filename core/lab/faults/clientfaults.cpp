@@ -108,8 +108,8 @@ std::unique_ptr<Fault> makeClockJumpFault()
     FaultFacts facts;
     facts.name = "clock-jump";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "shifts the simulated clocks of all clients (by default, sets them back by twice the TTL for the rest of the "
-        "run; override with by= and for=)");
+        "shifts the simulated clocks of all clients by the offset in by= for the duration in for= (default: back by "
+        "twice the TTL, for the rest of the run)");
     facts.parameters = { { "by", true } };
     return std::make_unique<ClockJumpFault>(std::move(facts));
 }

@@ -36,7 +36,7 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
             names.append(QStringLiteral("for"));
         for (const FaultParameter& parameter : facts.parameters)
             names.append(QString::fromLatin1(parameter.name));
-        return usage(StressText::tr("%1 has no parameter '%2'; valid parameters: %3")
+        return usage(StressText::tr("%1 has no parameter named '%2' (valid parameters: %3)")
                          .arg(text(spec.name), text(name), names.join(QStringLiteral(", "))));
     }
     bool isGood = false;
@@ -109,7 +109,7 @@ Status checkNumbers(const StressConfig& config)
     else if (!between(config.duration.count(), 1, 86'400'000) || config.sections < 0)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "the duration must be between 1 ms and one day");
     else if (!(config.rate >= 0 && config.rate <= 1e6))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the rate must be at most 1000000 sections per second");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the rate must be at most 1000000 critical sections per second");
     else if (!between(config.connections, 0, 10'000))
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of connections must be at most 10000");
     else if (!between(config.threads, 0, 64))

@@ -90,7 +90,7 @@ QString figures(const StressReport& report)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1 (%2 outlived their TTL); slowest lock recovery: %3 ms")
+        StressText::tr("%1 (%2 outlived their TTL); longest time until a lock was available again: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));

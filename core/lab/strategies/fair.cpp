@@ -84,7 +84,7 @@ std::unique_ptr<Strategy> makeFairStrategy()
     facts.summary
         = QT_TRANSLATE_NOOP("lockscope::Stress", "queues waiters on the server and serves them in order of arrival");
     facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "the same safety as set-nx; in addition, waiters acquire the lock in order of arrival");
+        "lockscope::Stress", "this strategy is as safe as set-nx, and waiters acquire the lock in order of arrival");
     facts.doesNot = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "recover quickly from a crashed waiter, which blocks the queue until its entry times out");
     facts.wake = WakeStyle::Named;

@@ -41,7 +41,7 @@ std::unique_ptr<Strategy> makeLuaStrategy()
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock with a script that returns the current holder's TTL");
     facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "the same safety as set-nx; in addition, waiters receive the lock's remaining TTL");
+        "lockscope::Stress", "this strategy is as safe as set-nx, and waiters are told the lock's remaining TTL");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in "
         "use");

@@ -71,8 +71,8 @@ std::unique_ptr<Strategy> makeRedissonStrategy()
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
         "stores the lock as a hash in Redisson's format; each release publishes a message that wakes one waiter");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "the same safety as set-nx; waiters acquire a released lock within two round trips instead of at their next "
-        "poll");
+        "this strategy is as safe as set-nx, and waiters acquire a released lock within two round trips instead of at "
+        "their next poll");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "preserve the order of waiters. If a release message is lost, waiters sleep until the lock's TTL elapses");
     facts.wake = WakeStyle::One;

@@ -108,7 +108,8 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock on a majority of independent masters (specify --uri once per master)");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "only one holder at a time, even if a minority of masters fail (assuming bounded clock drift and pauses)");
+        "only one client holds the lock at a time, even if a minority of masters fail (assuming that clock drift and "
+        "pauses are bounded)");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "protect against clients that keep working after their lock has expired (there is no fencing token), or "
         "against data loss when masters restart");

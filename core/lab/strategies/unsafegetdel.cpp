@@ -45,7 +45,8 @@ std::unique_ptr<Strategy> makeUnsafeGetDelStrategy()
     facts.name = "unsafe-get-del";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "releases the lock in separate steps: GET, a comparison in the client, then DEL");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time, as long as no client is delayed");
+    facts.promises = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "only one client holds the lock at a time, as long as no client is delayed");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "release the lock atomically (if the lock expires between GET and DEL, a client may delete the next holder's "
         "lock)");

@@ -24,8 +24,8 @@ std::unique_ptr<Strategy> makeUnsafeNoTtlStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-no-ttl";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "acquires the lock with SET NX and sets no TTL");
-    facts.promises
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as the server keeps its data");
+    facts.promises = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "only one client holds the lock at a time, as long as the server keeps its data");
     facts.doesNot
         = QT_TRANSLATE_NOOP("lockscope::Stress", "recover from a holder crash, because the lock is never released");
     facts.isSafe = false;

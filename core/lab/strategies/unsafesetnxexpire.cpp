@@ -32,8 +32,8 @@ std::unique_ptr<Strategy> makeUnsafeSetNxExpireStrategy()
     facts.name = "unsafe-setnx-expire";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command");
-    facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "the same safety as set-nx, as long as no client crashes between the two commands");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "this strategy is as safe as set-nx, as long as no client crashes between SETNX and EXPIRE");
     facts.doesNot = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "recover if a holder crashes before sending EXPIRE (the lock is never released)");
     facts.isSafe = false;

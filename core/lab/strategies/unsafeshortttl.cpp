@@ -10,7 +10,7 @@ std::unique_ptr<Strategy> makeUnsafeShortTtlStrategy()
     facts.name = "unsafe-short-ttl";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "works like set-nx, but the lock is never renewed and expires before the work finishes");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing once the lock expires");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "no protection after the lock expires");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
         "protect work that outlasts the lock (once the lock expires, another client can enter the critical section)");
     facts.isSafe = false;

@@ -132,7 +132,7 @@ QString Coverage::summary() const
     if (spots.size() < 2)
         return spots.value(0).message;
     const int others = pluralCount(spots.size() - 1); // lupdate 6.4 hangs on arithmetic in the argument
-    return QCoreApplication::translate("lockscope::Coverage", "%1 (and %n more blind spots)", nullptr, others)
+    return QCoreApplication::translate("lockscope::Coverage", "%1 (and %n more coverage gaps)", nullptr, others)
         .arg(spots.first().message);
 }
 
@@ -147,7 +147,7 @@ Coverage coverageOf(const WatchStatus& status)
         coverage.add(unreadableKeysSpot(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
-            QCoreApplication::translate("lockscope::Coverage", "%n databases with keys were not scanned", nullptr,
+            QCoreApplication::translate("lockscope::Coverage", "%n non-empty databases were not scanned", nullptr,
                 pluralCount(status.databasesLeftOut.size())) });
     if (status.sampledOut > 0)
         coverage.add(sampledKeysSpot(status.sampledOut));

@@ -21,8 +21,8 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
             "lockscope::Listening", "SWAPDB sends no notifications, so a swap is not detected until the next scan.");
     case ListenLimit::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
-            "The server does not report why a lock disappeared. Lockscope infers from the expiry time whether the lock "
-            "expired, was released or was evicted.");
+            "The server does not report why a lock disappeared. Lockscope uses the expiry time to infer whether the "
+            "lock expired, was released or was evicted.");
     case ListenLimit::BetweenReads:
         return QCoreApplication::translate(
             "lockscope::Listening", "A lock that is acquired and released between two reads may be missed.");
@@ -31,8 +31,9 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks "
-            "without a lock-like name may be missed. To include these locks, use --match or declare their family.");
+            "Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be "
+            "missed if their names do not look like lock names. To include these locks, use --match or declare their "
+            "family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))

@@ -115,7 +115,7 @@ QString elsewhereText(const WatchStatus& status)
                      .arg(found.database);
     if (status.elsewhere.size() > mostNumbersShown)
         texts += QStringLiteral("\u2026");
-    return QCoreApplication::translate("lockscope::Omissions", "other databases have keys: %1")
+    return QCoreApplication::translate("lockscope::Omissions", "other databases contain keys: %1")
         .arg(texts.join(QStringLiteral(", ")));
 }
 

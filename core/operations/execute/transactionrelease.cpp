@@ -230,8 +230,8 @@ void TransactionQueue::wake()
         watch();
     } else if (!m_lock.isDeleted) {
         refuse(makeError(ErrorKind::Taken,
-            OperationText::tr(
-                "the lock changed during every release attempt, so its holder is still running. Nothing was deleted")));
+            OperationText::tr("the lock changed during every release attempt, which means that its holder is still "
+                              "running. Nothing was deleted")));
     } else {
         if (job.transaction.isSharedForm)
             job.transaction.wakeUps += sharedFormWakeUps(job.target.key, m_lock.sample.value, m_lock.mayBeBlocked);

@@ -21,8 +21,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* tellingRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "identifies what the inspected key is used for");
+constexpr const char* tellingRole = QT_TRANSLATE_NOOP("lockscope::Roles", "indicates the purpose of the inspected key");
 constexpr int waitersByName = 20;
 /// A counter has at most 20 digits.
 constexpr auto counterEnd = "31";

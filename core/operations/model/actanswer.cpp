@@ -81,7 +81,7 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
-            OperationText::tr("this key is not a lock: judging by its name or related keys, its value (%1) is a "
+            OperationText::tr("this key is not a lock: its name or related keys indicate that its value (%1) is a "
                               "counter. Deleting or changing the key would affect the clients that depend on it")
                 .arg(displayText(result.token)));
         result.token.clear();

@@ -75,7 +75,8 @@ ImpactLine evidenceLine(const HolderEvidence& evidence)
                                    durationText(std::chrono::seconds(client.idleSeconds))));
         if (evidence.clients.size() > clients.size())
             clients.append(QStringLiteral("…"));
-        return { subject, ImpactText::tr("Probably still connected: %1.").arg(clients.join(QStringLiteral("; "))),
+        return { subject,
+            ImpactText::tr("The holder is probably still connected: %1.").arg(clients.join(QStringLiteral("; "))),
             true };
     }
     case HolderEvidence::Verdict::NotSeen:
@@ -338,7 +339,7 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
     QStringList rules;
     for (const QString& right : missing)
         rules += QLatin1Char('\'') + right + QLatin1Char('\'');
-    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)")
+    return ImpactText::tr("This user lacks the required permissions: %1 (to grant them, run ACL SETUSER %2 %3)")
         .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
             rules.join(QLatin1Char(' ')));
 }
@@ -355,7 +356,7 @@ QString nextHolderText(const NextHolder& next)
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
     switch (next.kind) {
     case NextHolder::Kind::Other:
-        return ImpactText::tr("Acquired by %2 after %1").arg(after, who);
+        return ImpactText::tr("The lock was acquired by %2 after %1").arg(after, who);
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Unidentified:

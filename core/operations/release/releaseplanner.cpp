@@ -38,7 +38,7 @@ QString clientsText(const ReleaseCandidate& candidate)
     QStringList names;
     for (const ClientSeen& client : candidate.impact->evidence.clients)
         names.append(QString::number(client.id) + QLatin1Char(' ') + displayText(client.address));
-    return ReviewText::tr("the holder matches more than one connection, so you must select one: %1")
+    return ReviewText::tr("more than one connection matches the holder, so you must select one: %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 
@@ -58,8 +58,8 @@ std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
 
 QString tooManyKeysText(qsizetype keys, qsizetype limit)
 {
-    return ReviewText::tr("%1 keys share this token and expiry time, but the limit is %2 per action. To release only "
-                          "this key, select it with a filter or a pattern")
+    return ReviewText::tr("%1 keys share this token and expiry time, but the limit is %2 keys per action. To release "
+                          "only this key, select it with a filter or a pattern")
         .arg(keys)
         .arg(limit);
 }

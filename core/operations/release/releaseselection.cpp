@@ -46,7 +46,7 @@ BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
 {
     return { BlindSpot::Kind::NotChecked,
         SelectionText::tr(
-            "these locks have too many holders to read, so only the holders that were read will be released: %1")
+            "these locks have too many holders to read in full, and unread holders will not be released: %1")
             .arg(firstKeysText(keys)) };
 }
 
@@ -76,7 +76,7 @@ bool dependsOnUnmeasuredCount(const LockFilter& filter, const LockRecord& lock, 
 
 QString unprovenAgeReason(AgeDoubt doubt)
 {
-    return doubt == AgeDoubt::None ? SelectionText::tr("only an upper or lower bound on the age is known")
+    return doubt == AgeDoubt::None ? SelectionText::tr("only an upper or lower bound on the lock's age is known")
                                    : ageDoubtText(doubt);
 }
 

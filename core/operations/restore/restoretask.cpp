@@ -63,7 +63,7 @@ Status RestoreTask::checkEntry() const
     const AuditEntry& entry = m_old.entry;
     if (endedNothing(entry.outcome))
         return fail(ErrorKind::Usage,
-            RestoreText::tr("entry %1 changed nothing (%2), so there is nothing to restore")
+            RestoreText::tr("the action in entry %1 changed nothing (%2), so there is nothing to restore")
                 .arg(entry.id)
                 .arg(entry.outcome));
     // The holder may have released the lock since then, and a second restore would create a lock that nobody holds.
@@ -80,8 +80,8 @@ Status RestoreTask::checkEntry() const
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
-        why = RestoreText::tr("this action did not remove the lock. The holder may have released it since then, so "
-                              "restoring it could create a lock with no holder");
+        why = RestoreText::tr("this action did not remove the lock. The holder may have released the lock since then, "
+                              "so a restore could create a lock with no holder");
     if (!why.isEmpty())
         return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};

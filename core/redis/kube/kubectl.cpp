@@ -133,9 +133,8 @@ std::optional<Error> errorOfKubectl(const QByteArray& words, bool carried)
         return refusal(RedisText::tr("a Kubernetes permission is missing: %1"));
     if (mentionsAny(words, { noRelayMarker.data(), "executable file not found" }))
         return makeError(ErrorKind::Kube,
-            RedisText::tr(
-                "the address does not belong to a pod or service in this namespace, and the target pod cannot relay "
-                "the connection. Specify a pod that has sh and at least one of socat, bash or nc"));
+            RedisText::tr("the address does not belong to a pod or service in this namespace, and the target pod "
+                          "cannot relay the connection. Specify a pod that has sh, plus socat, bash or nc"));
     if (mentionsAny(words,
             { "context was not found", "error: context \"", "current-context is not set", "error loading config",
                 "invalid configuration", "x509:", "secrets \"" }))

@@ -142,8 +142,8 @@ Result<KubePort> KubeRouter::defaultPort(const QList<KubePort>& ports) const
     if (ports.size() <= 1)
         return ports.value(0, { {}, usualRedisPort, {} });
     return fail(ErrorKind::Kube,
-        RedisText::tr("%1 has several ports, and none of their names suggests Redis. Specify the port in a URI, such "
-                      "as redis://%2:%3")
+        RedisText::tr("%1 has several ports, and their names do not indicate which one is for Redis. Specify the port "
+                      "in a URI, such as redis://%2:%3")
             .arg(m_target.resource(), m_host, QString::number(ports.first().number)));
 }
 

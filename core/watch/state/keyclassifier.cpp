@@ -16,10 +16,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "similar keys live longer than typical locks, so they probably store identifiers");
+constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP("lockscope::Doubts",
+    "similar keys live longer than typical locks, so these keys probably store IDs rather than locks");
 constexpr const char* othersAreData = QT_TRANSLATE_NOOP("lockscope::Doubts",
-    "there are too many similarly named keys, or they live too long, so they are unlikely to be locks");
+    "keys with similar names are too numerous or too long-lived, so they are unlikely to be locks");
 constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key matches this lock format, but other data can have the same format");
 

@@ -284,7 +284,7 @@ void AcquireDialogTest::showsTheWaitAndStopsIt()
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->acquires().size(), 1);
     QCOMPARE(m_fake->acquires().first().wait, 60s);
-    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("of at most")));
+    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("so far (timeout:")));
     m_fake->setAcquireError(makeError(ErrorKind::Cancelled));
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Stop waiting")), Qt::LeftButton);
     QCOMPARE(m_fake->cancellations(), 1);

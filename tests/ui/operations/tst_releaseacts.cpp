@@ -121,7 +121,7 @@ void ReleaseActsTest::whatIsNotPermittedIsGreyAndNamed()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("lacks the required access rights: +publish")));
+    QVERIFY(visibleText().contains(QStringLiteral("lacks the required permissions: +publish")));
     const auto* model = qobject_cast<QStandardItemModel*>(acts()->model());
     QVERIFY(!model->item(int(LockAct::Shorten))->isEnabled());
     QVERIFY(acts()->itemText(int(LockAct::Shorten)).contains(QStringLiteral("+pexpire")));
@@ -195,7 +195,7 @@ void ReleaseActsTest::theConnectionOfTheEvidenceIsClosed()
     });
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QVERIFY(visibleText().contains(QStringLiteral("Probably still connected")));
+    QVERIFY(visibleText().contains(QStringLiteral("is probably still connected")));
     choose(LockAct::KillConnection);
     QVERIFY(visibleText().contains(QStringLiteral("continue as the holder")));
     giveReason();
@@ -356,7 +356,7 @@ void ReleaseActsTest::theNextHolderIsShownAndReported()
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QTRY_VERIFY2(
-        visibleText().contains(QStringLiteral("Acquired by the-next-one after 41 ms")), qPrintable(visibleText()));
+        visibleText().contains(QStringLiteral("acquired by the-next-one after 41 ms")), qPrintable(visibleText()));
     QCOMPARE(m_fake->follows().size(), 1);
     QCOMPARE(m_fake->follows().first().locks.first().released, QByteArray("token-a"));
     QTest::mouseClick(button(QStringLiteral("Copy report")), Qt::LeftButton);

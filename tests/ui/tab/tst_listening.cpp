@@ -113,7 +113,7 @@ void ListeningTest::aReplicaThatIsScannedIsNamed()
         qPrintable(strip->toolTip()));
     QVERIFY(strip->toolTip().contains(QStringLiteral("confirmed on the master")));
     change({ true, {}, {}, {}, {}, QStringLiteral("db-2:6379 is behind") });
-    QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("on the master, not on a replica")));
+    QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("scanned on the master, not on a replica")));
     QVERIFY2(strip->toolTip().contains(QStringLiteral("scanned on the MASTER: db-2:6379 is behind")),
         qPrintable(strip->toolTip()));
 }

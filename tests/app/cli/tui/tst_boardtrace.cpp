@@ -99,7 +99,7 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY(board.shows("lock:invoices") && board.press("d", "y start"));
     QCOMPARE(board.fixture.monitorCalls(), 0);
     QVERIFY(board.press("y", "DIAGNOSING"));
-    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive, no handover"); }, 60'000),
+    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive and has held"); }, 60'000),
         qPrintable(board.terminal.picture().text()));
     QVERIFY(board.shows("blocking") && board.shows("1 blocked"));
     QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
@@ -120,7 +120,7 @@ void BoardTraceTest::diagnosesTheDemoLikeTheWindow()
     QVERIFY(terminal.waitForScreen(QStringLiteral("y start")));
     terminal.type("y");
     for (const char* line : { "wait for each other  2 blocked", "Blocking    billing-worker-1 is alive",
-             "Abandoned   12 locks of one process" }) {
+             "Abandoned   12 locks held by one process" }) {
         QVERIFY2(QTest::qWaitFor([&] { return terminal.waitForScreen(QString::fromLatin1(line)); }, 60'000),
             qPrintable(terminal.picture().text()));
     }
