@@ -8,6 +8,7 @@
 #include "table/lockorder.h"
 
 #include <QAbstractItemModelTester>
+#include <QElapsedTimer>
 #include <QSignalSpy>
 
 #include <algorithm>

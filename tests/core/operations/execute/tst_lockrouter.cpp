@@ -3,6 +3,7 @@
 #include "support/scriptedserver.h"
 #include "support/testsupport.h"
 
+#include <QElapsedTimer>
 #include <QSignalSpy>
 
 using namespace lockscope;
