@@ -78,7 +78,7 @@ Status CommandGate::armUntil(SteadyTime until)
     if (m_environment != Environment::Production)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
-                "lockscope::Redis", "writes need to be enabled only for production connections"));
+                "lockscope::Redis", "only production connections require you to enable writes first"));
     m_armedUntil.store(until.time_since_epoch().count(), std::memory_order_relaxed);
     return {};
 }

@@ -452,12 +452,12 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: %2 critical sections in %3 s, %4/s
+        <source>%1: %2 sections in %3 s, %4/s
 </source>
         <translation>
-            <numerusform>%1: %2 critical section in %3 s, %4/s
+            <numerusform>%1: %2 section in %3 s, %4/s
 </numerusform>
-            <numerusform>%1: %2 critical sections in %3 s, %4/s
+            <numerusform>%1: %2 sections in %3 s, %4/s
 </numerusform>
         </translation>
     </message>

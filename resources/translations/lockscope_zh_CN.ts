@@ -619,16 +619,16 @@
         <translation>在 %1 个独立的主节点上获取 Redlock。必须在 TTL 耗尽前在过半数的主节点上加锁成功。锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
-        <source>While this window is open, renews the lock each time a third of its TTL has elapsed. Without renewal, the lock expires after its TTL.</source>
-        <translation>此窗口打开期间，每隔三分之一个 TTL 为锁续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
-    </message>
-    <message>
         <source>With a &amp;fencing token</source>
         <translation>发放防护令牌(&amp;F)</translation>
     </message>
     <message>
         <source>Another client holds the lock. Waited %1 so far (timeout: %2).</source>
         <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
+    </message>
+    <message>
+        <source>Renews the lock at intervals of one third of its TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
+        <translation>在此窗口打开期间，每经过三分之一的 TTL 就为锁续期一次。如果不续期，锁会在 TTL 到期后过期。</translation>
     </message>
 </context>
 <context>
@@ -7094,10 +7094,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>上述操作已完成，但报告未能保存：%1</translation>
     </message>
     <message>
-        <source>show who held each lock and when, and whether it was released or expired</source>
-        <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
-    </message>
-    <message>
         <source>grouping for the --stats results (default: lock)</source>
         <translation>--stats 结果的分组方式（默认：lock）</translation>
     </message>
@@ -7130,14 +7126,6 @@ are recorded here before any command is sent to the server.</source>
 </source>
         <translation>经由 Sentinel 的部署，主节点 %1
 </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %2 critical sections in %3 s, %4/s
-</source>
-        <translation>
-            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
-</numerusform>
-        </translation>
     </message>
     <message>
         <source>fairness index %1, longest wait %2 ms, seed %3
@@ -7222,6 +7210,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the lock is not held: only %1 of %2 masters agree on the holder, so there is no quorum</source>
         <translation>该锁未被持有：%2 个主节点中只有 %1 个记录的持有者一致，未达到法定多数</translation>
+    </message>
+    <message>
+        <source>show who held each lock, when, and how each hold ended</source>
+        <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 sections in %3 s, %4/s
+</source>
+        <translation>
+            <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
+</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13437,7 +13437,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>Acquire p50 / p99</source>
-        <translation>获取 p50 / p99</translation>
+        <translation>获取耗时 p50 / p99</translation>
     </message>
     <message>
         <source>Wait p50 / p99</source>
@@ -16562,10 +16562,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>选项 %1 后面的文本不是 URI 选项。如果该文本是另一台服务器的地址，请将其删除，每次只连接一台服务器</translation>
     </message>
     <message>
-        <source>writes need to be enabled only for production connections</source>
-        <translation>只有生产连接才需要启用写入</translation>
-    </message>
-    <message>
         <source>&apos;sandbox:&apos; can be followed only by options in the form ?NAME=VALUE</source>
         <translation>“sandbox:”之后只能是 ?NAME=VALUE 形式的选项</translation>
     </message>
@@ -16576,6 +16572,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1 has several ports, and their names do not indicate which one is for Redis. Specify the port in a URI, such as redis://%2:%3</source>
         <translation>%1 有多个端口，但无法从名称判断哪个是 Redis 端口。请在 URI 中指定端口，例如 redis://%2:%3</translation>
+    </message>
+    <message>
+        <source>only production connections require you to enable writes first</source>
+        <translation>只有生产连接才需要先启用写入</translation>
     </message>
 </context>
 <context>

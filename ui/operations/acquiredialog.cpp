@@ -114,8 +114,8 @@ void AcquireDialog::buildForm(const Start& start)
     explanation->setWordWrap(true);
     m_fence->setToolTip(tr("A fencing token is a number that increases each time the lock is acquired. The protected "
                            "resource can use it to reject writes from a previous holder."));
-    m_renew->setToolTip(tr("While this window is open, renews the lock each time a third of its TTL has elapsed. "
-                           "Without renewal, the lock expires after its TTL."));
+    m_renew->setToolTip(tr("Renews the lock at intervals of one third of its TTL while this window is open. Without "
+                           "renewal, the lock expires after its TTL."));
     m_renew->setChecked(true);
     for (const qint32 database : start.databases)
         m_database->addItem(QString::number(database), database);

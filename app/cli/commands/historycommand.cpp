@@ -173,7 +173,7 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("show who held each lock and when, and whether it was released or expired"),
+        Cli::tr("show who held each lock, when, and how each hold ended"),
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),

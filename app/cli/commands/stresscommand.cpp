@@ -153,7 +153,7 @@ QString Stress::violationLine(const Violation& violation)
 QString Stress::text(const StressReport& report) const
 {
     const StressCounters& counters = report.counters;
-    QString text = Cli::tr("%1: %2 critical sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
+    QString text = Cli::tr("%1: %2 sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
                        .arg(QString::fromLatin1(report.config.strategy))
                        .arg(counters.sections)
                        .arg(double(report.elapsed) / 1e9, 0, 'f', 2)

@@ -122,7 +122,7 @@ void CliAlertsTest::silenceHasAnEndAndAReason()
     QCOMPARE(run("alerts silence lock:*").status, 2);
     QCOMPARE(run("alerts silence lock:* --for 2h").status, 2);
     QCOMPARE(run("alerts silence lock:* --for 2h --reason migration").status, 0);
-    QVERIFY(run("alerts").err.contains("lock:* (migration"));
+    QVERIFY(run("alerts").err.contains("lock:* (reason: migration"));
     writeRules(m_hook + "[rule any]\nfilter = lock:*\n[rule other]\nfilter = cron:*\n");
     m_cli->ask({ "SET", "lock:orders:1", "api-1", "PX", "600000" });
     m_cli->ask({ "SET", "cron:lock:1", "batch-1", "PX", "600000" });

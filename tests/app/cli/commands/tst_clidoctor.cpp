@@ -144,7 +144,7 @@ void CliDoctorTest::whatIsNotPermittedIsSaid()
     m_cli->clearEnvironment(QStringLiteral("REDISCLI_AUTH"));
     QCOMPARE(text.status, 0);
     QVERIFY2(text.out.contains("\nCOULD NOT BE CHECKED\n"), text.out.constData());
-    QVERIFY2(text.out.contains("CONFIG GET notify-keyspace-events: NOPERM"), text.out.constData());
+    QVERIFY2(text.out.contains("CONFIG GET notify-keyspace-events failed (NOPERM"), text.out.constData());
     QVERIFY2(text.out.contains("MISSING PERMISSIONS AND THEIR EFFECTS"), text.out.constData());
     const QJsonObject notifications = findingOf(json.json(), "notifications");
     QCOMPARE(textOf(notifications, "severity"), QStringLiteral("unknown"));
