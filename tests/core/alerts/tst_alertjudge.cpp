@@ -333,7 +333,7 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.holder, QStringLiteral("worker-7"));
     QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "5000", "no TTL" }), qPrintable(notice.cause));
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
-    QVERIFY(statesFacts(notice.evidence, { "connection", "gone" }));
+    QVERIFY(statesFacts(notice.evidence, { "connection", "no longer exists" }));
     QVERIFY2(notice.mend.startsWith(
                  QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder==worker-7' --reason TEXT")),
         qPrintable(notice.mend));
@@ -774,7 +774,7 @@ void TestAlertJudge::severalRulesMakeOneTrueSentence()
     QCOMPARE(notice.keyCount, quint64(43));
     QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "3", "no TTL", "40" }), qPrintable(notice.cause));
     QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: "))
-            && statesFacts(notice.evidence, { "connection", "gone" }),
+            && statesFacts(notice.evidence, { "connection", "no longer exists" }),
         qPrintable(notice.evidence));
 }
 

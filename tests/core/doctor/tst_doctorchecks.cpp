@@ -136,8 +136,8 @@ void ChecksTest::skewedClocks()
         const QList<Finding> findings = judgedAll("clock", all);
         QCOMPARE(findings.size(), 1);
         QCOMPARE(findings.first().severity, isQuorum ? inQuorum : inCluster);
-        QVERIFY2(
-            findings.first().evidence.startsWith(QStringLiteral("c:6379 is")), qPrintable(findings.first().evidence));
+        QVERIFY2(findings.first().evidence.startsWith(QStringLiteral("the clock on c:6379 is")),
+            qPrintable(findings.first().evidence));
     }
     NodeAnswers late = nodeAt(QStringLiteral("a"));
     late.clock = ClockReading { skewUs, uncertaintyUs };

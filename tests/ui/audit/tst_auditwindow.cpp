@@ -176,7 +176,8 @@ void AuditWindowTest::theVerdictIsClear()
     QTRY_COMPARE(window.model()->rowCount(), 3);
     QTest::mouseClick(named<QPushButton>(window, QStringLiteral("Verif&y the chain")), Qt::LeftButton);
     QTRY_VERIFY(window.message()->tone() == Tone::Positive);
-    QVERIFY2(window.message()->text().contains(QStringLiteral("intact: 3")), qPrintable(window.message()->text()));
+    QVERIFY2(
+        window.message()->text().contains(QStringLiteral("intact (3 entries)")), qPrintable(window.message()->text()));
 }
 
 void AuditWindowTest::aBrokenChainIsNamed()

@@ -316,7 +316,7 @@ void TestLockTableView::ghostsCannotBeChosen()
     QCOMPARE(m_model->rowCount(), 5);
     QCOMPARE(m_model->liveRowCount(), 4);
     QCOMPARE(m_model->index(2, int(LockColumn::State)).data().toString(), QStringLiteral("expired"));
-    QVERIFY(m_model->index(2, 0).data(Qt::AccessibleTextRole).toString().contains(QStringLiteral("lock:2, expired")));
+    QVERIFY(m_model->index(2, 0).data(Qt::AccessibleTextRole).toString().contains(QStringLiteral("lock:2 (expired")));
     QVERIFY(m_view->selectedLocks().isEmpty());
     QTest::mouseClick(m_view->viewport(), Qt::LeftButton, {}, middleOf(2));
     QVERIFY(m_view->selectedLocks().isEmpty());

@@ -247,7 +247,7 @@ void ForceReleaseDialogTest::changedBetweenLookAndRelease()
     m_fake->changeSilently("lock:a", "a-newer-one");
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
-    QVERIFY(visibleText().contains(QStringLiteral("now held with another token, a-newer-one")));
+    QVERIFY(visibleText().contains(QStringLiteral("now held with another token (a-newer-one)")));
     QVERIFY(m_fake->lock("lock:a"));
 }
 
@@ -303,7 +303,7 @@ void ForceReleaseDialogTest::outcomes_data()
     QTest::newRow("already gone") << result << QStringLiteral("1 already gone");
     result.outcome = ReleaseOutcome::HolderChanged;
     result.token = "other";
-    QTest::newRow("holder changed") << result << QStringLiteral("another token, other");
+    QTest::newRow("holder changed") << result << QStringLiteral("another token (other)");
     result.outcome = ReleaseOutcome::Refused;
     result.error = makeError(ErrorKind::Permission, QStringLiteral("NOPERM no permission to run 'evalsha'"));
     QTest::newRow("refused") << result << QStringLiteral("NOPERM no permission");

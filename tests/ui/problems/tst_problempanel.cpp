@@ -228,16 +228,16 @@ void ProblemPanelTest::oneClickExplainsAllThreeProblems()
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
     QVERIFY(m_fixture->visible("diagnoseNow")->y() < row(ProblemKind::Abandoned)->y()); // new rows cannot move it
-    QStringList whileTracing;
+    const auto whileTracing = std::make_shared<QStringList>();
     const QObject observer;
-    connect(&flow(), &TraceFlow::changed, &observer, [&] {
+    connect(&flow(), &TraceFlow::changed, &observer, [this, whileTracing] {
         if (flow().step() == TraceFlow::Step::Running)
-            whileTracing += namesIn(*m_tab->findChild<ProblemPanel*>());
+            *whileTracing += namesIn(*m_tab->findChild<ProblemPanel*>());
     });
     QVERIFY(m_fixture->click("diagnoseNow"));
     QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
     QCOMPARE(m_server->monitorCalls(), 1);
-    QVERIFY(!whileTracing.isEmpty() && whileTracing.filter(u"MONITOR was not used"_s).isEmpty());
+    QVERIFY(!whileTracing->isEmpty() && whileTracing->filter(u"MONITOR was not used"_s).isEmpty());
     QTRY_VERIFY_WITH_TIMEOUT(
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().problems.value_or(0), 3, incidentPatience); // for the Overview

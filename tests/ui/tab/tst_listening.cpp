@@ -77,7 +77,7 @@ void ListeningTest::trackingSaysWhatItCannotSee()
     QStringList tips;
     for (const QLabel* label : fixture.window.statusBar()->findChildren<QLabel*>())
         tips += label->toolTip();
-    QVERIFY(tips.join(QLatin1Char(' ')).contains(QStringLiteral("Merged")));
+    QVERIFY(tips.join(QLatin1Char(' ')).contains(QStringLiteral("Events merged")));
 
     // What ended without a word is shown with a question mark.
     const QByteArray key = "migrations:lock";
