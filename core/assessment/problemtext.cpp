@@ -146,10 +146,9 @@ QString holderHeadline(const Problem& problem)
         || evidence->holders.first().certainty != TraceCertainty::Observed)
         return {};
     const Assessment& verdict = problem.verdict;
-    const QString text = verdict.liveness == Liveness::Alive
-        ? ProblemText::tr("%1 is alive and has held the lock for %2")
-        : verdict.liveness == Liveness::Silent ? ProblemText::tr("%1 is silent and has held the lock for %2")
-                                               : ProblemText::tr("%1 has held the lock for %2");
+    const QString text = verdict.liveness == Liveness::Alive ? ProblemText::tr("%1 is alive, no handover for %2")
+        : verdict.liveness == Liveness::Silent               ? ProblemText::tr("%1 is silent, no handover for %2")
+                                                             : ProblemText::tr("%1 holds the lock, no handover for %2");
     const QString bound = verdict.isAgeInferred ? QStringLiteral("~") : QStringLiteral("\u2265 ");
     return text.arg(
         shortClientName(evidence->holders.first().client), QString(bound + evidenceAgeText(verdict.heldFor)));

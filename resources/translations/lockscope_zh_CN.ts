@@ -2878,16 +2878,16 @@
         </translation>
     </message>
     <message>
-        <source>%1 is alive and has held the lock for %2</source>
-        <translation>%1 仍存活，已持有该锁 %2</translation>
+        <source>%1 is alive, no handover for %2</source>
+        <translation>%1 仍存活，持有者已 %2 未变</translation>
     </message>
     <message>
-        <source>%1 is silent and has held the lock for %2</source>
-        <translation>%1 无活动，已持有该锁 %2</translation>
+        <source>%1 is silent, no handover for %2</source>
+        <translation>%1 无活动，持有者已 %2 未变</translation>
     </message>
     <message>
-        <source>%1 has held the lock for %2</source>
-        <translation>%1 已持有该锁 %2</translation>
+        <source>%1 holds the lock, no handover for %2</source>
+        <translation>%1 持有该锁，持有者已 %2 未变</translation>
     </message>
     <message>
         <source>The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it was not released</source>

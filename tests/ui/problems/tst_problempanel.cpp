@@ -246,7 +246,7 @@ void ProblemPanelTest::oneClickExplainsAllThreeProblems()
         qPrintable(deadlock));
     QVERIFY2(deadlock.contains(u"2 blocked"), qPrintable(deadlock));
     const QString blocking = namesIn(*row(ProblemKind::Blocking));
-    QVERIFY2(blocking.contains(u"billing-worker-1 is alive and has held") && blocking.contains(u"5 blocked"),
+    QVERIFY2(blocking.contains(u"billing-worker-1 is alive, no handover") && blocking.contains(u"5 blocked"),
         qPrintable(blocking));
     QCOMPARE(row(ProblemKind::Blocking)->problem().waiters, 5);
     QCOMPARE(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks);

@@ -99,7 +99,7 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY(board.shows("lock:invoices") && board.press("d", "y start"));
     QCOMPARE(board.fixture.monitorCalls(), 0);
     QVERIFY(board.press("y", "DIAGNOSING"));
-    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive and has held"); }, 60'000),
+    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive, no handover"); }, 60'000),
         qPrintable(board.terminal.picture().text()));
     QVERIFY(board.shows("blocking") && board.shows("1 blocked"));
     QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
