@@ -13059,7 +13059,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>持有者可能仍保持连接：%1。</translation>
     </message>
     <message>
-        <source>This user lacks the required permissions: %1 (to grant them, run ACL SETUSER %2 %3)</source>
+        <source>This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)</source>
         <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>

@@ -339,7 +339,7 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
     QStringList rules;
     for (const QString& right : missing)
         rules += QLatin1Char('\'') + right + QLatin1Char('\'');
-    return ImpactText::tr("This user lacks the required permissions: %1 (to grant them, run ACL SETUSER %2 %3)")
+    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them, run ACL SETUSER %2 %3)")
         .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
             rules.join(QLatin1Char(' ')));
 }

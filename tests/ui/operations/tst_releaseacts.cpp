@@ -121,7 +121,7 @@ void ReleaseActsTest::whatIsNotPermittedIsGreyAndNamed()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("lacks the required permissions: +publish")));
+    QVERIFY(visibleText().contains(QStringLiteral("lacks the required access rights: +publish")));
     const auto* model = qobject_cast<QStandardItemModel*>(acts()->model());
     QVERIFY(!model->item(int(LockAct::Shorten))->isEnabled());
     QVERIFY(acts()->itemText(int(LockAct::Shorten)).contains(QStringLiteral("+pexpire")));

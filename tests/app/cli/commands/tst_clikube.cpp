@@ -378,15 +378,17 @@ void CliKubeTest::aTraceNamesTheRunningPod()
     objects += kubePod(u"backup-1"_s, u"127.0.0.1"_s, 0, u"Succeeded"_s);
     objects += kubePod(u"billing-1"_s, u"127.0.0.1"_s, 0, u"Running"_s, u"billing"_s);
     m_kube->setCluster(objects);
-    QProcess holder;
-    holder.start(u"redis-cli"_s,
-        u"-p %1 -r -1 -i 0.2 SET lock:traced %2 NX PX 150"_s.arg(m_servers->server(0).port())
+    // The lock never expires during the trace, because a free lock has no clients to name.
+    m_servers->run(0, { "SET", "lock:traced", "0c5e8a367f0b4d0e9d572f6f3a1f6c11", "PX", "600000" });
+    QProcess waiter;
+    waiter.start(u"redis-cli"_s,
+        u"-p %1 -r -1 -i 0.2 SET lock:traced %2 NX PX 600000"_s.arg(m_servers->server(0).port())
             .arg(QLatin1StringView(token))
             .split(u' '));
-    QVERIFY(holder.waitForReadyRead(patience));
+    QVERIFY(waiter.waitForReadyRead(patience));
     const CliResult trace = run(u"--kube shop/svc/redis trace lock:traced --yes --force --duration 5s --json"_s);
-    holder.kill();
-    holder.waitForFinished();
+    waiter.kill();
+    waiter.waitForFinished();
     QVERIFY2(trace.out.contains("\"host\":\"billing/billing-1\""), QByteArray(trace.out + trace.err).constData());
     QVERIFY(!trace.out.contains("backup-1"));
 }
