@@ -52,7 +52,7 @@ QString ageDoubtText(AgeDoubt doubt)
         break;
     case AgeDoubt::Scripts:
         return QCoreApplication::translate(
-            "lockscope::LockAge", "before Redis 7.2, a key created by a script may report an outdated idle time");
+            "lockscope::LockAge", "before Redis 7.2, keys created by scripts may report an outdated idle time");
     case AgeDoubt::Save:
         return QCoreApplication::translate(
             "lockscope::LockAge", "a key that is written during a background save keeps its old idle time");

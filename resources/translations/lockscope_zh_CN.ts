@@ -14091,7 +14091,7 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器此前使用过 LFU 淘汰策略，因此空闲时间可能不准确</translation>
     </message>
     <message>
-        <source>before Redis 7.2, a key created by a script may report an outdated idle time</source>
+        <source>before Redis 7.2, keys created by scripts may report an outdated idle time</source>
         <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
     </message>
 </context>
