@@ -19,9 +19,8 @@ public:
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
     /// the watch does not list. `ProblemReport::duration` is that of the trace.
     [[nodiscard]] ProblemReport diagnose(const TraceReport* trace, const EvidenceMoment& now) const;
-    /// False if diagnose() cannot find a problem in the watch's locks until the next delta.
-    [[nodiscard]] bool hasCandidates() const { return !m_candidates.isEmpty(); }
-    /// The time that diagnose() takes is proportional to this number.
+    /// The time that diagnose() takes is proportional to this number. If it is 0, diagnose() cannot find a problem in
+    /// the watch's locks until the next delta.
     [[nodiscard]] qsizetype candidateCount() const { return m_candidates.size(); }
     /// A copy that shares only immutable records with this object, so another thread may use it.
     [[nodiscard]] ProblemFinder snapshot() const;

@@ -109,9 +109,9 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
         return name.isEmpty()
-            ? ProblemText::tr("The holder is a single process that can be identified only by its tokens. %1")
+            ? ProblemText::tr("One process, identified only by its tokens. %1")
                   .arg(liveness)
-            : ProblemText::tr("The holder is a single process (%1). %2").arg(name, liveness);
+            : ProblemText::tr("One process (%1). %2").arg(name, liveness);
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);

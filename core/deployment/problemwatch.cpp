@@ -99,7 +99,7 @@ void ProblemWatch::updateNow()
 void ProblemWatch::show(ProblemReport diagnosis)
 {
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
-    if (m_finder.hasCandidates() || m_diagnosis.wasTraced)
+    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced)
         m_update.start(updateInterval());
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
         || before.otherSuspects != m_diagnosis.otherSuspects || isDiagnosing())

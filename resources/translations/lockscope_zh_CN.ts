@@ -2860,11 +2860,11 @@
         <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
     </message>
     <message>
-        <source>The holder is a single process that can be identified only by its tokens. %1</source>
+        <source>One process, identified only by its tokens. %1</source>
         <translation>由同一个进程持有，该进程仅能通过令牌识别。%1</translation>
     </message>
     <message>
-        <source>The holder is a single process (%1). %2</source>
+        <source>One process (%1). %2</source>
         <translation>由同一个进程持有：%1。%2</translation>
     </message>
     <message>

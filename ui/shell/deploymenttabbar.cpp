@@ -91,6 +91,7 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     TabSummary shown = summary;
     // These change with every frame, and the bar does not show them.
     shown.locks = shown.problems = std::nullopt;
+    shown.areProblemsComplete = false;
     if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
         return;
     const qsizetype alerts = summary.alerts.value_or(0);

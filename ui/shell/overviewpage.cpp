@@ -278,9 +278,8 @@ void OverviewPage::fillDeployments()
         row->setForeground(OpenHealth, color);
         row->setData(
             OpenHealth, Qt::DecorationRole, tintedPixmap(look.icon, color, overviewIconSize, devicePixelRatioF()));
-        const bool isExact = tab.health == TabHealth::Live;
-        showOverviewCount(row, OpenLocks, tab.locks, isExact, Tone::Neutral);
-        showOverviewCount(row, OpenProblems, tab.problems, isExact, Tone::Danger);
+        showOverviewCount(row, OpenLocks, tab.locks, tab.health == TabHealth::Live, Tone::Neutral);
+        showOverviewCount(row, OpenProblems, tab.problems, tab.areProblemsComplete, Tone::Danger);
         showOverviewCount(row, OpenAlerts, tab.alerts, true, tab.alertTone());
     }
     fitOverviewSection(m_open);

@@ -64,10 +64,14 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     summary.health = healthOf(session.status());
     const bool isLive = summary.health == TabHealth::Live;
     // The model holds the past while the tab shows it, and 0 is no useful lower bound.
-    const auto known = [isLive](qsizetype count) { return isLive || count > 0 ? std::optional(count) : std::nullopt; };
+    const auto known = [](qsizetype count, bool isExact) {
+        return isExact || count > 0 ? std::optional(count) : std::nullopt;
+    };
     if (isCurrent(summary.health) && !session.past()) {
-        summary.locks = known(model.totalCount());
-        summary.problems = known(qsizetype(session.trace().problems().diagnosis().problems.size()));
+        const ProblemReport& diagnosis = session.trace().problems().diagnosis();
+        summary.locks = known(model.totalCount(), isLive);
+        summary.areProblemsComplete = isLive && diagnosis.wasTraced && diagnosis.coverage.isComplete();
+        summary.problems = known(qsizetype(diagnosis.problems.size()), summary.areProblemsComplete);
     }
     if (alerts.firingCount() > 0 || (isLive && !alerts.isBlind()))
         summary.alerts = alerts.firingCount();

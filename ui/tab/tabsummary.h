@@ -28,6 +28,7 @@ struct TabSummary {
     std::optional<qsizetype> locks;
     std::optional<qsizetype> problems; ///< as in the problem panel
     std::optional<qsizetype> alerts;
+    bool areProblemsComplete = false; ///< otherwise `problems` is a lower bound, even if the list is complete
     bool hasCriticalAlert = false;
     bool hasLostLock = false; ///< one of the user's own, while the tab was in the background
 

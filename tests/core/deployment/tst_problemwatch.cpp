@@ -15,6 +15,7 @@ class ProblemWatchTest final : public QObject {
 private Q_SLOTS:
     void fewLocksAreAssessedAtOnce();
     void manyLocksAreAssessedInTheBackground();
+    void manyLocksAreAssessedLessOften();
     void aResultForAnotherDeploymentIsDropped();
 
 private:
@@ -55,6 +56,20 @@ void ProblemWatchTest::manyLocksAreAssessedInTheBackground()
     QVERIFY(watch.diagnosis().problems.empty());
     QTRY_COMPARE_WITH_TIMEOUT(watch.diagnosis().problems.size(), 1U, patience);
     QCOMPARE(watch.diagnosis().problems.front().keys.size(), manyLocks);
+}
+
+void ProblemWatchTest::manyLocksAreAssessedLessOften()
+{
+    const auto intervalFor = [](int locks) {
+        TraceFlow trace;
+        ProblemWatch watch(trace);
+        takeAbandonedLocks(watch, locks);
+        return watch.findChild<QTimer*>()->intervalAsDuration();
+    };
+    QVERIFY(intervalFor(30) == 1s);
+    QVERIFY(intervalFor(manyLocks) > 1s);
+    QVERIFY(intervalFor(5 * manyLocks) > intervalFor(manyLocks));
+    QVERIFY(intervalFor(5 * manyLocks) <= 3s);
 }
 
 void ProblemWatchTest::aResultForAnotherDeploymentIsDropped()

@@ -534,6 +534,13 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     QTRY_VERIFY_WITH_TIMEOUT(namesIn(*panel).contains(u"No problems"), incidentPatience);
     QVERIFY(panel->height() < 2 * panel->fontMetrics().height());
     keepPicture(*other.shell, u"problems-none"_s);
+
+    // Without a trace, the Overview cannot know that there is no deadlock.
+    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, incidentPatience);
+    QVERIFY(!tab->summary().problems);
+    QVERIFY(other.click("diagnoseNow"));
+    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().problems.value_or(-1), 0, incidentPatience);
+    QVERIFY(tab->summary().areProblemsComplete);
 }
 
 void ProblemPanelTest::theDemoDiagnosesItself()

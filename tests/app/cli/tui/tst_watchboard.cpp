@@ -493,8 +493,9 @@ void WatchBoardTest::thePastIsToldAgain()
 
     const auto board = open({ QStringLiteral("--in"), file });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("HISTORY")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
-    board->terminal.type("< "); // a minute back, and pause
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:late")));
+    board->terminal.type(" <"); // pause, and a minute back
+    QVERIFY(board->terminal.waitUntilGone(QStringLiteral("lock:late")));
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("paused")));
     for (int i = 0; i < 20 && !board->terminal.picture().text().contains(QStringLiteral("lock:late")); ++i) {
         const QString before = board->terminal.picture().line(1);
