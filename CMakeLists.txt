@@ -2,6 +2,11 @@ cmake_minimum_required(VERSION 3.25)
 project(lockscope VERSION 0.3.0 DESCRIPTION "See, understand and safely release distributed locks in Redis" LANGUAGES C CXX)
 
 option(LOCKSCOPE_GUI "Build the Qt Widgets application" ON)
+set(dbus_by_default ON)
+if(APPLE) # Qt has the module there, but the desktop has no session bus
+    set(dbus_by_default OFF)
+endif()
+option(LOCKSCOPE_DBUS "Use Qt D-Bus, if it is found, for desktop notifications and the keychain" ${dbus_by_default})
 option(LOCKSCOPE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
@@ -13,9 +18,9 @@ if(DEFINED LOCKSCOPE_BATCH)
 endif()
 option(LOCKSCOPE_QUICK_BUILD "Shorten the build, overriding some compiler flags (cmake/LockscopeQuickBuild.cmake)" ${quick_by_default})
 if(LOCKSCOPE_QUICK_BUILD)
-    set(LOCKSCOPE_BATCH 32 CACHE STRING "Sources per unity batch: large batches speed up full builds, small ones incremental builds; 0 disables them")
+    set(LOCKSCOPE_BATCH 192 CACHE STRING "Sources per unity batch: large batches speed up full builds, small ones incremental builds; 0 disables them")
 elseif(CMAKE_UNITY_BUILD)
-    set(LOCKSCOPE_BATCH 32) # the batches that CI compiles
+    set(LOCKSCOPE_BATCH 192) # the batches that CI compiles
 else()
     set(LOCKSCOPE_BATCH 0)
 endif()

@@ -46,7 +46,7 @@ foreach(part lockscope_fast lockscope_core)
         PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd)
     lockscope_run_moc(${part})
 endforeach()
-lockscope_compile_in_batches(lockscope_fast APART)
+lockscope_compile_in_batches(lockscope_fast OPTIMIZED)
 lockscope_compile_in_batches(lockscope_core)
 target_precompile_headers(lockscope_fast PRIVATE
     <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>

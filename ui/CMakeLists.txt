@@ -23,11 +23,16 @@ endif()
 if(Qt6Keychain_FOUND)
     target_link_libraries(lockscope_ui PRIVATE Qt6Keychain::Qt6Keychain)
 endif()
-# What most files need and no more: each of them reads all of it.
-target_precompile_headers(lockscope_ui PRIVATE
-    <algorithm> <array> <chrono> <functional> <memory> <optional> <vector>
-    <QCoreApplication> <QDateTime> <QFile> <QFutureWatcher> <QHeaderView> <QLabel> <QLocale> <QPushButton> <QTimer> <QVBoxLayout>
-    <tl/expected.hpp>)
+if(LOCKSCOPE_LARGE_BATCHES) # too few to repay a precompiled header of their own
+    target_compile_options(lockscope_ui PRIVATE ${hiredis_CFLAGS_OTHER})
+    target_precompile_headers(lockscope_ui REUSE_FROM lockscope_fast)
+else()
+    # What most files need and no more: each of them reads all of it.
+    target_precompile_headers(lockscope_ui PRIVATE
+        <algorithm> <array> <chrono> <functional> <memory> <optional> <vector>
+        <QCoreApplication> <QDateTime> <QFile> <QFutureWatcher> <QHeaderView> <QLabel> <QLocale> <QPushButton> <QTimer> <QVBoxLayout>
+        <tl/expected.hpp>)
+endif()
 target_compile_options(lockscope_ui PRIVATE ${LOCKSCOPE_LIGHTLY})
 lockscope_run_moc(lockscope_ui)
 lockscope_compile_in_batches(lockscope_ui)

@@ -28,7 +28,7 @@ AuditRow newRow(const QString& kind)
     return row;
 }
 
-constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
+constexpr auto auditPermissions = QFile::ReadOwner | QFile::WriteOwner;
 
 Status prepareFile(const QString& file)
 {
@@ -39,12 +39,12 @@ Status prepareFile(const QString& file)
         // It holds old values: whoever widened its mode did not know that.
         constexpr auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
         if (info.permissions() & others)
-            QFile::setPermissions(file, ownerOnly);
+            QFile::setPermissions(file, auditPermissions);
         return {};
     }
     // Not replaced as other files are: somebody else may make it and write into it at the same moment.
     QFile created(file);
-    if (created.open(QIODevice::WriteOnly | QIODevice::Append, ownerOnly))
+    if (created.open(QIODevice::WriteOnly | QIODevice::Append, auditPermissions))
         return {};
     const Status possible = canSaveFile(file);
     return possible ? fail(ErrorKind::Storage, file + QStringLiteral(": ") + created.errorString()) : possible;

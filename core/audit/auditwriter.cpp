@@ -7,7 +7,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto patience = 1s; // without a job: then the file is let go of
+constexpr auto auditPatience = 1s; // without a job: then the file is let go of
 
 } // namespace
 
@@ -37,7 +37,7 @@ void AuditWriter::write()
     const auto isWanted = [this] { return m_stopping || !m_jobs.empty(); };
     std::unique_lock guard(m_mutex);
     while (!m_stopping || !m_jobs.empty()) {
-        if (!m_wake.wait_for(guard, patience, isWanted)) {
+        if (!m_wake.wait_for(guard, auditPatience, isWanted)) {
             guard.unlock();
             appender.close();
             guard.lock();

@@ -26,7 +26,7 @@ constexpr qsizetype largestExport = 32 * 1024 * 1024;
 constexpr qsizetype mostConnections = 10000;
 constexpr int longestName = 200;
 constexpr quint16 usualSshPort = 22;
-constexpr int highestDatabase = 1'000'000;
+constexpr int highestImportedDatabase = 1'000'000;
 constexpr qsizetype mostNodes = 100;
 constexpr qsizetype deepestFolder = 8;
 constexpr qsizetype longestStart = 4096; ///< of a file, where its form is looked for
@@ -94,7 +94,7 @@ ImportedConnection ImportedEntryReader::read()
     connection.name = cleanLine(name.left(longestName));
     m_spec.user = m_fields.word({ "username" });
     m_result.password = Secret(m_fields.text({ "password", "auth" }).toUtf8());
-    m_spec.database = m_fields.number({ "db", "database", "last_db" }, 0, highestDatabase).value_or(0);
+    m_spec.database = m_fields.number({ "db", "database", "last_db" }, 0, highestImportedDatabase).value_or(0);
     readTopology();
     readTls();
     readSsh();

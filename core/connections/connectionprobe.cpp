@@ -14,23 +14,23 @@ namespace lockscope {
 
 namespace {
 
-using Kind = ProbeStep::Kind;
+using StepKind = ProbeStep::Kind;
 using StepState = ProbeStep::State;
 
 /// The step that a state of the connection belongs to.
-Kind kindOf(Connection::State state)
+StepKind kindOf(Connection::State state)
 {
     switch (state) {
     case Connection::State::Securing:
-        return Kind::Tls;
+        return StepKind::Tls;
     case Connection::State::Authenticating:
     case Connection::State::Selecting:
     case Connection::State::Naming:
-        return Kind::Login;
+        return StepKind::Login;
     case Connection::State::Probing:
-        return Kind::Ping;
+        return StepKind::Ping;
     default:
-        return Kind::Connect;
+        return StepKind::Connect;
     }
 }
 
@@ -120,7 +120,7 @@ void ConnectionProbe::nextServer()
         connectServer();
         return;
     }
-    m_log.begin(Kind::Resolve);
+    m_log.begin(StepKind::Resolve);
     m_lookup = QHostInfo::lookupHost(endpoint.host, this, &ConnectionProbe::resolved);
 }
 
@@ -141,7 +141,7 @@ void ConnectionProbe::resolved(const QHostInfo& info)
 
 void ConnectionProbe::connectServer()
 {
-    m_log.begin(Kind::Connect);
+    m_log.begin(StepKind::Connect);
     m_connection = std::make_unique<Connection>(
         m_server.spec, std::make_shared<const CommandGate>(true), oneTryOptions("lockscope", m_timeout));
     connect(m_connection.get(), &Connection::stateChanged, this, &ConnectionProbe::showState);
@@ -153,11 +153,11 @@ void ConnectionProbe::connectServer()
 QString ConnectionProbe::passedText(ProbeStep::Kind kind) const
 {
     switch (kind) {
-    case Kind::Tls:
+    case StepKind::Tls:
         return ConnectionText::tr("encrypted; the certificate is valid");
-    case Kind::Login:
+    case StepKind::Login:
         return ConnectionText::tr("accepted");
-    case Kind::Ping:
+    case StepKind::Ping:
         return ConnectionText::tr("replied");
     default:
         break;
@@ -173,17 +173,17 @@ void ConnectionProbe::showState(Connection::State state)
 {
     if (state <= Connection::State::Connecting || state >= Connection::State::Ready)
         return;
-    const Kind kind = kindOf(state);
+    const StepKind kind = kindOf(state);
     // A link through ssh counts as connected as soon as ssh has been started. That it got in shows with the first
     // answer.
-    if (!m_server.spec.endpoint().via.isEmpty() && m_log.last().kind == Kind::Connect && !m_unproven) {
+    if (!m_server.spec.endpoint().via.isEmpty() && m_log.last().kind == StepKind::Connect && !m_unproven) {
         m_unproven = kind;
         return;
     }
     proveLink();
     if (m_log.last().kind == kind)
         return;
-    const bool isUnchecked = m_log.last().kind == Kind::Tls && m_server.spec.tls.insecure;
+    const bool isUnchecked = m_log.last().kind == StepKind::Tls && m_server.spec.tls.insecure;
     if (isUnchecked)
         m_log.end(StepState::Warned, ConnectionText::tr("encrypted, but the server's identity is not verified"),
             ConnectionText::tr("Select the CA certificate and turn on certificate verification."));
@@ -196,7 +196,7 @@ void ConnectionProbe::proveLink()
 {
     if (!m_unproven)
         return;
-    m_log.end(StepState::Passed, passedText(Kind::Connect));
+    m_log.end(StepState::Passed, passedText(StepKind::Connect));
     m_log.begin(*m_unproven);
     m_unproven.reset();
 }

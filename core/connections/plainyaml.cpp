@@ -23,7 +23,7 @@ struct YamlLine {
 };
 
 /// A `#` behind a blank begins a comment, outside of quotes.
-QString withoutComment(const QString& line)
+QString withoutYamlComment(const QString& line)
 {
     QChar quote;
     for (qsizetype i = 0; i < line.size(); ++i) {
@@ -69,7 +69,7 @@ YamlReader::YamlReader(const QByteArray& text)
     int number = 0;
     for (const QString& raw : QString::fromUtf8(text).split(QLatin1Char('\n'))) {
         ++number;
-        const QString line = withoutComment(QString(raw).replace(otherBlank, QStringLiteral("\\1 ")));
+        const QString line = withoutYamlComment(QString(raw).replace(otherBlank, QStringLiteral("\\1 ")));
         const QString bare = line.trimmed();
         if (bare.isEmpty() || bare == QLatin1StringView("---"))
             continue;

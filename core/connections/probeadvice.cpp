@@ -15,7 +15,7 @@ namespace {
 
 using AdvisedStep = ProbeStep::Kind;
 
-constexpr int longestWord = 64;
+constexpr int longestAdviceWord = 64;
 
 /// As it is typed into a terminal.
 QString sshCommand(const ConnectionSpec& spec)
@@ -90,7 +90,7 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
             "Wrong password for user 'default'. If the password belongs to another user, enter that username too.");
     return ConnectionText::tr("The user %1 does not exist or is disabled, or the password is wrong. An administrator "
                               "can check with ACL GETUSER %1.")
-        .arg(displayText(spec.user.toUtf8(), longestWord));
+        .arg(displayText(spec.user.toUtf8(), longestAdviceWord));
 }
 
 QString databaseAdvice(const Error& error, const ConnectionSpec& spec)
@@ -133,7 +133,8 @@ QString refusedCommand(const Error& error)
     const qsizetype end = begin < 0 ? -1 : error.detail.indexOf(QLatin1Char('\''), begin + before.size());
     if (error.kind != ErrorKind::Permission || end < 0)
         return {};
-    return displayText(error.detail.mid(begin + before.size(), end - begin - before.size()).toUtf8(), longestWord);
+    return displayText(
+        error.detail.mid(begin + before.size(), end - begin - before.size()).toUtf8(), longestAdviceWord);
 }
 
 QString grantAdvice(const ConnectionSpec& spec, const QStringList& commands)
@@ -141,7 +142,7 @@ QString grantAdvice(const ConnectionSpec& spec, const QStringList& commands)
     const QString user = spec.user.isEmpty() ? QStringLiteral("default") : spec.user;
     return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. For the permissions needed to view and "
                               "modify locks, see docs/access-rights.md.")
-        .arg(displayText(user.toUtf8(), longestWord), commands.join(QLatin1StringView(" +")));
+        .arg(displayText(user.toUtf8(), longestAdviceWord), commands.join(QLatin1StringView(" +")));
 }
 
 QString standInAdvice(ProbePart part)

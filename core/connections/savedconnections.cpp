@@ -24,7 +24,7 @@ namespace lockscope {
 namespace {
 
 constexpr int bookVersion = 1;
-constexpr int longestLine = 2000;
+constexpr int longestSavedLine = 2000;
 constexpr qsizetype mostLines = 100;
 constexpr int longestShownName = 200;
 constexpr qsizetype mostNamesTold = 20;
@@ -63,7 +63,7 @@ QString textOf(const QJsonObject& object, const char* name) { return fieldOf(obj
 // round, hides, or is obeyed. Joiners between letters stay: Persian and emoji are written with them.
 QString cleanText(QString line)
 {
-    line.truncate(longestLine);
+    line.truncate(longestSavedLine);
     QString clean;
     qsizetype begin = 0;
     for (qsizetype i = 1; i + 1 < line.size(); ++i) {

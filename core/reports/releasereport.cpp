@@ -13,7 +13,7 @@ namespace lockscope {
 
 namespace {
 
-QString fingerprintOf(const QByteArray& token) { return token.isEmpty() ? QString() : tokenFingerprint(token); }
+QString reportedFingerprint(const QByteArray& token) { return token.isEmpty() ? QString() : tokenFingerprint(token); }
 
 /// `NODE=released; NODE=refused (cannot connect)`
 QString releasedNodesText(const QList<NodeRelease>& nodes)
@@ -35,7 +35,8 @@ void writeReleasedNodes(JsonWriter& json, const QList<NodeRelease>& nodes)
         json.beginObject();
         json.field("node", node.node);
         json.field("outcome", releaseOutcomeName(node.outcome));
-        json.field("found_fingerprint", node.token.isEmpty() ? std::nullopt : std::optional(fingerprintOf(node.token)));
+        json.field(
+            "found_fingerprint", node.token.isEmpty() ? std::nullopt : std::optional(reportedFingerprint(node.token)));
         json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
         json.endObject();
     }
@@ -54,9 +55,9 @@ QByteArray releaseReportCsv(const ForceReleaseRequest& request, const QList<Forc
         const NextHolder* next = result.next ? &*result.next : nullptr;
         QList<QByteArray> fields { csvField(displayText(result.target.key)), csvField(family),
             csvField(lockActName(result.target.act)), csvField(releaseOutcomeName(result.outcome)),
-            csvField(fingerprintOf(result.target.expectedToken)), csvField(fingerprintOf(result.token)),
+            csvField(reportedFingerprint(result.target.expectedToken)), csvField(reportedFingerprint(result.token)),
             csvField(next ? nextHolderName(next->kind) : QString()),
-            csvField(next ? fingerprintOf(next->token) : QString()),
+            csvField(next ? reportedFingerprint(next->token) : QString()),
             next && next->afterMs >= 0 ? QByteArray::number(next->afterMs) : QByteArray(),
             csvField(result.error ? errorMessage(*result.error) : QString()), csvField(request.reason),
             csvField(request.ticket), csvField(releasedNodesText(result.nodes)), csvKeyBytes(result.target.key) };
@@ -79,11 +80,11 @@ QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<For
         json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
         json.fieldOrNull("act", lockActName(result.target.act));
         json.fieldOrNull("outcome", releaseOutcomeName(result.outcome));
-        json.fieldOrNull("expected_fingerprint", fingerprintOf(result.target.expectedToken));
-        json.fieldOrNull("found_fingerprint", fingerprintOf(result.token));
+        json.fieldOrNull("expected_fingerprint", reportedFingerprint(result.target.expectedToken));
+        json.fieldOrNull("found_fingerprint", reportedFingerprint(result.token));
         json.fieldOrNull("error", result.error ? errorMessage(*result.error) : QString());
         json.fieldOrNull("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
-        json.fieldOrNull("next_fingerprint", result.next ? fingerprintOf(result.next->token) : QString());
+        json.fieldOrNull("next_fingerprint", result.next ? reportedFingerprint(result.next->token) : QString());
         json.field("next_after_ms",
             result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
         writeReleasedNodes(json, result.nodes);

@@ -26,7 +26,7 @@ struct GroupEntry {
 };
 
 // A run of the sorted entries that share a path down to some level.
-struct Candidate {
+struct GroupCandidate {
     size_t begin = 0;
     size_t end = 0;
     int parent = -1; // among the candidates of the level above
@@ -36,7 +36,7 @@ struct Candidate {
     LockGroupCounts own; // in no group below it
 };
 
-using Levels = std::array<std::vector<Candidate>, lockGroupLevels>;
+using Levels = std::array<std::vector<GroupCandidate>, lockGroupLevels>;
 
 void add(LockGroupCounts& to, const GroupEntry& entry)
 {
@@ -122,14 +122,14 @@ std::vector<GroupEntry> gatherGroups(const LockGroupJob& job, LockGroupCounts& t
     return entries;
 }
 
-bool isLarger(const Candidate& a, const Candidate& b)
+bool isLarger(const GroupCandidate& a, const GroupCandidate& b)
 {
     if (a.counts.locks != b.counts.locks)
         return a.counts.locks > b.counts.locks;
     return a.level != b.level ? a.level < b.level : a.begin < b.begin;
 }
 
-void keepLargest(std::vector<Candidate>& candidates, size_t limit)
+void keepLargest(std::vector<GroupCandidate>& candidates, size_t limit)
 {
     if (candidates.size() > limit) {
         std::nth_element(candidates.begin(), candidates.begin() + ptrdiff_t(limit), candidates.end(), isLarger);
@@ -139,12 +139,12 @@ void keepLargest(std::vector<Candidate>& candidates, size_t limit)
 
 // The groups of `level` among the entries [begin, end); returns how many.
 quint64 findGroups(
-    const std::vector<GroupEntry>& entries, const Candidate& within, int level, std::vector<Candidate>& into)
+    const std::vector<GroupEntry>& entries, const GroupCandidate& within, int level, std::vector<GroupCandidate>& into)
 {
     const size_t before = into.size();
     for (size_t i = within.begin; i < within.end;) {
         const quint64 name = entries[i].path[size_t(level)];
-        Candidate group { i, i, within.parent, level, 0, {}, {} };
+        GroupCandidate group { i, i, within.parent, level, 0, {}, {} };
         for (; i < within.end && entries[i].path[size_t(level)] == name; ++i) {
             add(group.counts, entries[i]);
             if (entries[i].depth == level + 1)
@@ -164,9 +164,9 @@ Levels findLevels(const std::vector<GroupEntry>& entries, size_t limit, quint64&
     topGroups = findGroups(entries, { 0, entries.size(), -1, 0, 0, {}, {} }, 0, levels[0]);
     keepLargest(levels[0], limit);
     for (int level = 1; level < lockGroupLevels; ++level) {
-        std::vector<Candidate>& parents = levels[size_t(level) - 1];
+        std::vector<GroupCandidate>& parents = levels[size_t(level) - 1];
         for (size_t i = 0; i < parents.size(); ++i) {
-            Candidate within = parents[i];
+            GroupCandidate within = parents[i];
             within.parent = int(i);
             parents[i].children = findGroups(entries, within, level, levels[size_t(level)]);
         }
@@ -175,7 +175,7 @@ Levels findLevels(const std::vector<GroupEntry>& entries, size_t limit, quint64&
     return levels;
 }
 
-quint64 distinctHolders(const std::vector<GroupEntry>& entries, const Candidate& group)
+quint64 distinctHolders(const std::vector<GroupEntry>& entries, const GroupCandidate& group)
 {
     std::vector<quint64> holders;
     holders.reserve(group.end - group.begin);
@@ -187,7 +187,7 @@ quint64 distinctHolders(const std::vector<GroupEntry>& entries, const Candidate&
     return quint64(std::unique(holders.begin(), holders.end()) - holders.begin());
 }
 
-QByteArray nameIn(const LockRecord& record, const GroupEntry& entry, const Candidate& group, LockGrouping grouping)
+QByteArray nameIn(const LockRecord& record, const GroupEntry& entry, const GroupCandidate& group, LockGrouping grouping)
 {
     if (grouping == LockGrouping::Holder)
         return holderName(record, entry.holderIndex);
@@ -198,7 +198,7 @@ QByteArray nameIn(const LockRecord& record, const GroupEntry& entry, const Candi
 }
 
 // Read from any lock of the group that is still what it was; empty if there is none.
-QByteArray nameOf(const LockGroupJob& job, const std::vector<GroupEntry>& entries, const Candidate& group)
+QByteArray nameOf(const LockGroupJob& job, const std::vector<GroupEntry>& entries, const GroupCandidate& group)
 {
     constexpr size_t tries = 64;
     const auto lock = job.rows->lockForReading();
@@ -228,7 +228,7 @@ void countOthers(LockGroups& result, quint64 topGroups, const std::vector<quint6
 // Lists the largest of all levels. A group is listed after its parent, which is at least as large.
 void list(LockGroupJob& job, const std::vector<GroupEntry>& entries, const Levels& levels, quint64 topGroups)
 {
-    std::vector<std::pair<Candidate, int>> all; // and its index in its level
+    std::vector<std::pair<GroupCandidate, int>> all; // and its index in its level
     for (const auto& level : levels) {
         for (size_t i = 0; i < level.size(); ++i)
             all.emplace_back(level[i], int(i));

@@ -24,7 +24,7 @@ constexpr auto lookAgain = 100ms;
 /// So long one answer may take until another asks.
 constexpr auto patience = 5s;
 /// A listing of so many takes the server milliseconds in which nobody else is served.
-constexpr qint64 mostClients = 5000;
+constexpr qint64 mostWatchedClients = 5000;
 /// At most so many bytes of listings a millisecond, on the average.
 constexpr qint64 bytesPerMs = 50;
 constexpr int missesUntilGone = 2;
@@ -83,7 +83,7 @@ void HolderWatch::ask()
     m_connection.send({ "INFO", "clients" }, [self = QPointer(this)](const Result<ReplyView>& reply) {
         if (!self || !self->m_timer.isActive())
             return;
-        if (reply && infoNumber(reply->bytes(), "connected_clients") > mostClients)
+        if (reply && infoNumber(reply->bytes(), "connected_clients") > mostWatchedClients)
             self->answer(ClientEvidence::TooMany);
         else
             self->askForList();

@@ -16,7 +16,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto comparePatience = 1s;
+constexpr auto roleComparePatience = 1s;
 /// How long an operator is told that locks were forgotten.
 constexpr auto lossNews = 10min;
 
@@ -112,7 +112,7 @@ void ServerRoleCheck::lookForOthers()
 {
     if (m_isInfoRefused || !BalancerCheck::isOfUse(m_connection.spec()) || std::exchange(m_isComparing, true))
         return;
-    new BalancerCheck(m_connection, comparePatience, [self = QPointer(this)](bool areSeveral) {
+    new BalancerCheck(m_connection, roleComparePatience, [self = QPointer(this)](bool areSeveral) {
         if (!self || !std::exchange(self->m_isComparing, false))
             return; // nobody waits for it any more
         self->m_areSeveral = areSeveral;

@@ -14,7 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto roundTime = 1000ms;
+constexpr auto waiterRoundTime = 1000ms;
 /// What has just come on screen is asked about soon, but not at every line of a fling through the table.
 constexpr auto firstWaiterLook = 150ms;
 /// Until the budget has something again.
@@ -44,7 +44,7 @@ WaiterWatch::WaiterWatch(Connection& connection, LockTracker& tracker, LoadBudge
 void WaiterWatch::start()
 {
     m_timer.start(firstWaiterLook);
-    m_rotation.start(roundTime);
+    m_rotation.start(waiterRoundTime);
 }
 
 void WaiterWatch::stop()
@@ -76,7 +76,7 @@ void WaiterWatch::ask()
     const bool isThrough = m_next >= m_ids.size();
     if (isThrough)
         m_next = 0;
-    m_timer.start(isThrough ? roundTime : pauseTime);
+    m_timer.start(isThrough ? waiterRoundTime : pauseTime);
 }
 
 void WaiterWatch::rotate()

@@ -17,8 +17,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr int maximumKeyCharacters = 200;
-constexpr int maximumTokenCharacters = 24;
+constexpr int activityKeyCharacters = 200;
+constexpr int activityTokenCharacters = 24;
 constexpr int dotSize = 12;
 /// Every new row moves all others: nobody reads more often, and painting them is most of what the window costs.
 constexpr auto showInterval = std::chrono::milliseconds(250);
@@ -66,7 +66,7 @@ QString sourceText(LockEventSource source)
 /// Presentation mode hides the user and host.
 QString forcedByText(const LockEvent& event)
 {
-    return ActivityModel::tr("Force-released by %1").arg(tokenText(event.forcedBy.toUtf8(), maximumKeyCharacters));
+    return ActivityModel::tr("Force-released by %1").arg(tokenText(event.forcedBy.toUtf8(), activityKeyCharacters));
 }
 
 QString doubtText(const LockEvent& event)
@@ -302,9 +302,9 @@ QString ActivityModel::textOf(const LockEvent& event, ActivityColumn column) con
         if (event.kind == LockEventKind::Gap)
             return tr("events that occurred after %1 may be missing; all locks were rescanned")
                 .arg(wallTimeText(event.sinceMs));
-        return displayText(event.key, maximumKeyCharacters);
+        return displayText(event.key, activityKeyCharacters);
     case ActivityColumn::Token:
-        return event.unread ? tr("unknown") : tokenText(event.token, maximumTokenCharacters);
+        return event.unread ? tr("unknown") : tokenText(event.token, activityTokenCharacters);
     case ActivityColumn::Ttl:
         return event.ttlMs < 0 ? QString() : durationText(Milliseconds(event.ttlMs));
     }
@@ -320,9 +320,9 @@ QString ActivityModel::tipOf(const LockEvent& event, ActivityColumn column) cons
     case ActivityColumn::Token:
         if (event.kind == LockEventKind::HolderChanged)
             return tr("%1, previously %2")
-                .arg(
-                    tokenText(event.token, maximumKeyCharacters), tokenText(event.previousToken, maximumKeyCharacters));
-        return tokenText(event.token, maximumKeyCharacters);
+                .arg(tokenText(event.token, activityKeyCharacters),
+                    tokenText(event.previousToken, activityKeyCharacters));
+        return tokenText(event.token, activityKeyCharacters);
     case ActivityColumn::Time:
     case ActivityColumn::Key:
     case ActivityColumn::Ttl:

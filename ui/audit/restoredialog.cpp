@@ -27,7 +27,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int dialogWidth = 600;
+constexpr int restoreDialogWidth = 600;
 constexpr auto nextLook = std::chrono::seconds(1);
 
 /// A sentence for a window: the command line's options say nothing there.
@@ -66,7 +66,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
 void RestoreDialog::build(const AuditEntry& entry)
 {
     setWindowTitle(tr("Restore a lock"));
-    setMinimumWidth(dialogWidth);
+    setMinimumWidth(restoreDialogWidth);
     m_strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
     auto* explanation
         = new QLabel(tr("Restores the lock with its previous value and remaining TTL, unless another client has "

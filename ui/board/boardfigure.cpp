@@ -14,17 +14,17 @@ namespace {
 
 constexpr double valueShare = 0.6; // of the height
 constexpr double titleShare = 0.16;
-constexpr int smallestSize = 8; // pixels
+constexpr int smallestFigureSize = 8; // pixels
 
 /// The largest size up to `height` at which the text fits into the width.
 QFont fittingFont(const QFont& like, const QString& text, int height, int width, bool isBold)
 {
     QFont font = like;
     font.setBold(isBold);
-    font.setPixelSize(std::max(smallestSize, height));
+    font.setPixelSize(std::max(smallestFigureSize, height));
     const int needed = QFontMetrics(font).horizontalAdvance(text);
     if (needed > width)
-        font.setPixelSize(std::max(smallestSize, font.pixelSize() * width / needed));
+        font.setPixelSize(std::max(smallestFigureSize, font.pixelSize() * width / needed));
     return font;
 }
 

@@ -12,7 +12,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr Milliseconds tickTime { 200 };
+constexpr Milliseconds armTickTime { 200 };
 
 QString minutesAndSeconds(SteadyTime::duration left)
 {
@@ -34,7 +34,7 @@ ArmStrip::ArmStrip(QAction* armAction, const Clock& clock, QWidget* parent)
     m_disarm->setToolTip(tr("Return to read-only mode now"));
     row()->addWidget(m_arm);
     row()->addWidget(m_disarm);
-    m_timer->setInterval(tickTime);
+    m_timer->setInterval(armTickTime);
     connect(m_timer, &QTimer::timeout, this, &ArmStrip::tick);
     connect(m_disarm, &QPushButton::clicked, this, &ArmStrip::disarmRequested);
     refresh();

@@ -23,11 +23,11 @@ namespace lockscope {
 
 namespace {
 
-constexpr int progressSteps = 1000;
+constexpr int scanProgressSteps = 1000;
 constexpr int progressWidth = 80;
 
 // Grouped with thin spaces, which no locale mistakes for a decimal mark.
-QString countText(quint64 count)
+QString scannedCountText(quint64 count)
 {
     QString digits = QString::number(count);
     for (qsizetype at = digits.size() - 3; at > 0; at -= 3)
@@ -39,9 +39,9 @@ QString scannedText(const Completeness& completeness)
 {
     if (completeness.keysExpected > completeness.keysScanned)
         return CompletenessStrip::tr("%1 of about %2 keys scanned", nullptr, pluralCount(completeness.keysExpected))
-            .arg(countText(completeness.keysScanned), countText(completeness.keysExpected));
+            .arg(scannedCountText(completeness.keysScanned), scannedCountText(completeness.keysExpected));
     return CompletenessStrip::tr("%1 keys scanned", nullptr, pluralCount(completeness.keysScanned))
-        .arg(countText(completeness.keysScanned));
+        .arg(scannedCountText(completeness.keysScanned));
 }
 
 } // namespace
@@ -61,7 +61,7 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
                                           : CompletenessStrip::tr("%1 ago").arg(durationText(age));
     }
     if (status.unreadable > 0)
-        parts += CompletenessStrip::tr("this user cannot read %1 of the keys").arg(countText(status.unreadable));
+        parts += CompletenessStrip::tr("this user cannot read %1 of the keys").arg(scannedCountText(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
         parts += CompletenessStrip::tr("%1 databases skipped", nullptr, pluralCount(status.databasesLeftOut.size()))
                      .arg(status.databasesLeftOut.size());
@@ -90,7 +90,7 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
     , m_timer(new QTimer(this))
 {
     m_calm->setForegroundRole(QPalette::PlaceholderText);
-    m_progress->setRange(0, progressSteps);
+    m_progress->setRange(0, scanProgressSteps);
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(progressWidth, 8);
     m_progress->setAccessibleName(tr("Scan progress"));
@@ -171,10 +171,10 @@ void CompletenessStrip::refresh()
     setToolTip(plainTip(lines.join(QLatin1Char('\n'))));
     m_progress->setVisible(isReading);
     // Without an estimate the bar shows that something happens, not how far it is.
-    m_progress->setRange(0, completeness.keysExpected > 0 ? progressSteps : 0);
+    m_progress->setRange(0, completeness.keysExpected > 0 ? scanProgressSteps : 0);
     if (completeness.keysExpected > 0)
-        m_progress->setValue(
-            int(qMin<quint64>(progressSteps, completeness.keysScanned * progressSteps / completeness.keysExpected)));
+        m_progress->setValue(int(qMin<quint64>(
+            scanProgressSteps, completeness.keysScanned * scanProgressSteps / completeness.keysExpected)));
 }
 
 // Only where changes are not simply told.

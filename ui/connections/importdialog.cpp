@@ -22,7 +22,7 @@ namespace {
 
 constexpr QSize importDialogSize { 900, 520 };
 constexpr QSize smallestSize { 760, 360 };
-enum ImportColumn { NameColumn, StateColumn, EnvironmentColumn, ServerColumn, NotesColumn };
+enum ImportColumn { NameColumn, ImportStateColumn, EnvironmentColumn, ServerColumn, NotesColumn };
 
 } // namespace
 
@@ -44,7 +44,7 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     for (const ImportColumn column : { ServerColumn, NotesColumn })
         m_list->header()->setSectionResizeMode(column, QHeaderView::Stretch);
     m_list->header()->resizeSection(NameColumn, 190);
-    m_list->header()->resizeSection(StateColumn, 110);
+    m_list->header()->resizeSection(ImportStateColumn, 110);
     m_list->header()->resizeSection(EnvironmentColumn, 130);
     auto* buttons = new QDialogButtonBox(this);
     m_take = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);
@@ -107,7 +107,7 @@ void ImportDialog::addRow(const ImportedConnection& imported, const SavedConnect
         item->setTextAlignment(column, Qt::AlignLeading | Qt::AlignTop);
     item->setToolTip(ServerColumn, plainTip(item->text(ServerColumn)));
     item->setToolTip(NotesColumn, plainTip(imported.notes.join(QLatin1Char('\n'))));
-    item->setForeground(StateColumn,
+    item->setForeground(ImportStateColumn,
         currentColors().tone(!imported.isUsable ? Tone::Danger
                 : exists                        ? Tone::Neutral
                                                 : Tone::Positive));

@@ -11,8 +11,8 @@ namespace lockscope {
 namespace {
 
 constexpr int barWidth = 56;
-constexpr int barHeight = 6;
-constexpr int gap = 6;
+constexpr int confidenceBarHeight = 6;
+constexpr int confidenceGap = 6;
 
 } // namespace
 
@@ -25,23 +25,25 @@ void ConfidenceBar::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const bool isSelected = cell.state.testFlag(QStyle::State_Selected);
     const ThemeColors& colors = currentColors();
     const QColor ink = isSelected ? cell.palette.color(QPalette::HighlightedText) : colors.text;
-    QRectF bar(cell.rect.left() + gap, cell.rect.center().y() - barHeight / 2.0, barWidth, barHeight);
+    QRectF bar(cell.rect.left() + confidenceGap, cell.rect.center().y() - confidenceBarHeight / 2.0, barWidth,
+        confidenceBarHeight);
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setPen(Qt::NoPen);
     painter->setBrush(colors.border);
-    painter->drawRoundedRect(bar, barHeight / 2.0, barHeight / 2.0);
+    painter->drawRoundedRect(bar, confidenceBarHeight / 2.0, confidenceBarHeight / 2.0);
     bar.setWidth(barWidth * std::clamp(index.data(shareRole).toDouble(), 0.0, 1.0));
     painter->setBrush(isSelected ? ink : colors.accent);
-    painter->drawRoundedRect(bar, barHeight / 2.0, barHeight / 2.0);
+    painter->drawRoundedRect(bar, confidenceBarHeight / 2.0, confidenceBarHeight / 2.0);
     painter->setPen(ink);
-    painter->drawText(cell.rect.adjusted(barWidth + 2 * gap, 0, -gap, 0), Qt::AlignVCenter | Qt::AlignLeft, text);
+    painter->drawText(
+        cell.rect.adjusted(barWidth + 2 * confidenceGap, 0, -confidenceGap, 0), Qt::AlignVCenter | Qt::AlignLeft, text);
     painter->restore();
 }
 
 QSize ConfidenceBar::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
-    return QStyledItemDelegate::sizeHint(option, index) + QSize(barWidth + 2 * gap, 0);
+    return QStyledItemDelegate::sizeHint(option, index) + QSize(barWidth + 2 * confidenceGap, 0);
 }
 
 } // namespace lockscope

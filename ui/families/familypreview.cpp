@@ -27,11 +27,19 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto typingPause = 900ms;
+constexpr auto previewTypingPause = 900ms;
 constexpr int longestKey = 200;
 constexpr int keyWidth = 260;
 
-enum PreviewColumn { KeyColumn, FamilyColumn, VerdictColumn, TokenColumn, OwnerColumn, TtlColumn, previewColumnCount };
+enum PreviewColumn {
+    PreviewKeyColumn,
+    FamilyColumn,
+    VerdictColumn,
+    TokenColumn,
+    OwnerColumn,
+    TtlColumn,
+    previewColumnCount
+};
 
 QString verdictOf(const FamilySighting& sighting, const FamilyRegistry& registry)
 {
@@ -79,8 +87,8 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::Interactive);
-    m_list->header()->setSectionResizeMode(KeyColumn, QHeaderView::Stretch);
-    m_list->setColumnWidth(KeyColumn, keyWidth);
+    m_list->header()->setSectionResizeMode(PreviewKeyColumn, QHeaderView::Stretch);
+    m_list->setColumnWidth(PreviewKeyColumn, keyWidth);
     for (const auto& [column, width] : { std::pair { int(FamilyColumn), 100 }, { int(VerdictColumn), 270 },
              { int(TokenColumn), 150 }, { int(OwnerColumn), 130 }, { int(TtlColumn), 70 } })
         m_list->setColumnWidth(column, width);
@@ -93,7 +101,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     layout->addLayout(top);
     layout->addWidget(m_list, 1);
     m_pause.setSingleShot(true);
-    m_pause.setInterval(typingPause);
+    m_pause.setInterval(previewTypingPause);
     connect(&m_pause, &QTimer::timeout, this, &FamilyPreview::look);
     connect(m_again, &QPushButton::clicked, this, &FamilyPreview::look);
     connect(&session, &Session::deploymentChanged, this, [this] {
@@ -188,7 +196,7 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
 void FamilyPreview::addSighting(const FamilySighting& sighting, const FamilyRegistry& registry)
 {
     auto* item = new QTreeWidgetItem;
-    item->setText(KeyColumn, displayText(sighting.key, longestKey));
+    item->setText(PreviewKeyColumn, displayText(sighting.key, longestKey));
     item->setText(FamilyColumn, registry.name(sighting.family));
     item->setText(VerdictColumn, verdictOf(sighting, registry));
     item->setIcon(VerdictColumn, themedIcon(sighting.recognised ? QStringLiteral("check") : QStringLiteral("warning")));

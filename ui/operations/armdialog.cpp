@@ -17,7 +17,7 @@ namespace lockscope {
 
 namespace {
 constexpr int armDialogWidth = 520;
-constexpr int minuteMs = 60'000;
+constexpr int armMinuteMs = 60'000;
 } // namespace
 
 ArmDialog::ArmDialog(Deployment* deployment, QWidget* parent)
@@ -51,7 +51,7 @@ void ArmDialog::build()
     m_reason->setPlaceholderText(tr("for example: INC-118, stuck deploy lock"));
     m_reason->setAccessibleName(tr("Reason"));
     for (const int minutes : { 2, 5, 10 })
-        m_duration->addItem(tr("%Ln minutes", nullptr, minutes), minutes * minuteMs);
+        m_duration->addItem(tr("%Ln minutes", nullptr, minutes), minutes * armMinuteMs);
     m_duration->setAccessibleName(tr("Duration"));
     m_arm->setAutoDefault(false);
     m_cancel->setDefault(true);

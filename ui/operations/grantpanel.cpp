@@ -26,7 +26,7 @@ namespace {
 
 constexpr int barSteps = 1000;
 constexpr int keyLimit = 80;
-constexpr std::chrono::milliseconds tickTime { 100 };
+constexpr std::chrono::milliseconds grantTickTime { 100 };
 
 Milliseconds leftUntil(SteadyTime instant)
 {
@@ -192,7 +192,7 @@ void GrantPanel::showLock()
         m_message->clear();
     showNodes(*lock);
     if (isHeld)
-        m_timer->start(tickTime);
+        m_timer->start(grantTickTime);
     else
         m_timer->stop();
     showTimes(*lock);

@@ -24,7 +24,7 @@ namespace lockscope {
 namespace {
 
 enum Column { KeyColumn, LeftColumn, FenceColumn, columnCount };
-constexpr int idRole = Qt::UserRole;
+constexpr int holdingIdRole = Qt::UserRole;
 constexpr int holdingsKeyLimit = 200;
 constexpr std::chrono::milliseconds holdingsTick { 250 };
 
@@ -73,7 +73,7 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
     build();
     connect(m_locks, &HeldLocks::changed, this, &HoldingsPanel::updateLock);
     connect(m_list, &QTreeWidget::currentItemChanged, this, [this](QTreeWidgetItem* item) {
-        m_grant->setLock(item ? item->data(KeyColumn, idRole).toULongLong() : 0);
+        m_grant->setLock(item ? item->data(KeyColumn, holdingIdRole).toULongLong() : 0);
         updateState();
     });
     connect(m_releaseAll, &QPushButton::clicked, m_locks, &HeldLocks::releaseAll);
@@ -84,7 +84,7 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
     connect(m_timer, &QTimer::timeout, this, &HoldingsPanel::tick);
     new ListKeys(this, m_list, [this] {
         const QTreeWidgetItem* item = m_list->currentItem();
-        if (const HeldLock* lock = item ? m_locks->find(item->data(KeyColumn, idRole).toULongLong()) : nullptr)
+        if (const HeldLock* lock = item ? m_locks->find(item->data(KeyColumn, holdingIdRole).toULongLong()) : nullptr)
             copyBytes(lock->grant.key);
     });
     updateState();
@@ -120,7 +120,7 @@ QTreeWidgetItem* HoldingsPanel::itemOf(quint64 id) const
 {
     for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
         QTreeWidgetItem* item = m_list->topLevelItem(row);
-        if (item->data(KeyColumn, idRole).toULongLong() == id)
+        if (item->data(KeyColumn, holdingIdRole).toULongLong() == id)
             return item;
     }
     return nullptr;
@@ -142,7 +142,7 @@ void HoldingsPanel::updateLock(quint64 id)
         fill(*item, *lock);
     } else {
         item = new QTreeWidgetItem;
-        item->setData(KeyColumn, idRole, id);
+        item->setData(KeyColumn, holdingIdRole, id);
         fill(*item, *lock);
         m_list->insertTopLevelItem(0, item);
         m_list->setCurrentItem(item);

@@ -22,7 +22,7 @@ namespace {
 constexpr std::chrono::seconds refreshInterval { 2 };
 constexpr int signIconSize = 14;
 
-QString sizeText(qint64 bytes) { return QLocale().formattedDataSize(bytes, 0, QLocale::DataSizeSIFormat); }
+QString recordingSizeText(qint64 bytes) { return QLocale().formattedDataSize(bytes, 0, QLocale::DataSizeSIFormat); }
 
 } // namespace
 
@@ -60,7 +60,8 @@ void RecordingSign::refresh()
             tr("Lock events are not being recorded. Click for recording options."));
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
-        return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),
+        return say(Tone::Neutral, QStringLiteral("recording"),
+            tr("Recording: %1").arg(recordingSizeText(status->fileBytes)),
             tr("This window has been recording lock events since %1.").arg(since) + QLatin1Char('\n')
                 + presentable(status->file));
     if (status->error && status->error->kind == ErrorKind::Taken)

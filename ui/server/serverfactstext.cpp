@@ -22,9 +22,12 @@ struct ServerText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::ServerPage)
 };
 
-QString bytesText(double bytes) { return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeSIFormat); }
+QString serverBytesText(double bytes)
+{
+    return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeSIFormat);
+}
 
-QString countText(qint64 count) { return count < 0 ? unknownFigure() : QLocale().toString(count); }
+QString serverCountText(qint64 count) { return count < 0 ? unknownFigure() : QLocale().toString(count); }
 
 } // namespace
 
@@ -72,10 +75,10 @@ QString memoryText(const ServerFacts& report)
         return unknownFigure();
     QString result = report.memoryLimitBytes > 0
         ? ServerText::tr("%1 of %2")
-              .arg(bytesText(double(report.memoryUsedBytes)), bytesText(double(report.memoryLimitBytes)))
-        : ServerText::tr("%1, no limit").arg(bytesText(double(report.memoryUsedBytes)));
+              .arg(serverBytesText(double(report.memoryUsedBytes)), serverBytesText(double(report.memoryLimitBytes)))
+        : ServerText::tr("%1, no limit").arg(serverBytesText(double(report.memoryUsedBytes)));
     if (report.evictedKeys > 0)
-        result += QStringLiteral(", ") + ServerText::tr("keys evicted: %1").arg(countText(report.evictedKeys));
+        result += QStringLiteral(", ") + ServerText::tr("keys evicted: %1").arg(serverCountText(report.evictedKeys));
     return result;
 }
 
@@ -83,12 +86,12 @@ QString clientsText(const ServerFacts& report)
 {
     if (report.clients < 0)
         return unknownFigure();
-    QString result = countText(report.clients);
+    QString result = serverCountText(report.clients);
     if (report.blockedClients > 0)
-        result += QStringLiteral(", ") + ServerText::tr("blocked: %1").arg(countText(report.blockedClients));
+        result += QStringLiteral(", ") + ServerText::tr("blocked: %1").arg(serverCountText(report.blockedClients));
     if (report.commandsPerSecond >= 0)
         result += QStringLiteral(" (%1)").arg(
-            ServerText::tr("%1 commands/s in total").arg(countText(report.commandsPerSecond)));
+            ServerText::tr("%1 commands/s in total").arg(serverCountText(report.commandsPerSecond)));
     return result;
 }
 
@@ -175,7 +178,7 @@ QString budgetText(const WatchStatus& status)
     if (status.budgetKeysPerSecond <= 0)
         return ServerText::tr("currently unlimited");
     return ServerText::tr("verification limit: %1 keys/s, bandwidth limit: %2/s")
-        .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
+        .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), serverBytesText(status.budgetBytesPerSecond));
 }
 
 QStringList fingerprintLines(const WatchStatus& status)

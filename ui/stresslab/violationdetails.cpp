@@ -13,7 +13,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int tokenCharacters = 14; // its end has client and section in it
+constexpr int violationTokenCharacters = 14; // its end has client and section in it
 
 QLabel* makeValue()
 {
@@ -78,9 +78,9 @@ void ViolationDetails::showParty(size_t side, const ViolationParty& party)
     const bool hasTimes = isKnown && party.entered > 0;
     values[Who]->setText(isKnown ? tr("%1, section %2").arg(party.client).arg(party.section) : tr("nobody"));
     const QString token = displayText(party.token);
-    values[Token]->setText(token.isEmpty()   ? dash
-            : token.size() > tokenCharacters ? QStringLiteral("…") + token.right(tokenCharacters)
-                                             : token);
+    values[Token]->setText(token.isEmpty()            ? dash
+            : token.size() > violationTokenCharacters ? QStringLiteral("…") + token.right(violationTokenCharacters)
+                                                      : token);
     values[Token]->setToolTip(token);
     values[Asked]->setText(hasTimes ? runTimeText(party.invoked) : dash);
     values[Entered]->setText(hasTimes ? runTimeText(party.entered) : dash);

@@ -46,7 +46,7 @@ local want = tonumber(ARGV[2])
 )";
 constexpr const char* mlanettRedisLockUnlessLonger
     = "if left >= 0 and left <= want then return {'unneeded', shown, left} end\n";
-constexpr const char* swap = "redis.call('SET', KEYS[1], ARGV[3])\n";
+constexpr const char* mlanettRedisLockSwap = "redis.call('SET', KEYS[1], ARGV[3])\n";
 // The end is in whole seconds: rounded up, so that the operator gets what was asked for.
 constexpr const char* mlanettRedisLockSetEnd = R"(if want < 0 then
     redis.call('DEL', KEYS[2])
@@ -86,7 +86,7 @@ public:
         if (!needsTtl(act))
             return StringFamily::actRecipe(act);
         const QByteArray body = QByteArray(mlanettRedisLockCompare)
-            + (act == LockAct::Shorten ? mlanettRedisLockUnlessLonger : swap) + mlanettRedisLockSetEnd;
+            + (act == LockAct::Shorten ? mlanettRedisLockUnlessLonger : mlanettRedisLockSwap) + mlanettRedisLockSetEnd;
         return { recipeFor(KeyType::String, body.constData()), leaseActExplanation(act) };
     }
     [[nodiscard]] const char* restoreObstacle() const override

@@ -8,7 +8,7 @@ namespace lockscope {
 
 namespace {
 
-enum Kind : quint8 { Digit = 1, HexLetter = 2, Letter = 4, Base64Mark = 8, UrlMark = 16, UpperHexLetter = 32 };
+enum ByteKind : quint8 { Digit = 1, HexLetter = 2, Letter = 4, Base64Mark = 8, UrlMark = 16, UpperHexLetter = 32 };
 
 constexpr std::array<quint8, 256> makeKinds()
 {

@@ -19,7 +19,7 @@ constexpr double top = 12;
 constexpr double bottom = 34;
 constexpr double laneHeight = 14;
 constexpr size_t mostLanes = 24;
-constexpr double second = 1e9;
+constexpr double plotSecond = 1e9;
 constexpr double shortestSample = 0.05; // seconds: the last one may be a remnant
 
 QString number(double value) { return QString::number(value, 'f', 1); }
@@ -118,8 +118,8 @@ void Plot::bands(const StressReport& report, double from, double to)
 {
     double labelFrom = -1;
     for (const FaultMark& fault : report.faults) {
-        const double begin = double(fault.from) / second;
-        const double end = double(fault.until < 0 ? report.elapsed : fault.until) / second;
+        const double begin = double(fault.from) / plotSecond;
+        const double end = double(fault.until < 0 ? report.elapsed : fault.until) / plotSecond;
         if (end < from || begin > to)
             continue;
         rectangle(std::max(begin, from), std::min(end, to), top, m_height - top - bottom, "fault",
@@ -160,7 +160,7 @@ struct Stretch {
 Stretch laneStretch(const StressReport& report)
 {
     if (report.violations.empty())
-        return { std::max<qint64>(0, report.elapsed - qint64(second / 2)), report.elapsed };
+        return { std::max<qint64>(0, report.elapsed - qint64(plotSecond / 2)), report.elapsed };
     const Violation& violation = report.violations.front();
     const qint64 first
         = violation.first.entered > 0 ? std::min(violation.first.invoked, violation.from) : violation.from;
@@ -215,10 +215,10 @@ QString throughput(const StressReport& report)
     qint64 before = 0;
     double most = 1;
     for (const StressSample& sample : report.samples) {
-        const double seconds = double(sample.at - before) / second;
+        const double seconds = double(sample.at - before) / plotSecond;
         if (seconds > shortestSample) {
-            points.emplace_back(double(sample.at) / second, double(sample.sections) / seconds);
-            planned.emplace_back(double(sample.at) / second, double(sample.planned) / seconds);
+            points.emplace_back(double(sample.at) / plotSecond, double(sample.sections) / seconds);
+            planned.emplace_back(double(sample.at) / plotSecond, double(sample.planned) / seconds);
             most = std::max({ most, points.back().second, planned.back().second });
         }
         before = sample.at;
@@ -227,7 +227,7 @@ QString throughput(const StressReport& report)
         return {};
     Plot plot(220, 0, points.back().first, 0, roundUp(most), false);
     plot.bands(report, 0, points.back().first);
-    plot.axes(secondsTitle(), StressText::tr("sections per second"));
+    plot.axes(secondsTitle(), StressText::tr("sections per plotSecond"));
     if (report.config.rate > 0)
         plot.line(planned, "line dashed");
     plot.line(points, "line");
@@ -243,11 +243,11 @@ QString waitOverTime(const StressReport& report)
     double least = 1e9;
     qint64 before = 0;
     for (const StressSample& sample : report.samples) {
-        const bool isShort = double(sample.at - std::exchange(before, sample.at)) / second <= shortestSample;
+        const bool isShort = double(sample.at - std::exchange(before, sample.at)) / plotSecond <= shortestSample;
         if (sample.sections == 0 || isShort)
             continue;
-        median.emplace_back(double(sample.at) / second, double(sample.waitP50) / 1000);
-        high.emplace_back(double(sample.at) / second, double(sample.waitP99) / 1000);
+        median.emplace_back(double(sample.at) / plotSecond, double(sample.waitP50) / 1000);
+        high.emplace_back(double(sample.at) / plotSecond, double(sample.waitP99) / 1000);
         most = std::max(most, high.back().second);
         least = std::min(least, median.back().second);
     }

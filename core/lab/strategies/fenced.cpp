@@ -7,7 +7,7 @@ namespace lockscope {
 namespace {
 
 /// Answers the fencing token (1 or more), or -1 - the TTL that the holder has left.
-const LuaScript& fencedAcquireScript()
+const LuaScript& labFencedAcquireScript()
 {
     static const LuaScript script(
         R"(if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return redis.call('INCR', KEYS[2]) end
@@ -21,14 +21,14 @@ public:
     [[nodiscard]] std::vector<const LuaScript*> scripts() const override
     {
         std::vector<const LuaScript*> all = SingleServerStrategy::scripts();
-        all.push_back(&fencedAcquireScript());
+        all.push_back(&labFencedAcquireScript());
         return all;
     }
 
 protected:
     void acquire(LockSession& session) const override
     {
-        session.sendScript(LockPhase::Acquire, 0, firstStep, fencedAcquireScript(),
+        session.sendScript(LockPhase::Acquire, 0, firstStep, labFencedAcquireScript(),
             { session.key(), session.fenceKey(), session.token(), session.ttlText() }, 2);
     }
     [[nodiscard]] LockOutcome judge(LockPhase phase, const LockAnswer& answer) const override

@@ -9,7 +9,7 @@ namespace lockscope {
 
 namespace {
 constexpr int padding = 7;
-constexpr int gap = 5;
+constexpr int badgeGap = 5;
 constexpr int iconSize = 14;
 } // namespace
 
@@ -33,7 +33,7 @@ void Badge::setState(Tone tone, const QString& icon, const QString& text)
 
 QSize Badge::sizeHint() const
 {
-    const int icon = m_icon.isEmpty() ? 0 : iconSize + gap;
+    const int icon = m_icon.isEmpty() ? 0 : iconSize + badgeGap;
     return { padding * 2 + icon + fontMetrics().horizontalAdvance(m_text), qMax(fontMetrics().height(), iconSize) + 6 };
 }
 
@@ -50,7 +50,7 @@ void Badge::paintEvent(QPaintEvent*)
     if (!m_icon.isEmpty()) {
         const QPoint at(content.left(), (height() - iconSize) / 2);
         painter.drawPixmap(at, tintedPixmap(m_icon, color, iconSize, devicePixelRatioF()));
-        content.setLeft(content.left() + iconSize + gap);
+        content.setLeft(content.left() + iconSize + badgeGap);
     }
     painter.setPen(color);
     painter.drawText(content, Qt::AlignLeft | Qt::AlignVCenter, m_text);
