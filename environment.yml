@@ -3,7 +3,6 @@
 name: lockscope
 channels:
   - conda-forge
-  - nodefaults
 dependencies:
   # Build
   - c-compiler

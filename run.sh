@@ -56,7 +56,8 @@ else
 fi
 
 # The environment supplies redis-server, but must not replace the user's own ssh or python3.
-[[ $preset != conda ]] || PATH=$users_path:$root/build/conda-env/bin
+PATH=$users_path
+[[ $preset != conda ]] || PATH=$PATH:$root/build/conda-env/bin
 if [[ $starts == lockscope-cli ]]; then
     say "no display found: watching in the terminal instead"
     [[ $opens == named ]] || options+=(--uri "sandbox:?workload=demo")

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# check-macos.sh [--tests]: on Linux, compiles every source file of both programs for aarch64-macos, and with --tests the tests too.
+# check-macos.sh [--tests]: on Linux, compiles every source file of the macOS build for aarch64-macos, and with --tests the tests too.
 # It uses conda-forge's zig, with zig's own libc++ and Darwin headers and the Linux headers of Qt, but no Apple SDK. Nothing is linked
 # or run. Warnings are errors.
 set -euo pipefail
@@ -31,15 +31,15 @@ case $* in
 *) complain "usage: check-macos.sh [--tests]" && exit 2 ;;
 esac
 
-ensure_dependencies "$root" yes conda
 if [[ ! -x $root/build/zig-env/bin/zig ]]; then
-    tool=$(command -v micromamba mamba conda | sed -n 1p) || true
+    tool=$(conda_tool)
     run_quietly "${tool:?install micromamba, mamba or conda}" create --yes --prefix "$root/build/zig-env" --override-channels --channel conda-forge zig
 fi
+ensure_dependencies "$root" yes conda
 
 cd "$root"
 run_quietly cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TESTS="$tests" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
-    -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
+    -DLOCKSCOPE_DBUS=OFF -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
 # Test objects wait for the programs, which cannot be linked, so the compile commands are run without ninja's ordering.
 ninja -C "$output" --quiet moc
 mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/qrc_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')

@@ -82,12 +82,14 @@ as_root() {
     if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
 }
 
+is_root_without_password() { [[ $(id -u) == 0 ]] || sudo -n true 2>/dev/null; }
+
 # try_packages yes|no PACKAGE…: installs what is missing, unless the first argument is no. On failure, $obstacle is the reason.
 try_packages() {
     local may_install=$1 missing
     shift
     obstacle="this system does not use Debian packages"
-    has_program dpkg-query || return 1
+    has_program dpkg-query && has_program apt-get || return 1
     obstacle=$(outdated_package)
     [[ -z $obstacle ]] || return 1
     read -r -d '' -a missing < <(missing_packages "$@") || true
@@ -95,6 +97,9 @@ try_packages() {
     obstacle="missing packages: ${missing[*]}"
     [[ $may_install == yes ]] || return 1
     obstacle="root access is needed to install the missing packages: ${missing[*]}"
+    if ! is_root_without_password && has_program sudo; then
+        say "sudo is needed to install ${#missing[@]} distribution packages; to build without root, use --conda"
+    fi
     as_root true 2>/dev/null || return 1
     run_quietly as_root apt-get update -q || complain "apt-get update failed; trying with the lists that are here"
     obstacle=$(outdated_package) # apt may have had no package lists until now
@@ -110,15 +115,27 @@ ensure_packages() {
     try_packages "$@" || { complain "$obstacle" && exit 2; }
 }
 
+# Prints the conda tool to use, or nothing. A tool that is only a shell function exports the path of its program.
+conda_tool() {
+    local tool
+    for tool in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do
+        ! has_program "$tool" || { echo "$tool" && return; }
+    done
+}
+
 # ensure_conda_environment ROOT yes|no: creates build/conda-env unless it is up to date, or exits with status 2. $obstacle says why
 # Debian's packages are not used.
-ensure_conda_environment() {
-    local folder=$1/build/conda-env wanted tool
+ensure_conda_environment() (
+    folder=$1/build/conda-env
     wanted=$(echo "$folder" && cat "$1/environment.yml") # an environment cannot be moved
-    [[ $(cat "$folder/.created" 2>/dev/null) != "$wanted" ]] || return 0
-    for tool in micromamba mamba conda ""; do
-        ! has_program "$tool" || break
-    done
+    mkdir -p "$1/build"
+    exec 9>"$1/build/.conda-lock"
+    lock_build_folder try || { say "waiting for the environment that is being created" && lock_build_folder wait; }
+    if [[ $(cat "$folder/.created" 2>/dev/null) == "$wanted" ]]; then
+        say "using build/conda-env ($obstacle)"
+        exit 0
+    fi
+    tool=$(conda_tool)
     if [[ -z $tool ]]; then
         complain "$obstacle"
         complain "to build without root from conda-forge, install micromamba, mamba or conda on the PATH and run ${0##*/} again"
@@ -127,16 +144,28 @@ ensure_conda_environment() {
         complain "$obstacle"
         complain "the environment of environment.yml is missing or outdated; run ${0##*/} without --no-install to create it"
         exit 2
-    elif [[ $folder == *[[:space:]]* ]]; then
-        complain "conda-forge's compilers do not work in a path that contains spaces; move the checkout out of $1"
+    elif [[ $folder == *[][[:space:],:\;]* ]]; then
+        complain "conda-forge's compilers do not work in a path that contains spaces or any of [ ] , : ; so move the checkout out of $1"
         exit 2
     fi
     say "$obstacle"
     say "creating build/conda-env from conda-forge with $tool"
     rm -rf "$folder" "$1/build/conda"
-    run_quietly env CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$tool" env create --prefix "$folder" --file "$1/environment.yml" ||
+    # Unlike `env create`, this command ignores the user's other channels with all three tools.
+    IFS=$'\n' read -r -d '' -a specs < <(sed -n '/^dependencies:/,$s/^ *- //p' "$1/environment.yml") || true
+    run_quietly "$tool" create --yes --prefix "$folder" --override-channels --channel conda-forge "${specs[@]}" ||
         { complain "$tool could not create the environment" && exit 2; }
     echo "$wanted" >"$folder/.created"
+)
+
+# The user's active conda environment must not supply the compiler, its flags or a library, because CMake would cache them.
+leave_active_environment() {
+    [[ -n ${CONDA_PREFIX:-} ]] || return 0
+    local entry=:$CONDA_PREFIX/bin: path=:$PATH:
+    while [[ $path == *"$entry"* ]]; do path=${path%%"$entry"*}:${path#*"$entry"}; done
+    path=${path#:}
+    PATH=${path%:}
+    unset CONDA_PREFIX CC CXX CFLAGS CXXFLAGS CPPFLAGS LDFLAGS CMAKE_PREFIX_PATH PKG_CONFIG_PATH
 }
 
 # ensure_dependencies ROOT yes|no auto|conda PACKAGE…: provides Debian's packages if possible, and otherwise the conda-forge environment,
@@ -145,11 +174,14 @@ ensure_dependencies() {
     local root=$1 may_install=$2 may_use_apt=$2 source=$3
     shift 3
     preset=release obstacle="--conda was specified"
-    [[ ! -f $root/build/conda-env/.created ]] || may_use_apt=no # do not ask for a sudo password on every run
+    # A user who has declined sudo is not asked for the password on every run.
+    [[ ! -f $root/build/conda-env/.created ]] || is_root_without_password || may_use_apt=no
     if [[ $source == auto ]] && try_packages "$may_use_apt" "$@"; then
+        leave_active_environment
         return
     fi
-    ensure_conda_environment "$root" "$may_install"
+    ensure_conda_environment "$root" "$may_install" || exit
+    leave_active_environment
     preset=conda
     export PATH=$root/build/conda-env/bin:$PATH
 }
@@ -190,6 +222,8 @@ build_preset() (
     lock_build_folder try || { say "waiting for the build that is under way in $folder" && lock_build_folder wait; }
     if [[ ! -f $folder/build.ninja || CMakePresets.json -nt $folder/.configured ]]; then
         say "configuring $folder"
+        # A first attempt that fails must not leave its compiler in the cache.
+        [[ -f $folder/build.ninja ]] || rm -f "$folder/CMakeCache.txt"
         cmake --preset "$name" --log-level=NOTICE || exit
         touch "$folder/.configured"
     fi

@@ -6,7 +6,7 @@
 libraries_of() { ldd "$@" | sed -n 's/.* => \(\/[^ ]*\) .*/\1/p' | sort -u; }
 
 # Prints the place of a library that is loaded by its name while a program runs.
-library_named() { ldconfig -p | sed -n "s/^\t${1//./\\.} .* => //p" | head -n 1; }
+library_named() { /sbin/ldconfig -p | sed -n "s/^\t${1//./\\.} .* => //p" | head -n 1; }
 
 # carry_plugins LIB PLUGIN…
 carry_plugins() {

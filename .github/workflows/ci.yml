@@ -53,7 +53,7 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 120
-    # Lockscope has never run on macOS, so that job informs and does not block.
+    # Lockscope has never run on macOS, and the tests that read /proc or expect bin/lockscope will fail there.
     continue-on-error: ${{ startsWith(matrix.runner, 'macos') }}
     strategy:
       fail-fast: false
@@ -70,7 +70,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      # Not on Ubuntu, where a fallback to conda-forge would hide a missing package.
+      - if: runner.os == 'macOS'
+        uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - run: ./run.sh --screenshot "$RUNNER_TEMP/lockscope.png"

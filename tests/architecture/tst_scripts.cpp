@@ -30,6 +30,8 @@ public:
         for (const char* file : { "run.sh", "test.sh", "scripts/packages.sh", "environment.yml", "CMakePresets.json" })
             write("checkout/"_ba + file,
                 fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QLatin1StringView(file)));
+        environment.insert(u"PATH"_s, path("bin"));
+        environment.insert(u"SYSTEM"_s, m_folder.path());
         stub("uname", "echo Linux");
         stub("id", "echo 1000");
         stub("ctest", "");
@@ -66,9 +68,6 @@ public:
     /// Starts a script of the checkout. $LOCKSCOPE_TEST_BASH can name another bash, such as version 3.2.
     [[nodiscard]] std::unique_ptr<QProcess> start(const QByteArray& line) const
     {
-        QProcessEnvironment environment;
-        environment.insert(u"PATH"_s, path("bin"));
-        environment.insert(u"SYSTEM"_s, m_folder.path());
         auto process = std::make_unique<QProcess>();
         process->setProcessEnvironment(environment);
         process->setWorkingDirectory(m_folder.path());
@@ -85,6 +84,8 @@ public:
             return {};
         return { process->exitCode(), process->readAllStandardError(), fileContents(path("calls")) };
     }
+
+    QProcessEnvironment environment; ///< of the scripts
 
 private:
     void link(const QByteArray& tool) const
@@ -115,7 +116,7 @@ private:
         else if (trait == "root")
             stub("id", "echo 0");
         else if (trait == "sudo")
-            stub("sudo", "exec \"$@\"");
+            stub("sudo", R"([ "$1" != -n ] && exec "$@")"); // needs a password
         else if (trait == "refusing-sudo")
             stub("sudo", "exit 1");
         else if (trait == "failing-apt")
@@ -132,6 +133,13 @@ private:
     QTemporaryDir m_folder;
 };
 
+/// Shell code that waits until the test writes the file `finish`.
+QByteArray untilFinish()
+{
+    return R"(while [ -d "$SYSTEM" ] && [ ! -e "$SYSTEM/finish" ]; do ')"
+        + QStandardPaths::findExecutable(u"sleep"_s).toUtf8() + "' 0.05; done";
+}
+
 } // namespace
 
 /// How run.sh, test.sh and CMake choose and check their dependencies.
@@ -143,6 +151,10 @@ private Q_SLOTS:
     void saysWhatIsMissing_data();
     void saysWhatIsMissing();
     void theEnvironmentIsCreatedOnce();
+    void anEnvironmentOnlySparesTheSudoPassword();
+    void anActiveEnvironmentIsLeftOutOfTheBuild();
+    void twoScriptsCreateOneEnvironment();
+    void anUnusablePathIsRefused();
     void theWindowNeedsNoDisplayVariableOnMacos();
     void oneBuildRunsAtATime();
     void theScriptsAvoidNewerShellFeatures();
@@ -188,8 +200,8 @@ void ScriptsTest::choosesTheDependencies()
             = script == "test.sh" ? QByteArray("test.sh: configuring build/" + preset + '\n') : QByteArray();
         QVERIFY2(result.status == 0 && result.errors == progress, result.errors.constData());
         QCOMPARE(result.calls.contains("apt-get install"), installer == "apt-get");
-        QCOMPARE(result.calls.count(" env create "), usesConda ? 1 : 0);
-        QCOMPARE(QByteArray('\n' + result.calls).contains(QByteArray('\n' + installer + " env create ")), usesConda);
+        QCOMPARE(result.calls.count(" create --yes "), usesConda ? 1 : 0);
+        QCOMPARE(QByteArray('\n' + result.calls).contains(QByteArray('\n' + installer + " create --yes ")), usesConda);
         const QByteArray last = script.startsWith("run")
             ? QByteArray("started " + preset + "/app/gui/lockscope --screenshot a.png --sandbox with ")
             : QByteArray("ctest --preset " + preset);
@@ -232,7 +244,7 @@ void ScriptsTest::saysWhatIsMissing()
         QVERIFY2(lines.size() == (triesApt ? 3 : 2) && lines.first().contains(reason) && lines.last().contains(advice),
             result.errors.constData());
         QCOMPARE(result.calls.contains("apt-get"), triesApt);
-        QVERIFY(!result.calls.contains("env create") && !result.calls.contains("--preset"));
+        QVERIFY(!result.calls.contains("create --yes") && !result.calls.contains("--preset"));
     }
 }
 
@@ -241,19 +253,77 @@ void ScriptsTest::theEnvironmentIsCreatedOnce()
     const StubSystem system("failing-conda");
     QCOMPARE(system.run("run.sh --version").status, 2);
     system.stub("conda", "mkdir -p \"$4\"");
-    QVERIFY(system.run("run.sh --version").calls.contains("conda env create"));
+    QVERIFY(system.run("run.sh --version").calls.contains("conda create --yes"));
 
     const ScriptResult again = system.run("run.sh --version --no-install");
     QCOMPARE(again.status, 0);
-    QVERIFY(!again.calls.contains("env create"));
+    QVERIFY(!again.calls.contains("create --yes"));
     // The user's own programs come first.
     const QString path
         = system.path("bin") + u':' + QFileInfo(system.path("checkout/build/conda-env")).canonicalFilePath();
     QVERIFY2(again.calls.endsWith(QByteArray(" with " + path.toUtf8() + "/bin\n")), again.calls.constData());
 
-    system.write("checkout/environment.yml", "dependencies: [cmake]\n");
+    system.write("checkout/environment.yml", "dependencies:\n  - cmake >=3.25\n  - ninja\n");
     const ScriptResult changed = system.run("run.sh --version");
-    QVERIFY(changed.calls.contains("conda env create") && changed.calls.contains("cmake --preset conda"));
+    QVERIFY(changed.calls.contains(" --override-channels --channel conda-forge cmake >=3.25 ninja\n"));
+    QVERIFY(changed.calls.contains("cmake --preset conda"));
+}
+
+void ScriptsTest::anEnvironmentOnlySparesTheSudoPassword()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    for (const auto& [traits, preset] :
+        { std::pair("debian root conda", "release"), { "debian sudo conda", "conda" } }) {
+        const StubSystem system(traits);
+        QCOMPARE(system.run("test.sh -N --conda").status, 0);
+        const ScriptResult result = system.run("test.sh -N");
+        QVERIFY2(result.calls.contains(QByteArray("ctest --preset "_ba + preset)), result.calls.constData());
+    }
+}
+
+void ScriptsTest::anActiveEnvironmentIsLeftOutOfTheBuild()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    for (const char* line : { "test.sh -N", "test.sh -N --conda" }) {
+        StubSystem system("installed-debian");
+        system.write("active/bin/cmake", "#!/bin/sh\nexit 1\n");
+        system.write("active/tool", "#!/bin/sh\nmkdir -p \"$4\"\n");
+        system.stub("ctest", R"(echo "flags: [$CXXFLAGS]" >>"$SYSTEM/calls")");
+        system.environment.insert(u"PATH"_s, system.path("active/bin") + u':' + system.path("bin"));
+        system.environment.insert(u"CONDA_PREFIX"_s, system.path("active"));
+        system.environment.insert(u"MAMBA_EXE"_s, system.path("active/tool"));
+        system.environment.insert(u"CXXFLAGS"_s, u"-isystem other"_s);
+        const ScriptResult result = system.run(line);
+        QVERIFY2(result.status == 0 && result.calls.endsWith("flags: []\n"),
+            QByteArray(result.errors + result.calls).constData());
+    }
+}
+
+void ScriptsTest::twoScriptsCreateOneEnvironment()
+{
+    const StubSystem system("root");
+    system.stub("conda", untilFinish() + "\nmkdir -p \"$4\"");
+    const auto creations = [&system] { return fileContents(system.path("calls")).count("conda create"); };
+    const std::unique_ptr<QProcess> first = system.start("test.sh -N");
+    QTRY_COMPARE_WITH_TIMEOUT(creations(), 1, 60'000);
+    const std::unique_ptr<QProcess> second = system.start("test.sh -N");
+    QTRY_VERIFY_WITH_TIMEOUT(second->peek(1000).contains("waiting for the environment"), 60'000);
+    system.write("finish", {});
+    QTRY_VERIFY_WITH_TIMEOUT(first->state() == QProcess::NotRunning && second->state() == QProcess::NotRunning, 60'000);
+    QCOMPARE(creations(), 1);
+    QCOMPARE(second->exitCode(), 0);
+}
+
+void ScriptsTest::anUnusablePathIsRefused()
+{
+    for (const char* folder : { "a,b", "a[1]", "a:b", "a;b" }) {
+        const StubSystem system("conda");
+        QVERIFY(QDir().rename(system.path("checkout"), system.path(folder)));
+        QVERIFY(QFile::link(system.path(folder), system.path("checkout")));
+        const ScriptResult result = system.run("test.sh -N");
+        QVERIFY2(result.status == 2 && result.errors.contains("move the checkout"), result.errors.constData());
+        QVERIFY(!result.calls.contains("conda create"));
+    }
 }
 
 void ScriptsTest::theWindowNeedsNoDisplayVariableOnMacos()
@@ -275,9 +345,7 @@ void ScriptsTest::oneBuildRunsAtATime()
 {
     const StubSystem system("conda");
     QCOMPARE(system.run("test.sh -N").status, 0);
-    system.stub("cmake",
-        R"(while [ -d "$SYSTEM" ] && [ ! -e "$SYSTEM/finish" ]; do ')"
-            + QStandardPaths::findExecutable(u"sleep"_s).toUtf8() + "' 0.05; done");
+    system.stub("cmake", untilFinish());
     const auto builds = [&system] { return fileContents(system.path("calls")).count("cmake --build"); };
     const std::unique_ptr<QProcess> first = system.start("test.sh -N");
     QTRY_COMPARE_WITH_TIMEOUT(builds(), 2, 60'000);

@@ -227,7 +227,7 @@ QString throughput(const StressReport& report)
         return {};
     Plot plot(220, 0, points.back().first, 0, roundUp(most), false);
     plot.bands(report, 0, points.back().first);
-    plot.axes(secondsTitle(), StressText::tr("sections per plotSecond"));
+    plot.axes(secondsTitle(), StressText::tr("sections per second"));
     if (report.config.rate > 0)
         plot.line(planned, "line dashed");
     plot.line(points, "line");
