@@ -72,13 +72,16 @@ if(LOCKSCOPE_SANITIZE)
     endif()
 endif()
 
-# A large batch needs up to 2.5 GB of memory, so the machine's memory limits how many are compiled at once.
+# A large batch needs up to 2.5 GB of memory, and batches that share a core evict each other's data from its cache.
 if(LOCKSCOPE_BATCH GREATER 32)
     set(LOCKSCOPE_LARGE_BATCHES ON)
     cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
     math(EXPR jobs "${megabytes} / 2560")
+    cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
     if(jobs LESS 1)
         set(jobs 1)
+    elseif(cores GREATER 0 AND jobs GREATER cores)
+        set(jobs ${cores})
     endif()
     set_property(GLOBAL APPEND PROPERTY JOB_POOLS lockscope_large_batches=${jobs})
 endif()
@@ -115,7 +118,10 @@ function(lockscope_compile_in_batches target)
         math(EXPR count_${room} "0${count_${room}} + 1")
         set_property(SOURCE "${source}" PROPERTY UNITY_GROUP ${room}_${batch})
     endforeach()
-    # What moc generates needs the headers of all, which the last batch has read in part.
+    # The output of moc needs all headers, some of which any batch has read. A large batch that starts first can afford it best.
+    if(LOCKSCOPE_LARGE_BATCHES)
+        set(batch 0)
+    endif()
     set_property(SOURCE "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc/mocs.cpp" PROPERTY UNITY_GROUP ${room}_${batch})
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     # In a batch GCC takes every source for a header, in which unnamed namespaces would be a fault.

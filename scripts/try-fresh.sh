@@ -87,6 +87,13 @@ if (($#)); then
     "$@"
     exit
 fi
+echo "== ./run.sh, until the window starts"
+SECONDS=0
+QT_QPA_PLATFORM=offscreen ./run.sh &
+while program=$(cat "/proc/$!/comm") && [[ $program != lockscope ]]; do sleep 0.5; done
+echo "the first window started after $SECONDS s"
+kill $!
+wait $! || true
 echo "== ./run.sh --screenshot"
 time ./run.sh --screenshot ~/lockscope.png
 echo "== ./run.sh, in the terminal, ended after 10 s"
