@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/version.h"
+#include "support/testfiles.h"
 #include "support/testprograms.h"
 
 #include <QDir>
@@ -30,6 +31,7 @@ private Q_SLOTS:
     void theCliHasAllItNeeds();
 #ifdef LOCKSCOPE_GUI_PROGRAM
     void theProgramRuns();
+    void theManualsOptionsOmitDependencies();
     void theProgramHasAllItNeeds();
     void recordingsAreRecognised();
     void theDesktopFileIsValid();
@@ -254,6 +256,29 @@ void InstallTest::theProgramRuns()
 }
 
 /// By its name, and by how it begins.
+void InstallTest::theManualsOptionsOmitDependencies()
+{
+    const QByteArray manual = lockscope::fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/docs/installing.md"));
+    const QByteArray cache = lockscope::fileContents(QStringLiteral(LOCKSCOPE_BINARY_DIR "/CMakeCache.txt"));
+    const QTemporaryDir build;
+    QStringList arguments { QStringLiteral("-S" LOCKSCOPE_SOURCE_DIR), QStringLiteral("-B") + build.path(),
+        QStringLiteral("-GNinja"), QStringLiteral("-DLOCKSCOPE_TESTS=OFF") };
+    static const QRegularExpression toolchain(
+        QStringLiteral("^(CMAKE_(C|CXX)_COMPILER|CMAKE_PREFIX_PATH|LOCKSCOPE_CONDA_ENVIRONMENT):.*"),
+        QRegularExpression::MultilineOption);
+    for (const QRegularExpressionMatch& entry : toolchain.globalMatch(QString::fromUtf8(cache)))
+        arguments += QStringLiteral("-D") + entry.captured();
+
+    for (const auto& [option, definition] :
+        { std::pair("-DCMAKE_DISABLE_FIND_PACKAGE_Qt6Keychain=ON", "LOCKSCOPE_NO_KEYCHAIN"),
+            std::pair("-DLOCKSCOPE_DBUS=OFF", "LOCKSCOPE_NO_DBUS") }) {
+        QVERIFY2(manual.contains(option), option);
+        const Ended cmake = run(QStringLiteral(LOCKSCOPE_CMAKE), arguments + QStringList(QString::fromLatin1(option)));
+        QVERIFY2(cmake.status == 0, qPrintable(cmake.output));
+        QVERIFY2(lockscope::fileContents(build.filePath(QStringLiteral("build.ninja"))).contains(definition), option);
+    }
+}
+
 void InstallTest::recordingsAreRecognised()
 {
     qputenv("XDG_DATA_DIRS", QFile::encodeName(installed("share") + QStringLiteral(":/usr/share")));
