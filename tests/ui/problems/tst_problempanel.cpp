@@ -538,7 +538,7 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     // Without a trace, the Overview cannot know that there is no deadlock.
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, incidentPatience);
     QVERIFY(!tab->summary().problems);
-    QVERIFY(other.click("diagnoseNow"));
+    tab->findChild<ProblemPanel*>()->diagnoseNow();
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().problems.value_or(-1), 0, incidentPatience);
     QVERIFY(tab->summary().areProblemsComplete);
 }
