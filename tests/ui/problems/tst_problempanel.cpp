@@ -572,6 +572,10 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
         QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
+    const QWidget* trace = host.window.pages().open(ActionId::Trace);
+    QTRY_VERIFY_WITH_TIMEOUT(namesIn(*trace).contains(u"transfer-a"), incidentPatience);
+    QCoreApplication::processEvents(); // the page is laid out
+    keepPicture(host.shell, u"trace"_s); // the manual's picture
 
     // The port that gave the clients their addresses is closed, and suggested commands need no password.
     BlockingClient client(host.window.status().nodeName(0));
