@@ -64,9 +64,8 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     summary.health = healthOf(session.status());
     const bool isLive = summary.health == TabHealth::Live;
     // The model holds the past while the tab shows it, and 0 is no useful lower bound.
-    const auto known = [](qsizetype count, bool isExact) {
-        return isExact || count > 0 ? std::optional(count) : std::nullopt;
-    };
+    const auto known
+        = [](qsizetype count, bool isExact) { return isExact || count > 0 ? std::optional(count) : std::nullopt; };
     if (isCurrent(summary.health) && !session.past()) {
         const ProblemReport& diagnosis = session.trace().problems().diagnosis();
         summary.locks = known(model.totalCount(), isLive);
