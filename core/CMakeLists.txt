@@ -1,6 +1,7 @@
 # The core library: no Gui, no Widgets. Rooms and their include order: docs/architecture.md.
 file(GLOB_RECURSE core_sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS "*.h" "*.cpp")
 list(FILTER core_sources EXCLUDE REGEX "^base/platform/desktop/") # part of lockscope_ui, so that the CLI needs no D-Bus
+list(FILTER core_sources EXCLUDE REGEX "^lab/") # lab/CMakeLists.txt
 set_source_files_properties(base/version.cpp PROPERTIES
     COMPILE_DEFINITIONS LOCKSCOPE_VERSION="${PROJECT_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
@@ -29,10 +30,8 @@ foreach(names IN LISTS fast)
     endif()
     list(APPEND fast_sources ${found})
 endforeach()
-set(lab_sources ${core_sources})
-list(FILTER lab_sources INCLUDE REGEX "^lab/")
-list(REMOVE_ITEM core_sources ${fast_sources} ${lab_sources})
-foreach(sources core_sources fast_sources lab_sources)
+list(REMOVE_ITEM core_sources ${fast_sources})
+foreach(sources core_sources fast_sources)
     list(TRANSFORM ${sources} PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 endforeach()
 
@@ -53,19 +52,3 @@ target_precompile_headers(lockscope_fast PRIVATE
     <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
     <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
 target_precompile_headers(lockscope_core REUSE_FROM lockscope_fast)
-
-# The stress lab: only its window and the command "stress" need it. Its clients are measured, too; its reports are not.
-set(lab_fast_sources ${lab_sources})
-list(FILTER lab_fast_sources INCLUDE REGEX
-    "/lab/(strategies/|[a-z]+/(virtualclient|sectionmeter|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
-list(REMOVE_ITEM lab_sources ${lab_fast_sources})
-add_library(lockscope_lab_fast OBJECT ${lab_fast_sources})
-add_library(lockscope_lab STATIC ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_fast>)
-target_compile_options(lockscope_lab PRIVATE ${LOCKSCOPE_LIGHTLY})
-foreach(part lockscope_lab_fast lockscope_lab)
-    target_link_libraries(${part} PUBLIC lockscope_core)
-    target_compile_options(${part} PRIVATE ${hiredis_CFLAGS_OTHER}) # as the headers were compiled that it reuses
-    target_precompile_headers(${part} REUSE_FROM lockscope_fast)
-    lockscope_run_moc(${part})
-    lockscope_compile_in_batches(${part})
-endforeach()

@@ -27,9 +27,9 @@ file(CONFIGURE OUTPUT datatexts.cpp CONTENT "${data_texts}" @ONLY)
 set(translated_folders "${PROJECT_SOURCE_DIR}/core" "${PROJECT_SOURCE_DIR}/ui" "${PROJECT_SOURCE_DIR}/app"
     "${CMAKE_CURRENT_BINARY_DIR}/datatexts.cpp")
 add_custom_target(update_translations
-    COMMAND Qt6::lupdate -silent -locations none -no-obsolete -source-language en_US -target-language en_US -pluralonly
+    COMMAND "${LOCKSCOPE_LUPDATE}" -silent -locations none -no-obsolete -source-language en_US -target-language en_US -pluralonly
         ${translated_folders} -ts translations/lockscope_en.ts
-    COMMAND Qt6::lupdate -silent -locations none -no-obsolete -source-language en_US -target-language zh_CN
+    COMMAND "${LOCKSCOPE_LUPDATE}" -silent -locations none -no-obsolete -source-language en_US -target-language zh_CN
         ${translated_folders} -ts translations/lockscope_zh_CN.ts
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}" VERBATIM)
 
@@ -38,7 +38,7 @@ foreach(translation IN LISTS translation_files)
     set(compiled "${CMAKE_CURRENT_BINARY_DIR}/i18n/${name}.qm")
     add_custom_command(OUTPUT "${compiled}"
         COMMAND "${CMAKE_COMMAND}" -E make_directory "${CMAKE_CURRENT_BINARY_DIR}/i18n"
-        COMMAND Qt6::lrelease -silent "${translation}" -qm "${compiled}"
+        COMMAND "${LOCKSCOPE_LRELEASE}" -silent "${translation}" -qm "${compiled}"
         DEPENDS "${translation}" VERBATIM)
     list(APPEND compiled_translations "${compiled}")
 endforeach()

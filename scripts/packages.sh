@@ -6,7 +6,7 @@
 
 packages_build=(
     cmake ninja-build g++ pkg-config
-    qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
+    qt6-base-dev qt6-svg-dev qt6-l10n-tools
     libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev
     qtkeychain-qt6-dev
 )

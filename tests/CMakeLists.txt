@@ -105,7 +105,7 @@ function(lockscope_add_tests program label sources)
             LOCKSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
             LOCKSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}"
             LOCKSCOPE_CMAKE="${CMAKE_COMMAND}"
-            LOCKSCOPE_LUPDATE="$<TARGET_FILE:Qt6::lupdate>"
+            LOCKSCOPE_LUPDATE="${LOCKSCOPE_LUPDATE}"
             LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
             $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${window_program}">)
     endif()
