@@ -132,6 +132,14 @@ function(lockscope_compile_in_batches target)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
+# Uses the precompiled header of lockscope_fast. Large batches have none: all cores would wait for it longer than it saves.
+function(lockscope_reuse_core_headers target)
+    if(NOT LOCKSCOPE_LARGE_BATCHES)
+        target_compile_options(${target} PRIVATE ${hiredis_CFLAGS_OTHER}) # the header was compiled with these
+        target_precompile_headers(${target} REUSE_FROM lockscope_fast)
+    endif()
+endfunction()
+
 # Compiles the sources of a small library as one batch, if batches are enabled.
 function(lockscope_compile_together target)
     if(LOCKSCOPE_BATCH GREATER 0)

@@ -47,8 +47,10 @@ foreach(part lockscope_fast lockscope_core)
 endforeach()
 lockscope_compile_in_batches(lockscope_fast OPTIMIZED)
 lockscope_compile_in_batches(lockscope_core)
-target_precompile_headers(lockscope_fast PRIVATE
-    <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>
-    <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
-    <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
-target_precompile_headers(lockscope_core REUSE_FROM lockscope_fast)
+if(NOT LOCKSCOPE_LARGE_BATCHES)
+    target_precompile_headers(lockscope_fast PRIVATE
+        <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>
+        <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
+        <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
+endif()
+lockscope_reuse_core_headers(lockscope_core)

@@ -10,8 +10,7 @@ list(REMOVE_ITEM ui_sources ${lane_sources})
 add_library(lockscope_lanes OBJECT ${lane_sources})
 target_include_directories(lockscope_lanes PRIVATE "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_lanes PRIVATE lockscope_lab Qt6::Widgets)
-target_compile_options(lockscope_lanes PRIVATE ${hiredis_CFLAGS_OTHER}) # as the headers were compiled that it reuses
-target_precompile_headers(lockscope_lanes REUSE_FROM lockscope_fast)
+lockscope_reuse_core_headers(lockscope_lanes)
 lockscope_compile_together(lockscope_lanes)
 
 add_library(lockscope_ui STATIC ${ui_sources} $<TARGET_OBJECTS:lockscope_lanes>)
@@ -23,10 +22,7 @@ endif()
 if(Qt6Keychain_FOUND)
     target_link_libraries(lockscope_ui PRIVATE Qt6Keychain::Qt6Keychain)
 endif()
-if(LOCKSCOPE_LARGE_BATCHES) # too few to repay a precompiled header of their own
-    target_compile_options(lockscope_ui PRIVATE ${hiredis_CFLAGS_OTHER})
-    target_precompile_headers(lockscope_ui REUSE_FROM lockscope_fast)
-else()
+if(NOT LOCKSCOPE_LARGE_BATCHES)
     # What most files need and no more: each of them reads all of it.
     target_precompile_headers(lockscope_ui PRIVATE
         <algorithm> <array> <chrono> <functional> <memory> <optional> <vector>

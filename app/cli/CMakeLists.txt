@@ -6,8 +6,7 @@ target_include_directories(lockscope_cli_commands PUBLIC "${PROJECT_SOURCE_DIR}/
 target_link_libraries(lockscope_cli_commands PUBLIC lockscope_lab)
 target_link_libraries(lockscope_cli_commands PRIVATE ${ncurses_LINK_LIBRARIES}) # its flags are set already, and would cost the precompiled header
 target_compile_options(lockscope_cli_commands PRIVATE ${LOCKSCOPE_LIGHTLY}) # no hot path
-target_compile_options(lockscope_cli_commands PRIVATE ${hiredis_CFLAGS_OTHER}) # as the headers were compiled that it reuses
-target_precompile_headers(lockscope_cli_commands REUSE_FROM lockscope_fast)
+lockscope_reuse_core_headers(lockscope_cli_commands)
 lockscope_run_moc(lockscope_cli_commands)
 lockscope_compile_in_batches(lockscope_cli_commands)
 set_source_files_properties(tui/terminal.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # curses.h has macros for common words

@@ -9,8 +9,7 @@ add_library(lockscope_lab STATIC ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_f
 target_compile_options(lockscope_lab PRIVATE ${LOCKSCOPE_LIGHTLY})
 foreach(part lockscope_lab_fast lockscope_lab)
     target_link_libraries(${part} PUBLIC lockscope_core)
-    target_compile_options(${part} PRIVATE ${hiredis_CFLAGS_OTHER}) # as the headers were compiled that it reuses
-    target_precompile_headers(${part} REUSE_FROM lockscope_fast)
+    lockscope_reuse_core_headers(${part})
     lockscope_run_moc(${part})
     lockscope_compile_in_batches(${part})
 endforeach()
