@@ -10,6 +10,7 @@ option(LOCKSCOPE_DBUS "Use Qt D-Bus, if it is found, for desktop notifications a
 option(LOCKSCOPE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
+option(LOCKSCOPE_PREVIEW "Optimize the hot paths only lightly, as run.sh does for its first start" OFF)
 option(LOCKSCOPE_WERROR "Treat warnings as errors" OFF)
 # A batch size implies the quick build, so that existing build folders keep their behavior.
 set(quick_by_default OFF)
@@ -42,7 +43,8 @@ list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(LockscopeConfig)
 
-# Ninja starts the batches in this order. The small ones come last, so that all cores finish together.
+# Ninja starts the batches in this order, unless libraries wait for each other. The small ones come last, so that all cores finish together.
+set(CMAKE_OPTIMIZE_DEPENDENCIES ON)
 add_subdirectory(core)
 if(LOCKSCOPE_GUI)
     add_subdirectory(ui)

@@ -48,8 +48,9 @@ if ! has_display && [[ -z ${QT_QPA_PLATFORM:-} ]]; then
 fi
 all=(lockscope lockscope-cli manual)
 if [[ $shows == window ]]; then
-    build_preset "$root" "$preset" --target "$starts"
-    # Nobody waits for the other programs: they are compiled behind the first.
+    # The demo needs neither optimized hot paths nor the other programs, so both are compiled after it has started.
+    [[ $opens == sandbox ]] && is_demo=yes || is_demo=no
+    preview=$is_demo build_preset "$root" "$preset" --target "$starts"
     niceness=19 build_preset "$root" "$preset" --target "${all[@]}" >"$built/others.log" 2>&1 </dev/null &
 else
     build_preset "$root" "$preset" --target "${all[@]}"

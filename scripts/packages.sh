@@ -213,6 +213,7 @@ lock_build_folder() {
 
 # build_preset ROOT PRESET [options of cmake --build]: configures once, and again when the presets have changed; ninja itself sees to everything else.
 # One at a time in a folder: run.sh goes on building behind the window. $niceness lowers the priority of the build.
+# With $preview set to yes, the first build of a folder optimizes the hot paths lightly; the next call compiles them again in full.
 build_preset() (
     cd "$1" || exit
     name=$2 folder=build/$2
@@ -223,9 +224,14 @@ build_preset() (
     if [[ ! -f $folder/build.ninja || CMakePresets.json -nt $folder/.configured ]]; then
         say "configuring $folder"
         # A first attempt that fails must not leave its compiler in the cache.
-        [[ -f $folder/build.ninja ]] || rm -f "$folder/CMakeCache.txt"
-        cmake --preset "$name" --log-level=NOTICE || exit
-        touch "$folder/.configured"
+        [[ -f $folder/build.ninja ]] || rm -f "$folder/CMakeCache.txt" "$folder/.configured"
+        if [[ ${preview:-} == yes && ! -f $folder/build.ninja ]]; then
+            say "the first start is lightly optimized; before you open a large server or run a stress test, run ${0##*/} again"
+            cmake --preset "$name" --log-level=NOTICE -DLOCKSCOPE_PREVIEW=ON || exit
+        else
+            cmake --preset "$name" --log-level=NOTICE || exit
+            touch "$folder/.configured"
+        fi
     fi
     nice -n "${niceness:-0}" cmake --build --preset "$name" "$@"
 )
