@@ -156,6 +156,7 @@ private Q_SLOTS:
     void twoScriptsCreateOneEnvironment();
     void anUnusablePathIsRefused();
     void theWindowNeedsNoDisplayVariableOnMacos();
+    void onlyTheFirstDemoIsLightlyOptimized();
     void oneBuildRunsAtATime();
     void theScriptsAvoidNewerShellFeatures();
     void anOldToolGivesOneMessage_data();
@@ -339,6 +340,28 @@ void ScriptsTest::theWindowNeedsNoDisplayVariableOnMacos()
         QTRY_VERIFY_WITH_TIMEOUT(
             fileContents(system.path("calls")).contains("--target lockscope lockscope-cli manual"), 60'000);
     }
+}
+
+void ScriptsTest::onlyTheFirstDemoIsLightlyOptimized()
+{
+    for (const QByteArray& line :
+        { "run.sh"_ba, "run.sh --uri redis://127.0.0.1:1"_ba, "run.sh --screenshot a.png"_ba }) {
+        const StubSystem system("macos conda");
+        const auto calls = [&system] { return fileContents(system.path("calls")); };
+        const auto runToTheEnd = [&system, &line, &calls] {
+            return system.run(line).status == 0
+                && QTest::qWaitFor([&calls] { return calls().contains("lockscope-cli manual"); }, 60'000);
+        };
+        QVERIFY(runToTheEnd());
+        QCOMPARE(calls().count("-DLOCKSCOPE_PREVIEW=ON"), line == "run.sh" ? 1 : 0);
+        // The preset resets the option before the remaining programs are built.
+        const qsizetype reset = calls().indexOf("cmake --preset conda --log-level=NOTICE\n");
+        QVERIFY(reset > calls().indexOf("-DLOCKSCOPE_PREVIEW=ON") && reset < calls().indexOf("lockscope-cli manual"));
+        QVERIFY(runToTheEnd());
+        QVERIFY2(!calls().contains("cmake --preset"), calls().constData());
+    }
+    QVERIFY(fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/CMakePresets.json"))
+                .contains(R"("LOCKSCOPE_PREVIEW": "OFF")"));
 }
 
 void ScriptsTest::oneBuildRunsAtATime()
