@@ -43,8 +43,7 @@ list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(LockscopeConfig)
 
-# Ninja starts the batches in this order, unless libraries wait for each other. The small ones come last, so that all cores finish together.
-set(CMAKE_OPTIMIZE_DEPENDENCIES ON)
+# Ninja 1.11 starts the batches in this order. The small ones come last, so that all cores finish together.
 add_subdirectory(core)
 if(LOCKSCOPE_GUI)
     add_subdirectory(ui)
