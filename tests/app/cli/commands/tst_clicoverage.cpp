@@ -192,7 +192,11 @@ void CliCoverageTest::judge(const QString& command, const CliResult& result, con
     }
     const bool isRefused = result.status == 3 && !result.error().isEmpty();
     const QStringList kinds = blindSpotsIn(result, kind != u"sampled_keys");
-    QVERIFY2(isFound || isRefused || kinds.contains(kind), said.constData());
+    // discover reads a sixth of the group. If the lock is among these keys, it stops sampling and reports only its
+    // limit.
+    const bool isAtLimit
+        = kind == u"sampled_keys" && command.startsWith(u"discover") && kinds.contains(u"scan_unfinished");
+    QVERIFY2(isFound || isRefused || isAtLimit || kinds.contains(kind), said.constData());
 }
 
 void CliCoverageTest::check(std::span<const ReportingCommand> commands)
