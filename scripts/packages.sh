@@ -226,7 +226,7 @@ build_preset() (
         # A first attempt that fails must not leave its compiler in the cache.
         [[ -f $folder/build.ninja ]] || rm -f "$folder/CMakeCache.txt" "$folder/.configured"
         if [[ ${preview:-} == yes && ! -f $folder/build.ninja ]]; then
-            say "the first start is lightly optimized; before you open a large server or run a stress test, run ${0##*/} again"
+            say "this first start is only lightly optimized; restart before you open a large server or run a stress test"
             cmake --preset "$name" --log-level=NOTICE -DLOCKSCOPE_PREVIEW=ON || exit
         else
             cmake --preset "$name" --log-level=NOTICE || exit
