@@ -73,6 +73,8 @@ if(LOCKSCOPE_SANITIZE)
     target_compile_options(lockscope_config INTERFACE -fsanitize=${LOCKSCOPE_SANITIZE} -fno-omit-frame-pointer -g1
         $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
     target_link_options(lockscope_config INTERFACE -fsanitize=${LOCKSCOPE_SANITIZE})
+    # The sanitizers miss a bad index that stays within the capacity of a Qt container.
+    target_compile_definitions(lockscope_config INTERFACE QT_FORCE_ASSERTS)
     if(LOCKSCOPE_SANITIZE MATCHES "thread")
         target_sources(lockscope_config INTERFACE "${PROJECT_SOURCE_DIR}/cmake/threadsanitizer.cpp")
     endif()

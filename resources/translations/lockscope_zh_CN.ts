@@ -20698,6 +20698,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>Unix 套接字客户端</translation>
     </message>
     <message>
+        <source>unknown client</source>
+        <translation>未知客户端</translation>
+    </message>
+    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>

@@ -206,6 +206,8 @@ QString tracedClientText(const TracedClient& client)
     if (!client.thread.isEmpty())
         parts += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
     parts.removeAll(QString());
+    if (parts.isEmpty()) // stored evidence can lack the address
+        return QCoreApplication::translate("lockscope::Trace", "unknown client");
     const QString first = parts.takeFirst();
     return parts.isEmpty() ? first : QStringLiteral("%1 (%2)").arg(first, parts.join(QStringLiteral(", ")));
 }

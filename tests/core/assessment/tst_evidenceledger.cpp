@@ -56,6 +56,7 @@ private Q_SLOTS:
     void aShortLeaseOutlastsItsHold();
     void aDeletedPodIsGone();
     void readsTheSampleFile();
+    void aClientWithoutAnAddressIsUnknown();
     void survivesDamagedFiles();
 };
 
@@ -283,6 +284,14 @@ void EvidenceLedgerTest::readsTheSampleFile()
 }
 
 /// The sanitizers check that no stored value overflows a clock.
+void EvidenceLedgerTest::aClientWithoutAnAddressIsUnknown()
+{
+    TracedClient client;
+    QCOMPARE(tracedClientText(client), u"unknown client");
+    client.library = "redis-py";
+    QCOMPARE(clientNameText(client), u"unknown client");
+}
+
 void EvidenceLedgerTest::survivesDamagedFiles()
 {
     AssessedLocks locks;
