@@ -354,6 +354,8 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
         return holder.tokenId == 0 ? !areAllHolding : !current.contains(holder.tokenId);
     });
     evidence.reviewedAt = now;
+    evidence.queuedWaiters = lock->extras->waiters;
+    evidence.ownerByToken = lock->extras->owner;
     LockRecord record = *lock;
     if (!evidence.holders.isEmpty())
         record.extras.set(&LockExtras::owner, tracedOwnerText(evidence.holders.first(), lock->extras->owner));

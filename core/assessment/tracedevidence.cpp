@@ -39,7 +39,10 @@ void addTracedSigns(HoldEvidence& evidence, const TracedLock& lock, const Eviden
 
 void addTracedWaiters(HoldEvidence& evidence, const TracedLock& lock, SteadyTime end)
 {
-    evidence.waiterCount = qint32(std::max<qint64>(lock.waiters.size(), lock.queued));
+    evidence.waiterCount = qint32(std::max<qint64>({ lock.waiters.size(), lock.waiterCount, lock.queued }));
+    evidence.isWaiterCountExact = lock.isWaiterCountExact;
+    evidence.waitingCount = qint32(lock.queued > 0 ? std::max(lock.waitingCount, lock.queued) : lock.waitingCount);
+    evidence.refusals = lock.refusalsOnHold;
     evidence.waitersSeenAt = end;
     evidence.doWaitersOnlyRead = lock.onlyChecked;
     evidence.doWaitersPoll = !lock.onlyChecked && !lock.waiters.isEmpty()
@@ -83,6 +86,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     if (lock.tokenIds.size() > 1 || (!evidence.isStartKnown && lock.acquisitions + lock.releases > 0))
         evidence.heldSince = end.steady - Milliseconds(lock.observedMs);
     evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
+    evidence.isLeaseFromHolder = lock.isLeaseFromHolder;
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
     if (lock.ttlMs)
         evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
@@ -111,6 +115,8 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     } else if (!isConclusive && (earlier.waiterCount > 0 || later.waiterCount < 0)) {
         later.waiters = earlier.waiters;
         later.waiterCount = earlier.waiterCount;
+        later.isWaiterCountExact = earlier.isWaiterCountExact;
+        later.waitingCount = earlier.waitingCount;
         later.doWaitersOnlyRead = earlier.doWaitersOnlyRead;
         later.doWaitersPoll = earlier.doWaitersPoll;
         later.wasPolled = earlier.wasPolled;
@@ -121,7 +127,12 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.findings = earlier.findings;
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
-    later.lease = later.lease > 0ms ? later.lease : earlier.lease;
+    later.refusals += earlier.refusals;
+    later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
+    if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {
+        later.lease = earlier.lease;
+        later.isLeaseFromHolder = earlier.isLeaseFromHolder;
+    }
     later.longestHold = std::max(later.longestHold, earlier.longestHold);
     later.renewalInterval = later.renewalInterval > 0ms ? later.renewalInterval : earlier.renewalInterval;
     later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
@@ -135,12 +146,14 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         return later;
     if (later.deadline == noDeadline || earlier.deadline == noDeadline || later.deadline <= earlier.deadline + 1s) {
         later.lastSign = earlier.lastSign;
+        later.isLastSignEstimated = earlier.isLastSignEstimated;
         later.wasRenewed = earlier.wasRenewed;
         later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
     } else {
         // The lock was renewed between the two observations.
-        const SteadyTime byLease = later.lease > 0ms ? later.deadline - later.lease : unknownTime;
+        const SteadyTime byLease = later.isLeaseFromHolder ? later.deadline - later.lease : unknownTime;
         later.lastSign = std::min(std::max(byLease, earlier.observedUntil), later.observedUntil);
+        later.isLastSignEstimated = !later.isLeaseFromHolder;
         later.wasRenewed = true;
     }
     return later;

@@ -308,6 +308,7 @@ TraceReport TraceRun::report(bool isFinal)
     report.coverage.merge(m_coverage);
     for (const Node& node : m_nodes) {
         missing += node.tracer->missingPermissions();
+        report.servers += node.tracer->identity();
         report.coverage.merge(node.tracer->coverage());
     }
     if (m_stop != TraceStop::None)

@@ -96,6 +96,8 @@ ServerFacts factsIn(QByteArrayView info)
     facts.role = wordOf(infoField(info, "role"));
     facts.mode = serverModeIn(info);
     facts.runId = infoField(info, "run_id");
+    facts.replicationId = infoField(info, "master_replid");
+    facts.formerReplicationId = infoField(info, "master_replid2");
     facts.uptimeSeconds = infoNumber(info, "uptime_in_seconds");
     facts.memoryPolicy = infoField(info, "maxmemory_policy");
     facts.memoryLimitBytes = infoNumber(info, "maxmemory");

@@ -20,6 +20,8 @@ struct ServerFacts {
     QByteArray role; ///< `master`, `slave`
     QByteArray mode; ///< `standalone`, `cluster`, `sentinel`
     QByteArray runId;
+    QByteArray replicationId; ///< master_replid
+    QByteArray formerReplicationId; ///< master_replid2
     qint64 uptimeSeconds = -1;
     QByteArray memoryPolicy; ///< maxmemory-policy
     qint64 memoryLimitBytes = -1; ///< maxmemory; 0: none

@@ -29,6 +29,10 @@ public:
     /// What the server's role hides from the trace.
     [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] const TraceNodeLoad& load() const { return m_load; }
+    [[nodiscard]] ServerIdentity identity() const
+    {
+        return { {}, m_facts.runId, m_facts.replicationId, m_facts.formerReplicationId };
+    }
     [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
 
     /// Starts MONITOR. `trace` outlives this object.

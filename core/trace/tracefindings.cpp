@@ -47,6 +47,7 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
         return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
     case FindingKind::Deadlock:
+    case FindingKind::LostLock:
     case FindingKind::SilentHolder:
     case FindingKind::Blocking:
     case FindingKind::Abandoned:

@@ -555,6 +555,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverFlavour = facts.flavour;
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
+    status.identity = { {}, facts.runId, facts.replicationId, facts.formerReplicationId };
     status.clockOffset = m_verifier.queue().serverClock().offset();
     status.roundTrip = m_roundTrip;
     status.fingerprints = m_served.fingerprints;

@@ -56,6 +56,7 @@ public:
     {
         return { WaiterSource::Kind::None, {}, byPattern };
     }
+    [[nodiscard]] bool reusesToken() const override { return true; } // the registry's client ID
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = compareAndDeleteScript(springPublish);

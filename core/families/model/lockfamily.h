@@ -153,6 +153,8 @@ public:
     /// Whether successive holders all write this token, so that comparing it cannot tell them apart. By default, true
     /// for flags and status words, such as `1` and `locked`.
     [[nodiscard]] virtual bool isSharedToken(QByteArrayView token) const;
+    /// Whether a client writes the same token for each of its holds, although the token looks random.
+    [[nodiscard]] virtual bool reusesToken() const { return false; }
     /// Whether every acquisition creates the key, and does not store a string from a script. Neither scripts nor
     /// background saves can then inflate the idle time.
     [[nodiscard]] virtual bool createsFreshKey() const;

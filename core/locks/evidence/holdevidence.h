@@ -17,6 +17,9 @@ struct HoldEvidence {
 
     QList<TracedClient> waiters; ///< at most mostNamedClients, longest wait first
     qint32 waiterCount = -1; ///< -1: no trace could count them
+    bool isWaiterCountExact = true; ///< false: there may be more
+    qint32 waitingCount = -1; ///< of `waiterCount`, those that are known to wait; -1: unknown
+    qint64 refusals = 0; ///< refused attempts that traces saw during this hold
     bool doWaitersOnlyRead = false; ///< no waiter tried to acquire the lock
     bool doWaitersPoll = false; ///< the waiters retry so often that a watch can tell when they stop
     bool wasPolled = false; ///< a watch saw polling, which says nothing about the number of waiters
@@ -27,11 +30,13 @@ struct HoldEvidence {
     bool isStartKnown = false; ///< the acquisition was observed at `heldSince`
     SteadyTime quietSince = unknownTime; ///< the holder has been observed since then; see `lastSign`
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
+    bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
     bool wasRenewed = false; ///< false if the holder only checked its ownership
     /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.
     bool isExtendedByOthers = false;
     Milliseconds renewalInterval { 0 };
     Milliseconds lease { 0 }; ///< the TTL that the lock's clients request
+    bool isLeaseFromHolder = false; ///< this holder itself requested `lease`
     Milliseconds longestHold { 0 }; ///< among the earlier holds that were released
 
     SteadyTime observedUntil = unknownTime;
@@ -40,9 +45,17 @@ struct HoldEvidence {
     /// When the evidence was last attached to the current record. It can be later than `observedUntil`.
     SteadyTime reviewedAt = unknownTime;
 
+    /// The evidence up to this time may be about an earlier hold with the same token. Unknown if all of it is about
+    /// this hold.
+    SteadyTime presumedFrom = unknownTime;
+    // What the record said before the evidence was attached.
+    qint32 queuedWaiters = -1;
+    QString ownerByToken;
+
     /// Warnings and critical findings that name the key: a deadlock of this hold, and recent errors of earlier holds.
     QList<TraceFinding> findings;
 
+    [[nodiscard]] bool isPresumed() const { return presumedFrom != unknownTime; }
     [[nodiscard]] bool isTraced() const { return tracedUntil != unknownTime; }
 };
 

@@ -47,6 +47,9 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::BusyRetry, "busy_retry", QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"),
         QT_TRANSLATE_NOOP(
             "lockscope::Trace", "Wait at least 10 ms between attempts, with exponential backoff and jitter.") },
+    { TraceFinding::Kind::LostLock, "lost_lock", QT_TRANSLATE_NOOP("lockscope::Trace", "Lost lock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Check whether the work ran twice. Make the holder stop its work when a renewal fails.") },
     { TraceFinding::Kind::SilentHolder, "silent_holder", QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
             "Check whether the holder is still running before you force-release the lock. A "

@@ -3,6 +3,7 @@
 
 #include "base/error.h"
 #include "locks/status/coverage.h"
+#include "locks/status/serveridentity.h"
 
 #include <QList>
 #include <QStringList>
@@ -74,6 +75,14 @@ struct TracedLock {
     QList<TracedWaiter> waiters; ///< at the end of the trace, longest wait first
     qint64 queued = -1; ///< subscribers or queue entries that the server reports for the lock; -1 if unknown
     qint64 leaseMs = -1; ///< the TTL that holders or waiters ask for; -1 if unknown or none
+    bool isLeaseFromHolder = false; ///< the current holder itself requested `leaseMs`
+    /// Threads that wait or were refused during the current hold, including those beyond `waiters`; -1: waiters.size()
+    qint64 waiterCount = -1;
+    bool isWaiterCountExact = true; ///< false: there may be more
+    qint64 waitingCount = -1; ///< of `waiterCount`, those that are known to wait; -1 if unknown
+    qint64 refusalsOnHold = 0; ///< refused attempts since the current hold began or was first seen
+    qint64 waitTotalMs = 0; ///< finished and running waits during the whole trace
+    qint64 waitMaxMs = 0;
     qint64 releases = 0;
     qint64 expiries = 0; ///< holds that ended by expiry during the trace
     qint64 contendedExpiries = 0; ///< of `expiries`, those that ended while other clients waited
@@ -86,6 +95,18 @@ struct TracedLock {
     {
         return acquisitions + renewals + failedAttempts > 0 || !holders.isEmpty() || !waiters.isEmpty() || queued > 0;
     }
+};
+
+/// Totals over all traced keys of one lock group, including those that TraceReport::locks omits.
+struct TracedGroup {
+    QByteArray pattern; ///< keyPatternOf(); empty for all groups beyond the limit
+    qint32 database = 0;
+    qint64 acquisitions = 0;
+    qint64 releases = 0;
+    qint64 expiries = 0;
+    qint64 refusals = 0;
+    qint64 waitTotalMs = 0;
+    qint64 waitMaxMs = 0;
 };
 
 /// One client of a deadlock. The next step's client holds `waitsFor`; the last step closes the cycle.
@@ -103,6 +124,7 @@ struct TraceFinding {
         NonAtomicRelease,
         NonAtomicAcquire,
         BusyRetry,
+        LostLock, ///< a hold ended while its holder still relied on it
         // The remaining kinds describe the current hold; core/assessment decides about their severity.
         SilentHolder,
         Blocking, ///< like SilentHolder, but the holder is alive
@@ -114,12 +136,17 @@ struct TraceFinding {
     TraceSeverity severity = TraceSeverity::Info;
     TraceCertainty certainty = TraceCertainty::Observed;
     QList<QByteArray> keys; ///< a sample if one client repeats a mistake on many keys
+    qint32 database = 0; ///< of all keys
+    qint64 keyCount = 0; ///< distinct keys, including those beyond the sample; 0: keys.size()
+    bool isKeyCountExact = true; ///< false: there may be more
     QList<TracedClient> clients; ///< the culprits
     QList<TracedClient> victims;
     qint64 count = 1; ///< occurrences
     QString evidence; ///< translated plain text
     QString fix; ///< translated plain text
     QList<DeadlockStep> cycle; ///< deadlocks only
+    /// When the trace that made this finding ended, if the finding is carried over from an earlier trace; else 0.
+    qint64 seenAtMs = 0;
 };
 
 /// Why a trace ended before its duration, or why its input is incomplete.
@@ -144,6 +171,7 @@ struct TraceReport {
     QString stopDetail; ///< translated; says what happened and what to do
     std::optional<Error> refusal; ///< set with TraceStop::MonitorRefused
     QStringList nodes;
+    QList<ServerIdentity> servers; ///< of `nodes`, as far as known
     qint64 startedMs = 0;
     qint64 durationMs = 0; ///< observed so far
     qint64 commands = 0;
@@ -153,6 +181,7 @@ struct TraceReport {
     qint64 auditId = 0; ///< 0 for a saved capture
     QList<TracedLock> locks; ///< root blockers first
     QList<TraceFinding> findings; ///< most severe first
+    QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
     QStringList notes; ///< translated limitations of this result
     Coverage coverage; ///< includes the reason for `stop`
 

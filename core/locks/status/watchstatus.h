@@ -5,6 +5,7 @@
 #include "base/diagnosis.h"
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
+#include "locks/status/serveridentity.h"
 
 #include <QList>
 
@@ -80,6 +81,7 @@ struct DatabaseKeys {
 /// What is told of one server, and of several as their sum.
 struct ServerStatus {
     LinkState link = LinkState::Connecting;
+    ServerIdentity identity; ///< of one server, as of its latest INFO reply; `node` is not set
     std::optional<Error> error; ///< why the link is down, why it cannot tell at present, or what is forbidden there
     /// What the server says of itself that an operator must know although it answers: that it is no whole server, or
     /// takes no writes at present. The worst first; diagnose() has the texts.

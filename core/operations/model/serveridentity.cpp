@@ -30,12 +30,4 @@ void readIdentities(const QList<Connection*>& servers, UniqueFunction<void(Resul
     }
 }
 
-bool isSameServer(const ServerIdentity& then, const ServerIdentity& now)
-{
-    if (then.runId.isEmpty() || now.runId.isEmpty() || then.runId == now.runId)
-        return true;
-    return !then.replicationId.isEmpty()
-        && (then.replicationId == now.replicationId || then.replicationId == now.formerReplicationId);
-}
-
 } // namespace lockscope

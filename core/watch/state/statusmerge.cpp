@@ -70,6 +70,7 @@ void addServer(WatchStatus& total, const WatchStatus& part)
 {
     if (total.serverVersion.isEmpty()) {
         total.serverFlavour = part.serverFlavour;
+        total.identity = part.identity;
         total.serverVersion = part.serverVersion;
         total.serverRole = part.serverRole;
     }
