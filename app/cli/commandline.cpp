@@ -100,6 +100,18 @@ Status readOptions(const QCommandLineParser& parser, const std::vector<Option>& 
     return {};
 }
 
+/// The values are not quoted, because they can be secrets.
+void noteRepeatedOptions(const QCommandLineParser& parser, const std::vector<Option>& options, Invocation& invocation)
+{
+    for (const Option& option : options) {
+        if (option.isRepeatable || !option.value[0])
+            continue;
+        const QString name = QString::fromLatin1(option.name);
+        if (const QStringList values = parser.values(name); values.count(values.value(0)) != values.size())
+            invocation.remarks += Cli::tr("--%1 was specified more than once; only the last value is used").arg(name);
+    }
+}
+
 Status checkOptions(const QCommandLineParser& parser, const Command& command, const std::vector<Option>& shared)
 {
     const QStringList own = optionNames(command.options());
@@ -167,6 +179,8 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
     Status status = checkOptions(parser, command, shared);
     if (status)
         status = checkValues(parser, command, shared);
+    noteRepeatedOptions(parser, shared, command.invocation());
+    noteRepeatedOptions(parser, command.options(), command.invocation());
     if (status && rest)
         status = command.takeRest(*rest);
     if (Invocation& typed = command.invocation();

@@ -268,6 +268,7 @@ void AlertGrouper::resolve(AlertGroup& group, const LockMirror& locks, const Ale
     group.last.changedMs = moment.wallMs;
     group.last.mend.clear();
     group.last.trace.clear();
+    group.last.diagnose.clear();
     group.last.joined.clear();
     for (NoticedLock& lock : group.last.locks) {
         if (lock.id.isValid() && !locks.find(lock.id)) // it ended after it had left the alert

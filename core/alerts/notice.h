@@ -93,6 +93,7 @@ struct Notice {
     /// The database and key of all its locks whose holds continue, beginning with those in `locks`. Not part of the
     /// JSON.
     QList<std::pair<qint32, QByteArray>> held;
+    QString diagnose; ///< a command that explains the problem and suggests what to do; may be empty
     bool isDeadlock = false; ///< releasing one lock is enough
 };
 

@@ -82,6 +82,7 @@ void writeNotice(JsonWriter& json, const Notice& notice)
     json.beginObject();
     json.field("cause", notice.cause);
     writeMoment(json, "changed_at", notice.changedMs);
+    json.fieldOrNull("diagnose", notice.diagnose);
     json.field("evidence", notice.evidence);
     json.fieldOrNull("holder", notice.holder);
     json.field("id", notice.id);
@@ -154,6 +155,7 @@ Notice noticeFromJson(const QJsonObject& json)
     notice.holder = text(json, "holder");
     notice.cause = text(json, "cause");
     notice.evidence = text(json, "evidence");
+    notice.diagnose = text(json, "diagnose");
     notice.look = text(json, "look");
     notice.mend = text(json, "mend");
     notice.server = text(json, "server");

@@ -4,6 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/alerttext.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "base/config/typedbytes.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -108,6 +109,7 @@ private:
     void chooseHolder();
     void writeCause();
     void writeCommands();
+    void writeRelease();
     [[nodiscard]] NoticedLock lockOf(const NoticedTrouble& trouble) const;
     [[nodiscard]] QString evidenceOf(const AlertFinding& finding) const;
     [[nodiscard]] QString holderOf(const LockRecord& record) const;
@@ -336,6 +338,9 @@ void NoticeWriter::writeCommands()
         m_notice.mend = command(SuggestedCommand("doctor"));
         return;
     }
+    SuggestedCommand diagnose("diagnose");
+    m_notice.diagnose
+        = command((m_notice.keyCount > 1 ? diagnose.inScope() : diagnose.key(worst.key)).database(worst.database));
     const AlertCondition condition = m_rules[finding.rule].condition;
     const HoldEvidence* evidence = finding.lock->extras->evidence.get();
     const bool isTraced = evidence && evidence->isTraced();
@@ -351,20 +356,29 @@ void NoticeWriter::writeCommands()
     if (const Assessment verdict = assess(*finding.lock, m_moment.now);
         verdict.problem == ProblemKind::Blocking && verdict.liveness == Liveness::Alive && isTraced)
         return;
-    SuggestedCommand release("force-release");
-    const LockRecord& record = *finding.lock;
-    // Of a holder who lives not all locks are in trouble.
     if (const QString holder = m_leadingCount > 1 && m_isGone ? holderFilter() : QString(); !holder.isEmpty()) {
         const QByteArray filter = QString(leading().filterText + u' ' + holder).trimmed().toUtf8();
         m_notice.look = command(SuggestedCommand("list").option("filter", filter).inScope().database(worst.database));
-        release.option("filter", filter).inScope();
-    } else if (record.hasToken) {
-        const bool isPrint = m_setting.isPast || isFingerprint(record.token);
-        release.key(worst.key).option("expect-token", isPrint ? record.token : shownPrint(tokenPrintOf(record.token)));
-    } else {
-        release.key(worst.key).flag("any-token");
     }
-    m_notice.mend = command(release.option("reason", "TEXT").database(worst.database));
+    // The diagnosis prints a release with the operator's own user.
+    if (!m_setting.target.lacksUser)
+        writeRelease();
+}
+
+/// Only for locks that the notice names. If their holder is not gone, not all of its locks need be stuck.
+void NoticeWriter::writeRelease()
+{
+    std::vector<SharedLock> locks { m_troubles.front().finding->lock };
+    for (qsizetype i = 1; m_isGone && i < m_notice.locks.size(); ++i) {
+        const AlertFinding& finding = *m_troubles[size_t(i)].finding;
+        if (finding.rule == m_leading && !finding.isOver() && finding.lock->database == locks.front()->database)
+            locks.push_back(finding.lock);
+    }
+    const SuggestedRelease release
+        = suggestedRelease(locks, "TEXT", m_setting.target.orNode(m_status.nodeName(0)), m_moment.now, m_moment.wallMs);
+    m_notice.mend = release.command;
+    if (!release.warning.isEmpty())
+        m_notice.evidence += u' ' + release.warning;
 }
 
 Notice NoticeWriter::write()

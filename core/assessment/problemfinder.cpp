@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemfinder.h"
 
+#include "audit/auditplace.h"
 #include "families/model/ownerhints.h"
 #include "locks/names/keypattern.h"
 #include "locks/suspicion.h"
@@ -301,6 +302,8 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     }
     for (const NodeStatus& node : m_status.nodes)
         diagnosis.nodes += node.name;
+    diagnosis.servers = addressedServers(m_status);
+    diagnosis.databases = m_status.databases.isEmpty() ? QList<qint32> { m_status.database } : m_status.databases;
     diagnosis.lockCount = std::max(m_status.locks, quint64(locks.size()));
     diagnosis.wasTraced = trace && trace->stop != TraceStop::MonitorRefused;
     diagnosis.duration = Milliseconds(trace ? trace->durationMs : 0);

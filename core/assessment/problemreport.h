@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "locks/status/coverage.h"
+#include "locks/status/serveridentity.h"
 
 #include <vector>
 
@@ -38,6 +39,8 @@ struct ProblemReport {
     std::vector<Problem> problems; ///< those that block the most clients first
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths
+    QList<ServerIdentity> servers; ///< the same nodes
+    QList<qint32> databases; ///< that were examined; empty if unknown
     quint64 lockCount = 0;
     quint64 otherSuspects = 0; ///< locks that are possibly stuck, but part of no problem
     bool wasTraced = false; ///< MONITOR ran

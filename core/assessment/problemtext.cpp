@@ -9,7 +9,6 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <span>
 
 namespace lockscope {
 
@@ -22,74 +21,6 @@ struct ProblemText {
 constexpr int widestProblemKey = 80;
 constexpr int widestProblemToken = 16;
 constexpr qsizetype mostSubjectKeys = 2;
-constexpr size_t mostSuggestedBatches = 10;
-
-/// A command can be bound to a hold only through its token.
-bool isReleasable(const SharedLock& lock)
-{
-    return lock->hasToken && lock->state != LockState::Stale
-        && (!lock->extras->holders || lock->extras->holders->size() <= 1);
-}
-
-QString releaseCommand(std::span<const SharedLock> locks, const Problem& problem, const CommandTarget& target)
-{
-    SuggestedCommand command("force-release");
-    for (const SharedLock& lock : locks)
-        command.key(lock->key);
-    for (const SharedLock& lock : locks)
-        command.option("expect-token", '#' + tokenFingerprint(lock->token).toLatin1());
-    const QLatin1StringView kind = problemKindName(problem.kind);
-    return command.option("reason", QByteArray(kind.data(), kind.size())).database(problem.database).text(target);
-}
-
-QString commandForFirstKey(const char* name, const Problem& problem, const CommandTarget& target)
-{
-    const QByteArray& key = problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
-    return SuggestedCommand(name).key(key).database(problem.database).text(target);
-}
-
-QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
-{
-    std::vector<SharedLock> locks;
-    std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
-    if (locks.empty())
-        return { { text, commandForFirstKey("show", problem, target) } };
-    // Releasing one lock is enough to break a cycle.
-    if (problem.kind == ProblemKind::Deadlock)
-        locks.resize(1);
-    QList<NextStep> steps;
-    const size_t batches = (locks.size() + batchSize - 1) / batchSize;
-    for (size_t i = 0; i < std::min(batches, mostSuggestedBatches); ++i) {
-        const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
-        steps.append({ i == 0 ? text : ProblemText::tr("Then release batch %1 of %2.").arg(i + 1).arg(batches),
-            releaseCommand(batch, problem, target) });
-    }
-    if (batches > mostSuggestedBatches)
-        steps.append({ ProblemText::tr("Run diagnose again for the remaining locks."), {} });
-    return steps;
-}
-
-QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
-{
-    if (problem.severity == TraceSeverity::Info)
-        return { { ProblemText::tr("No action is needed if the waiters are standby processes."), {} } };
-    QList<NextStep> steps;
-    if (const HoldEvidence* evidence = problem.locks.front()->extras->evidence.get();
-        !evidence || !evidence->isTraced()) {
-        steps.append({ ProblemText::tr("Trace the lock to identify its holder and waiters."),
-            commandForFirstKey("diagnose", problem, target) });
-    }
-    if (problem.verdict.liveness == Liveness::Alive) {
-        steps.append({ ProblemText::tr("Inspect or restart the holder's process. Releasing the lock would let a second "
-                                       "worker run concurrently."),
-            {} });
-        return steps;
-    }
-    return steps
-        + releaseSteps(problem,
-            ProblemText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
-            batchSize);
-}
 
 QString phraseOfProblem(const Problem& problem)
 {
@@ -218,30 +149,6 @@ QString diagnosisSummary(const ProblemReport& diagnosis)
         return ProblemText::tr("%n problems found.", nullptr, pluralCount(diagnosis.problems.size()));
     return diagnosis.coverage.isComplete() ? ProblemText::tr("No problems found.")
                                            : ProblemText::tr("No problems found so far, but the result is incomplete.");
-}
-
-QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
-{
-    const auto size = size_t(std::max(batchSize, 1));
-    switch (problem.kind) {
-    case ProblemKind::Deadlock:
-        return releaseSteps(problem,
-                   ProblemText::tr("To break the cycle, restart one of these clients or release one of the locks."),
-                   target, size)
-            + QList<NextStep> { { ProblemText::tr("To prevent deadlocks, always acquire locks in the same order."),
-                {} } };
-    case ProblemKind::Blocking:
-        return blockingSteps(problem, target, size);
-    case ProblemKind::Abandoned:
-        return releaseSteps(problem,
-            ProblemText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
-                pluralCount(problem.locks.size())),
-            target, size);
-    case ProblemKind::LeaseTooShort:
-    case ProblemKind::Misuse:
-        break;
-    }
-    return { { problem.finding ? problem.finding->fix : QString(), {} } };
 }
 
 } // namespace lockscope

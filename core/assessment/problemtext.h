@@ -2,7 +2,6 @@
 #pragma once
 
 #include "assessment/problemreport.h"
-#include "connections/suggestedcommand.h"
 
 // Translated plain text for problems. Keys and client names have their control characters escaped, and tokens appear
 // only as fingerprints, except in ProblemRowText. `now` is ProblemReport::takenAt.
@@ -31,13 +30,5 @@ struct ProblemRowText {
 /// One line for a diagnosis: the number of problems, or that none was found. It says "No problems" without
 /// qualification only if the coverage is complete.
 [[nodiscard]] QString diagnosisSummary(const ProblemReport& diagnosis);
-
-struct NextStep {
-    QString text;
-    QString command; ///< valid as printed; empty if there is none
-};
-/// What to do, in order. A release command is bound to the holds shown, names at most `batchSize` locks, and never
-/// skips the confirmation or enables writes.
-[[nodiscard]] QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize);
 
 } // namespace lockscope

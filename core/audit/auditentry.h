@@ -159,7 +159,7 @@ struct AuditVerdict {
 struct AuditOldValue {
     AuditEntry entry;
     QByteArray payload;
-    qint64 restoreSentBy = 0; ///< a restore of this entry that succeeded, or whose outcome is unknown; 0: none
+    qint64 restoreSentBy = 0; ///< the first restore of this entry that succeeded or may succeed; 0: none
 };
 
 } // namespace lockscope

@@ -331,7 +331,7 @@ Result<qint64> AuditReader::restoreSentBy(qint64 id)
     rows.prepare(QStringLiteral(
         "SELECT r.id FROM %1 r LEFT JOIN entries o ON o.intent_id = r.id AND o.kind = 'outcome' "
         "WHERE r.related_id = ? AND r.related_id <> 0 AND r.kind = 'intent' AND r.action = 'restore' AND "
-        "(o.id IS NULL OR o.outcome IN ('restored', 'outcome_unknown')) LIMIT 1")
+        "(o.id IS NULL OR o.outcome IN ('restored', 'outcome_unknown')) ORDER BY r.id LIMIT 1")
                      .arg(m_database.source()));
     rows.addBindValue(id);
     if (!rows.exec())

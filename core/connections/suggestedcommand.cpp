@@ -2,15 +2,49 @@
 #include "connections/suggestedcommand.h"
 
 #include "base/config/typedbytes.h"
+#include "base/text/addresssecrets.h"
 #include "base/text/bytetext.h"
 #include "base/text/shellword.h"
 #include "connections/kubeaccess.h"
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
 
 namespace lockscope {
+
+namespace {
+
+bool isPlainKey(const QByteArray& key)
+{
+    // `-- KEY` would also protect a leading dash, but then nobody could append --arm or --yes.
+    return escapedText(key).toUtf8() == key && !key.isEmpty() && !key.startsWith('-') && !isShortened(key);
+}
+
+/// Commands end up in chat messages. A masked key is resolved like a shortened one.
+bool isMaskedKey(const QByteArray& key) { return !key.startsWith('-') && displayText(key) != unmaskedText(key); }
+
+} // namespace
+
+bool CommandTarget::lacksPassword() const
+{
+    return needsPassword && savedName.isEmpty() && passwordFiles.isEmpty() && passwordCommand.isEmpty()
+        && kubeSecret.isEmpty();
+}
+
+void CommandTarget::setPasswordCommand(const QString& command, const QList<ConnectionSpec>& masters)
+{
+    static const QRegularExpression literal(
+        QStringLiteral(
+            R"(\b(echo|printf|bearer)\s|<<|(token|secret|passw\w*|key)["']?(=|:\s)|\s(-u|--user|--token|--password)\s)"),
+        QRegularExpression::CaseInsensitiveOption);
+    const bool hasPassword = std::ranges::any_of(masters, [&command](const ConnectionSpec& master) {
+        return !master.password.isEmpty() && command.toUtf8().contains(master.password.reveal());
+    });
+    if (!hasPassword && !command.contains(literal) && withoutSecrets(command) == command)
+        passwordCommand = command;
+}
 
 CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)
 {
@@ -22,6 +56,8 @@ CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)
         target.kubeSecret = masters.first().kubeSecret;
     }
     for (ConnectionSpec master : masters) {
+        target.needsPassword
+            = target.needsPassword || (master.topology != Topology::Sandbox && !master.password.isEmpty());
         if (master.topology == Topology::Sandbox || (masters.size() == 1 && isKubeDefault(master)))
             continue;
         // Without `kube=`, a URI that has no port means port 6379.
@@ -51,16 +87,39 @@ CommandTarget CommandTarget::orNode(const QString& node) const
 
 SuggestedCommand::SuggestedCommand(const char* name)
     : m_words { QStringLiteral("lockscope-cli"), QString::fromLatin1(name) }
+    , m_isWrite(m_words.last() == u"force-release" || m_words.last() == u"restore")
 {
 }
 
 SuggestedCommand& SuggestedCommand::key(const QByteArray& key)
 {
-    // `-- KEY` would also protect a leading dash, but then nobody could append --arm or --yes.
-    const QByteArray escaped = escapedText(key).toUtf8();
-    const bool isPlain = escaped == key && !key.isEmpty() && !key.startsWith('-') && !isShortened(key);
-    // Commands end up in chat messages. The masked key is resolved like a shortened one.
-    return isPlain ? argument(displayText(key).toUtf8()) : option("key", escaped);
+    return isPlainKey(key) || isMaskedKey(key) ? argument(displayText(key).toUtf8())
+                                               : option("key", escapedText(key).toUtf8());
+}
+
+SuggestedCommand& SuggestedCommand::holds(QList<SuggestedHold> named)
+{
+    // If the key of an argument is gone, the CLI tries the other readings of the argument, which are other keys.
+    const auto isArgument = [](const SuggestedHold& hold) {
+        return isMaskedKey(hold.key) || (isPlainKey(hold.key) && readingsOf(hold.key).size() == 1);
+    };
+    std::stable_partition(named.begin(), named.end(), isArgument); // the order in which the CLI pairs keys and tokens
+    for (const SuggestedHold& hold : std::as_const(named)) {
+        if (isArgument(hold))
+            argument(displayText(hold.key).toUtf8());
+        else
+            option("key", escapedText(hold.key).toUtf8());
+    }
+    QByteArrayList expiries;
+    for (const SuggestedHold& hold : std::as_const(named)) {
+        option("expect-token", hold.fingerprint);
+        expiries += hold.expiry;
+    }
+    if (expiries.count(expiries.value(0)) == expiries.size())
+        expiries.resize(expiries.value(0, "any") == "any" ? 0 : 1);
+    for (const QByteArray& expiry : std::as_const(expiries))
+        option("expect-expiry", expiry);
+    return named.size() == 1 ? flag("only-named") : *this;
 }
 
 SuggestedCommand& SuggestedCommand::argument(const QByteArray& word)
@@ -125,11 +184,17 @@ void SuggestedCommand::addTarget(const CommandTarget& target)
     }
     for (const QString& file : target.passwordFiles)
         option("password-file", file.toUtf8());
+    if (!target.passwordCommand.isEmpty())
+        option("password-command", target.passwordCommand.toUtf8());
+    if (!target.sentinelPasswordFile.isEmpty())
+        option("sentinel-password-file", target.sentinelPasswordFile.toUtf8());
+    if (target.timeout.count() > 0)
+        option("timeout", QByteArray::number(target.timeout.count()) + "ms");
     if (!target.familiesFile.isEmpty())
         option("families-file", target.familiesFile.toUtf8());
     if (target.environment != Environment::Unspecified)
         option("environment", QString(environmentName(target.environment)).toUtf8());
-    if (target.readOnly)
+    if (target.readOnly && !m_isWrite)
         flag("read-only");
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/clock.h"
 #include "redis/environment.h"
 
 #include <QByteArrayList>
@@ -25,13 +26,30 @@ struct CommandTarget {
     QStringList families; ///< the names of `--family`
     QString kube; ///< the value of `--kube`, with the pinned context; `uris` may then be empty
     QString kubeSecret; ///< the value of `--kube-secret`
+    QString passwordCommand; ///< set it with setPasswordCommand()
+    QString sentinelPasswordFile; ///< absolute path
+    Milliseconds timeout { 0 }; ///< 0: the default
+    bool needsPassword = false; ///< the connection has a password that a saved connection does not supply
+    bool isSavedReadOnly = false; ///< the saved connection refuses writes
+    bool lacksUser = false; ///< the server needs an ACL user, and the reader of the command has another one
 
     /// Whether the target says how to connect.
     [[nodiscard]] bool hasServer() const { return !uris.isEmpty() || !kube.isEmpty(); }
+    /// Whether the operator has to add a password option to each command.
+    [[nodiscard]] bool lacksPassword() const;
+    /// Ignores a command that appears to contain a secret, or one of the passwords of `masters`.
+    void setPasswordCommand(const QString& command, const QList<ConnectionSpec>& masters);
     /// A sandbox gets no URI, because its URI would start another server.
     [[nodiscard]] static CommandTarget of(const QList<ConnectionSpec>& masters);
     /// Uses the address of a node (`host:port` or a socket path) if the target names no server.
     [[nodiscard]] CommandTarget orNode(const QString& node) const;
+};
+
+/// One hold that a command releases.
+struct SuggestedHold {
+    QByteArray key;
+    QByteArray fingerprint; ///< of the token, with `#`
+    QByteArray expiry; ///< the value of `--expect-expiry`: a time, `never` or `any`
 };
 
 /// Builds a `lockscope-cli` command line that an operator can paste into sh, bash, zsh or fish. More options can be
@@ -42,6 +60,8 @@ public:
 
     /// The command's KEY; any bytes. Call it before the options.
     SuggestedCommand& key(const QByteArray& key);
+    /// Instead of key(), for `force-release`: these holds, and no other key.
+    SuggestedCommand& holds(QList<SuggestedHold> named);
     SuggestedCommand& argument(const QByteArray& word);
     /// `name` is without dashes.
     SuggestedCommand& flag(const char* name);
@@ -61,6 +81,7 @@ private:
     QStringList m_words; // quoted
     std::optional<int> m_database;
     bool m_isInScope = false;
+    bool m_isWrite = false;
 };
 
 } // namespace lockscope

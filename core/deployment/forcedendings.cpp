@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/forcedendings.h"
 
+#include "assessment/holdidentity.h"
+#include "audit/auditplace.h"
 #include "audit/forcedrelease.h"
 #include "base/platform/filesystem.h"
 #include "base/text/bytetext.h"
@@ -78,9 +80,10 @@ void ForcedEndings::mark(LockEvent& event, const WatchStatus& status)
         const bool hasToken = isHandover ? event.hasPreviousToken : event.hasToken;
         const QString fingerprint
             = hasToken ? tokenFingerprint(isHandover ? event.previousToken : event.token) : QString();
-        // One log serves all servers. A matching token identifies the hold; without one, the address has to.
-        const bool namesToken = hasToken && !(entry->tokenFingerprint.isEmpty() && entry->outcomeFingerprint.isEmpty());
-        const bool isHere = namesToken || entry->server.split(QLatin1Char(',')).contains(status.nodeName(event.node));
+        // One log serves all servers, and a token that recurs can be in use on several of them.
+        const bool namesHold = hasToken && !(entry->tokenFingerprint.isEmpty() && entry->outcomeFingerprint.isEmpty())
+            && identifiesHold(tokenScopeOf(isHandover ? event.previousToken : event.token));
+        const bool isHere = namesHold || wasSentTo(*entry, addressedServers(status));
         if (!isHere
             || !isForcedReleaseOf(*entry, { event.database, fingerprint, event.atMs }, UnfinishedIntent::Counts))
             continue;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/incidenthistory.h"
 
+#include "audit/auditplace.h"
 #include "deployment/auditbook.h"
 #include "deployment/recordingplace.h"
 
@@ -42,6 +43,11 @@ Status addIncidentActions(Incident& incident, const QString& auditFile)
     if (query.nodes.isEmpty())
         return {};
     return AuditBook(auditFile).entriesNow(query).map([&incident](QList<AuditEntry> entries) {
+        const ProblemReport& report = incident.diagnosis;
+        entries.removeIf([&report](const AuditEntry& entry) {
+            return !wasSentTo(entry, report.servers)
+                || (!report.databases.isEmpty() && !report.databases.contains(entry.database));
+        });
         std::ranges::sort(entries, {}, &AuditEntry::id);
         incident.actions = std::move(entries);
     });

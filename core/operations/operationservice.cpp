@@ -83,7 +83,7 @@ OperationService::OperationService(ServerTopology& topology, std::shared_ptr<Com
     , m_timeout(timeout)
     , m_router(topology, std::move(gate), timeout)
     , m_audit(auditFile)
-    , m_guards(m_router, timeout)
+    , m_guards(m_router, m_addEvidence, timeout)
 {
     connect(&m_router, &LockRouter::idle, this, &OperationService::checkIdle);
 }

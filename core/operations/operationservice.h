@@ -99,9 +99,9 @@ private:
     Milliseconds m_timeout;
     LockRouter m_router; // outlives the log, which answers to the last
     AuditWriter m_audit;
+    std::function<void(ReleaseImpact&)> m_addEvidence;
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
-    std::function<void(ReleaseImpact&)> m_addEvidence;
     QList<qint32> m_databases;
     int m_tasks = 0; // under way, also between two trips to the masters
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/lockhistory.h"
 
+#include "audit/auditplace.h"
 #include "audit/forcedrelease.h"
 #include "base/async/workahead.h"
 #include "families/model/ownerhints.h"
@@ -225,6 +226,11 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
     QMultiHash<QByteArray, qsizetype> byKey;
     for (qsizetype i = 0; i < entries.size(); ++i)
         byKey.insert(entries[i].key, i);
+    QList<ServerIdentity> servers;
+    for (const QString& node : std::as_const(history.nodes))
+        servers.append({ node });
+    for (const RecordedTakeover& takeover : history.takeovers)
+        servers.append({ takeover.from });
     for (HeldInterval& held : history.intervals) {
         // An unread hold has no token, so it would match every entry for its key.
         const bool isSettled = held.ended == HoldEnd::StillHeld || held.ended == HoldEnd::Expired || held.act != 0
@@ -235,7 +241,9 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
         for (auto found = byKey.constFind(name.key); found != byKey.constEnd() && found.key() == name.key; ++found) {
             const AuditEntry& entry = entries[*found];
             const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(held.holder).mid(1));
-            if (!isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored))
+            // A recording has only addresses, but its recorder could recognize the server under another one.
+            if ((held.ended != HoldEnd::Forced && !wasSentTo(entry, servers))
+                || !isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored))
                 continue;
             held.loss = LossCause::None;
             held.ended = HoldEnd::Forced;

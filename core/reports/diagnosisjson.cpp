@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -94,6 +95,7 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
         json.beginObject();
         json.fieldOrNull("text", step.text);
         json.fieldOrNull("command", step.command);
+        json.fieldOrNull("warning", step.warning);
         json.endObject();
     }
     json.endArray();

@@ -2,6 +2,7 @@
 #include "reports/diagnosisreport.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/ownerhints.h"
@@ -129,7 +130,10 @@ QList<IncidentSection> incidentSections(const Incident& incident)
         actions.lines.append({ {},
             QStringLiteral("%1  %2@%3  %4  %5  (%6)  %7")
                 .arg(incidentTimeText(entry.atMs), entry.osUser, entry.host, auditActionTitle(entry.action),
-                    displayText(entry.key), auditOutcomeTitle(entry.outcome), displayText(entry.reason.toUtf8())) });
+                    entry.database == 0 ? displayText(entry.key)
+                                        : IncidentText::tr("%1 in database %2")
+                                              .arg(displayText(entry.key), QString::number(entry.database)),
+                    auditOutcomeTitle(entry.outcome), displayText(entry.reason.toUtf8())) });
     }
     sections << timeline << actions;
     sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/problemtext.h"
+#include "connections/suggestedcommand.h"
 #include "reports/incidentnote.h"
 
 // A diagnosis in each output format. No format contains a token or a value; a token appears as its fingerprint.

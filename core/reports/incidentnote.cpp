@@ -2,6 +2,7 @@
 #include "reports/incidentnote.h"
 
 #include "assessment/assessmenttext.h"
+#include "audit/auditplace.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
@@ -24,6 +25,7 @@ namespace lockscope {
 namespace {
 
 constexpr int mostNotedActs = 20;
+constexpr int mostReadActs = 1000; // on all servers
 constexpr qsizetype mostNotedHolders = 10;
 constexpr int longestNotedText = 400;
 constexpr size_t mostNotedHolds = 10;
@@ -145,6 +147,31 @@ QString actLine(const AuditEntry& entry)
     return line;
 }
 
+QString actLines(const IncidentFacts& facts)
+{
+    const LockInspection& seen = facts.impact.seen;
+    QList<ServerIdentity> servers { facts.impact.server };
+    if (servers.first().node.isEmpty())
+        servers.first().node = seen.node;
+    for (const NodeLook& master : seen.nodes)
+        servers.append({ master.node });
+    QList<AuditEntry> acts = facts.acts;
+    const qsizetype others = acts.removeIf(
+        [&](const AuditEntry& entry) { return entry.database != seen.database || !wasSentTo(entry, servers); });
+    QString lines;
+    if (acts.isEmpty())
+        lines += NoteText::tr("This machine's audit log has no entries for this lock.") + u'\n';
+    for (const AuditEntry& entry : acts.last(std::min<qsizetype>(acts.size(), mostNotedActs)))
+        lines += QStringLiteral("- ") + actLine(entry) + u'\n';
+    if (others > 0)
+        lines += u'\n'
+            + NoteText::tr("Not listed: entries for the same key on another server, in another database, or before a "
+                           "restart of this server (%1).")
+                  .arg(others)
+            + u'\n';
+    return lines;
+}
+
 } // namespace
 
 QString markdownCode(const QString& text) { return codeSpan(displayText(text.toUtf8(), longestNotedText)); }
@@ -162,7 +189,7 @@ AuditQuery incidentActs(const QByteArray& key)
 {
     AuditQuery query;
     query.keyGlob = globEscaped(key);
-    query.limit = mostNotedActs;
+    query.limit = mostReadActs;
     return query;
 }
 
@@ -229,11 +256,7 @@ QString incidentNote(const IncidentFacts& facts)
     for (const NotedHold& hold : facts.holds)
         note += QStringLiteral("- ") + holdLine(hold) + u'\n';
     note += QStringLiteral("\n### ") + NoteText::tr("What was done") + u"\n\n";
-    if (facts.acts.isEmpty())
-        note += NoteText::tr("This machine's audit log has no entries for this lock.") + u'\n';
-    for (const AuditEntry& entry : facts.acts)
-        note += QStringLiteral("- ") + actLine(entry) + u'\n';
-    return note;
+    return note + actLines(facts);
 }
 
 } // namespace lockscope

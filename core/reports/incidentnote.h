@@ -23,7 +23,7 @@ struct IncidentFacts {
     ReleaseImpact impact; ///< read at nowMs
     QString link; ///< lockscope://…; may be empty
     qint64 sinceMs = 0; ///< wall clock: since when somebody saw this holder have it; 0: nobody did
-    QList<AuditEntry> acts; ///< on this lock, the newest last
+    QList<AuditEntry> acts; ///< the result of incidentActs(); the note lists only those on this lock
     qint64 nowMs = 0; ///< wall clock; while the server does not answer, when all this was true last
     qint64 unansweredMs = 0; ///< wall clock: the server was asked then, and did not answer; 0: it did
     QList<NotedHold> holds {}; ///< who had it last, the newest last; none where nothing was recorded
@@ -35,7 +35,7 @@ struct IncidentFacts {
 [[nodiscard]] QList<NotedHold> recordedHolds(
     const QString& recording, const QByteArray& key, int database, qint64 nowMs);
 
-/// The acts that belong into the note: the newest on this key, in whichever database.
+/// The newest actions on this key, on any server and in any database.
 [[nodiscard]] AuditQuery incidentActs(const QByteArray& key);
 /// Markdown, in the language of the program. What others wrote stays text in it: no markup, no link, no mention.
 [[nodiscard]] QString incidentNote(const IncidentFacts& facts);

@@ -2,6 +2,7 @@
 #include "reports/lockmeter.h"
 
 #include "assessment/assessment.h"
+#include "audit/auditplace.h"
 #include "base/version.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -105,6 +106,11 @@ void LockMeter::take(const LockDelta& delta)
     for (const LockEvent& event : delta.events)
         count(event);
     m_eventsMissed += delta.eventsDropped;
+}
+
+bool LockMeter::concerns(const AuditEntry& entry) const
+{
+    return !status().nodes.isEmpty() && wasSentTo(entry, addressedServers(status()));
 }
 
 void LockMeter::writeFamilies(MetricsWriter& writer)

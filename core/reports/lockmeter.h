@@ -3,6 +3,7 @@
 
 #include "alerts/alertjudge.h"
 #include "alerts/hookrunner.h"
+#include "audit/auditentry.h"
 #include "locks/changes/lockmirror.h"
 #include "recording/lockrecorder.h"
 #include "reports/metricswriter.h"
@@ -34,6 +35,8 @@ public:
     /// Every delta of one watch, in their order. Cheap: shares the records.
     void take(const LockDelta& delta);
     [[nodiscard]] const WatchStatus& status() const { return m_locks.status(); }
+    /// Whether the action was sent to a server of this watch.
+    [[nodiscard]] bool concerns(const AuditEntry& entry) const;
     [[nodiscard]] QByteArray text(MetricsForm form, const Beside& beside);
     /// The same into a page that several deployments share.
     void write(MetricsWriter& writer, const Beside& beside);

@@ -11,6 +11,7 @@
 #include "table/lockorder.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <optional>
 
@@ -187,6 +188,13 @@ bool LockFilter::dependsOnTime() const
 {
     return std::any_of(
         m_terms.begin(), m_terms.end(), [](const Term& term) { return term.kind >= Term::Kind::TtlBelow; });
+}
+
+bool LockFilter::dependsOnState() const
+{
+    using Kind = Term::Kind;
+    constexpr std::array kinds { Kind::State, Kind::Mode, Kind::Renewals, Kind::Waiters, Kind::Missed, Kind::Stuck };
+    return dependsOnTime() || std::ranges::find_first_of(m_terms, kinds, {}, &Term::kind) != m_terms.end();
 }
 
 QByteArray LockFilter::soughtKeys() const

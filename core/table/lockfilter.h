@@ -28,6 +28,8 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_terms.isEmpty(); }
     /// Whether time alone can change the answer (`ttl<`, `held>`).
     [[nodiscard]] bool dependsOnTime() const;
+    /// Whether the answer can change while key and token stay the same (`state:`, `stuck:`, `waiters>`, `ttl<`).
+    [[nodiscard]] bool dependsOnState() const;
     /// The durations of the `held` conditions.
     [[nodiscard]] QList<Milliseconds> ageThresholds() const;
     /// A glob for the keys that somebody who types this seems to look for; empty: nothing of their names is told.

@@ -74,7 +74,7 @@ def details(alert: Alert) -> list[str]:
     lines = [alert["evidence"], ""]
     lines += [f"Server: {alert['server']}", f"Since:  {alert['since']}", f"Locks:  {alert['key_count']}"]
     lines += [f"        {key}" + (" (new)" if key in joined else "") for key in alert["keys"]]
-    for label, field in (("Inspect", "look"), ("Trace", "trace"), ("Fix", "mend")):
+    for label, field in (("Diagnose", "diagnose"), ("Inspect", "look"), ("Trace", "trace"), ("Fix", "mend")):
         lines += [f"{label}: {alert[field]}"] if alert.get(field) else []
     return lines
 

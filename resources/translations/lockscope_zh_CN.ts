@@ -2421,6 +2421,10 @@
         <source>Silenced until %1 (reason: %2)</source>
         <translation>静默至 %1（原因：%2）</translation>
     </message>
+    <message>
+        <source>Command to diagnose</source>
+        <translation>诊断命令</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
@@ -2906,6 +2910,22 @@
     <message>
         <source>Locks held: %1. The observation lasted %2 and did not use MONITOR.</source>
         <translation>被持有的锁：%1 个。观察时长：%2（未使用 MONITOR）。</translation>
+    </message>
+    <message>
+        <source>The command omits the password, so add a password option such as --askpass.</source>
+        <translation>该命令不含密码，请添加 --askpass 等密码选项。</translation>
+    </message>
+    <message>
+        <source>The saved connection is read-only, so clear that setting first.</source>
+        <translation>已保存的连接是只读的，请先取消该设置。</translation>
+    </message>
+    <message>
+        <source>The next holder may write the same token, and the command cannot distinguish its lock from this one. Check the holder right before you run the command, and run it only once.</source>
+        <translation>下一个持有者可能写入相同的令牌，该命令无法区分它的锁与当前的锁。请在运行命令前再次确认持有者，并且只运行一次。</translation>
+    </message>
+    <message>
+        <source>%1 in database %2</source>
+        <translation>数据库 %2 中的 %1</translation>
     </message>
 </context>
 <context>
@@ -7222,6 +7242,30 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>%1：进入临界区 %2 次，用时 %3 秒，%4/秒
 </numerusform>
         </translation>
+    </message>
+    <message>
+        <source>--%1 was specified more than once; only the last value is used</source>
+        <translation>--%1 被指定了多次；仅使用最后一个值</translation>
+    </message>
+    <message>
+        <source>diagnose: </source>
+        <translation>诊断：</translation>
+    </message>
+    <message>
+        <source>release only if the lock still expires at this time, or has no TTL (never). Specify once for all keys, or once per key</source>
+        <translation>仅当锁仍在此时间过期或没有 TTL（never）时才释放。可为所有键指定一次，或为每个键各指定一次</translation>
+    </message>
+    <message>
+        <source>do not include the other keys of a multi-key lock</source>
+        <translation>不包含多键锁的其他键</translation>
+    </message>
+    <message>
+        <source>--expect-expiry requires --expect-token</source>
+        <translation>--expect-expiry 需要 --expect-token</translation>
+    </message>
+    <message>
+        <source>specify --expect-expiry once for all keys or once per key</source>
+        <translation>请为所有键指定一次 --expect-expiry，或为每个键各指定一次</translation>
     </message>
 </context>
 <context>
@@ -13296,6 +13340,10 @@ are recorded here before any command is sent to the server.</source>
         <source>The holder&apos;s token at the time was %1.</source>
         <translation>当时持有者的令牌为 %1。</translation>
     </message>
+    <message>
+        <source>Not listed: entries for the same key on another server, in another database, or before a restart of this server (%1).</source>
+        <translation>未列出：同名键在其他服务器、其他数据库或本服务器重启之前的条目（%1 条）。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::JumpDialog</name>
@@ -15262,10 +15310,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
     </message>
     <message>
-        <source>the age of the lock cannot be verified: its token may have been reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
-        <translation>无法验证锁的持有时长：其令牌可能已被重复使用，且无法监视该键（WATCH）。请去掉持有时长条件后再释放该锁</translation>
-    </message>
-    <message>
         <source>; the lock is not held by this request</source>
         <translation>；此请求未持有该锁</translation>
     </message>
@@ -15296,6 +15340,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this key is not a lock: its name or related keys indicate that its value (%1) is a counter. Deleting or changing the key would affect the clients that depend on it</source>
         <translation>此键不是锁：从键名或相关键来看，其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
+    </message>
+    <message>
+        <source>the lock was skipped because it no longer matches the filter</source>
+        <translation>该锁不再匹配筛选条件，已跳过</translation>
+    </message>
+    <message>
+        <source>the lock may have been reacquired with the same token, and its key could not be watched (WATCH). To release the lock anyway, select it without a filter</source>
+        <translation>该锁可能已用相同的令牌重新获取，且无法监视其键（WATCH）。如仍要释放，请不使用筛选条件选择该锁</translation>
     </message>
 </context>
 <context>
@@ -16933,6 +16985,14 @@ are recorded here before any command is sent to the server.</source>
         <source>only an upper or lower bound on the lock&apos;s age is known</source>
         <translation>仅知道锁持有时长的下限或上限</translation>
     </message>
+    <message>
+        <source>This lock matches the filter only by evidence that may be about an earlier hold. Trace the lock to check it, or release it without the filter.</source>
+        <translation>该锁匹配筛选条件所依据的证据可能属于更早的一次持有。请跟踪该锁加以确认，或不使用筛选条件释放它。</translation>
+    </message>
+    <message>
+        <source>these locks were skipped because they match only by evidence that may be about an earlier hold; run diagnose to check them: %1</source>
+        <translation>以下锁已跳过，因为其匹配所依据的证据可能属于更早的一次持有；请运行 diagnose 加以确认：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseTrace</name>
@@ -17068,6 +17128,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>this action did not remove the lock. The holder may have released the lock since then, so a restore could create a lock with no holder</source>
         <translation>此操作没有移除锁。持有者此后可能已将其释放，因此恢复操作可能会产生一个没有持有者的锁</translation>
+    </message>
+    <message>
+        <source>entry %1 is already being restored by entry %2</source>
+        <translation>条目 %1 正由条目 %2 恢复</translation>
     </message>
 </context>
 <context>

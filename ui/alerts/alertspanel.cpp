@@ -225,7 +225,8 @@ QWidget* AlertsPanel::buildDetails()
     m_actions->setCommands([this] {
         const Notice* notice = m_alerts.find(m_shownId);
         return notice ? QList<LockActionBar::Command> { { tr("Command to inspect"), notice->look },
-            { tr("Command to trace"), notice->trace }, { tr("Command to fix"), notice->mend } }
+            { tr("Command to diagnose"), notice->diagnose }, { tr("Command to trace"), notice->trace },
+            { tr("Command to fix"), notice->mend } }
                       : QList<LockActionBar::Command>();
     });
     connect(m_locks, &QListWidget::itemSelectionChanged, this, &AlertsPanel::showSubject);

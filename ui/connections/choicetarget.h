@@ -14,6 +14,7 @@ namespace lockscope {
         target.savedName = choice.savedName;
     target.environment = choice.environment;
     target.readOnly = choice.readOnly;
+    target.isSavedReadOnly = choice.readOnly && !target.savedName.isEmpty();
     target.matches = choice.matches;
     return target;
 }

@@ -2,6 +2,7 @@
 #include "lockdetails/locksummary.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "base/text/bytetext.h"
 #include "common/livetext.h"

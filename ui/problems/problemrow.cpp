@@ -2,6 +2,7 @@
 #include "problems/problemrow.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
@@ -33,8 +34,11 @@ QString commandsForProblem(const Problem& problem, const CommandTarget& target)
 {
     QStringList commands;
     for (const QList<NextStep> steps = nextSteps(problem, target, SafetySettings::read().maximumLocksPerAct);
-         const NextStep& step : steps)
+         const NextStep& step : steps) {
+        if (!step.warning.isEmpty())
+            commands += u"# " + step.warning;
         commands += step.command;
+    }
     commands.removeAll(QString());
     return commands.join(u'\n');
 }

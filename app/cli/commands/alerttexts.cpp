@@ -96,6 +96,7 @@ QByteArray noticeOutput(const Notice& notice, bool json)
             joined += displayText(key);
         add(Cli::tr("joined: "), joined.join(QStringLiteral(", ")));
         add({}, notice.evidence);
+        add(Cli::tr("diagnose: "), notice.diagnose);
         add(Cli::tr("look: "), notice.look);
         add(Cli::tr("trace: "), notice.trace);
         add(Cli::tr("mend: "), notice.mend);

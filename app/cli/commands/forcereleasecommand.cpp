@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/config/typedmoment.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
@@ -120,7 +121,7 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
 Status findTypedKeys(Session& session)
 {
     QStringList& keys = session.invocation().arguments;
-    for (qsizetype i = 0; i < keys.size(); ++i) {
+    for (qsizetype i = 0; i < keys.size() - session.invocation().exactKeyCount; ++i) {
         keys.swapItemsAt(0, i);
         const Status found = findTypedKey(session);
         keys.swapItemsAt(0, i);
@@ -128,6 +129,22 @@ Status findTypedKeys(Session& session)
             return found;
     }
     return {};
+}
+
+/// Appends a deadline, noDeadline for `never`, or nothing to compare for `any`.
+Option::Reader expiries(QList<std::optional<SteadyTime>>& place)
+{
+    return [&place](const QString& typed) -> Status {
+        if (typed == u"any" || typed == u"never") {
+            place.append(typed == u"any" ? std::nullopt : std::optional(noDeadline));
+            return {};
+        }
+        const Clock& clock = SystemClock::instance();
+        return typedMoment(typed, clock.wallNow()).map([&](qint64 ms) {
+            const qint64 leftMs = std::clamp(ms - clock.wallNow().toMSecsSinceEpoch(), -maximumTtlMs, maximumTtlMs);
+            place.append(clock.now() + Milliseconds(leftMs));
+        });
+    };
 }
 
 /// Too many locks to read each again. One lock of each family shows what the server would refuse.
@@ -197,6 +214,8 @@ private:
     std::optional<LockFilter> m_filter;
     QString m_typedFilter;
     QStringList m_expectTokens; ///< one for all keys, or one for each key
+    QList<std::optional<SteadyTime>> m_expectDeadlines; ///< likewise
+    bool m_isOnlyNamed = false;
     bool m_anyToken = false;
     bool m_possible = false; ///< takes what may be a lock, too
     bool m_unprovenAge = false;
@@ -230,6 +249,11 @@ ForceReleaseCommand::ForceReleaseCommand()
         Cli::tr(
             "release only if the lock is still held with this token. Specify one token for all keys, or one per key"),
         texts(m_expectTokens), true });
+    add({ "expect-expiry", "TIME|never|any",
+        Cli::tr("release only if the lock still expires at this time, or has no TTL (never). Specify once for all "
+                "keys, or once per key"),
+        expiries(m_expectDeadlines), true });
+    add({ "only-named", "", Cli::tr("do not include the other keys of a multi-key lock"), flag(m_isOnlyNamed) });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
@@ -303,6 +327,10 @@ Status ForceReleaseCommand::checkSelection() const
         return usage(Cli::tr("specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)")
                          .arg(keys)
                          .arg(tokens));
+    if (!m_expectDeadlines.isEmpty() && tokens == 0)
+        return usage(Cli::tr("--expect-expiry requires --expect-token"));
+    if (m_expectDeadlines.size() > 1 && m_expectDeadlines.size() != invocation().arguments.size())
+        return usage(Cli::tr("specify --expect-expiry once for all keys or once per key"));
     if (m_unprovenAge && !m_filter)
         return usage(Cli::tr("--unproven-age requires --filter"));
     if (!takesMany() && m_possible)
@@ -356,8 +384,9 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
         if (!m_expectTokens.isEmpty())
             holds.last().token = argumentBytes(
                 m_expectTokens.size() == keys.size() ? m_expectTokens.at(i) : m_expectTokens.constLast());
+        holds.last().deadline = m_expectDeadlines.value(m_expectDeadlines.size() > 1 ? i : 0);
     }
-    Selection named { ReleaseSelection::ofKeys(holds) };
+    Selection named { ReleaseSelection::ofKeys(holds, m_isOnlyNamed) };
     ReleaseReview unread = named.holds.all();
     aim(unread);
     named.release = releaseOf(session, std::move(unread));

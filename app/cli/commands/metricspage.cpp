@@ -79,11 +79,7 @@ void MetricsPage::countForcedEnds(Source& source, const QList<AuditEntry>& entri
 {
     QSet<qint64> counted;
     for (const AuditEntry& entry : entries) {
-        const QStringList servers = entry.server.split(QLatin1Char(','));
-        const QList<NodeStatus>& nodes = source.job->status().nodes;
-        const bool isHere = std::any_of(
-            nodes.begin(), nodes.end(), [&servers](const NodeStatus& node) { return servers.contains(node.name); });
-        if (!isHere && !source.counted.contains(entry.id))
+        if (!source.job->concerns(entry) && !source.counted.contains(entry.id))
             continue;
         counted.insert(entry.id);
         source.forcedEnds += source.counted.contains(entry.id) ? 0 : 1;

@@ -31,7 +31,8 @@ public:
     void complain(const QString& text) const { m_session.complain(labeled(text)); }
     void note(const QString& text) const { m_session.note(labeled(text)); }
 
-    [[nodiscard]] const WatchStatus& status() const { return meter().status(); } ///< only with Plan::hasMetrics
+    /// Whether the action was on this deployment; only with Plan::hasMetrics.
+    [[nodiscard]] bool concerns(const AuditEntry& entry) const { return meter().concerns(entry); }
     /// While detached, the metrics are those of a server that is down.
     void writeMetrics(MetricsWriter& writer, quint64 forcedEnds) const;
 

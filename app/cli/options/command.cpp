@@ -13,16 +13,18 @@ Command::Command(Facts facts)
     m_invocation.command = name();
     if (!QByteArrayView(m_facts.synopsis).contains("KEY"))
         return;
-    const auto readKey = [this](const QString& typed) -> Status {
-        if (!m_invocation.arguments.isEmpty())
+    const bool takesSeveral = m_facts.argument == Argument::Words;
+    const auto readKey = [this, takesSeveral](const QString& typed) -> Status {
+        if (!takesSeveral && !m_invocation.arguments.isEmpty())
             return usage(Cli::tr("the key was already specified as an argument"));
         m_invocation.arguments += argumentText(bytesOfEscaped(argumentBytes(typed)));
-        m_invocation.isKeyExact = true;
+        m_invocation.isKeyExact = !takesSeveral;
+        ++m_invocation.exactKeyCount;
         return {};
     };
     add({ "key", "KEY",
         Cli::tr("the exact key name (\\xHH escapes are supported); use this option for keys that begin with a dash"),
-        readKey });
+        readKey, takesSeveral });
 }
 
 void Command::add(std::vector<Option> options)

@@ -6,25 +6,67 @@
 
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace lockscope::cli {
+
+namespace {
+
+/// Empty for standard input and pipes, which cannot be read a second time.
+QString rereadablePath(const QString& file)
+{
+    const QFileInfo info(file);
+    return info.isFile() && !file.startsWith(QLatin1StringView("/dev/")) ? info.absoluteFilePath() : QString();
+}
+
+void addCredentials(CommandTarget& target, const Invocation& invocation)
+{
+    const CredentialOptions& credentials = invocation.typed.credentials;
+    for (const QString& file : credentials.passwordFiles)
+        target.passwordFiles += rereadablePath(file);
+    if (target.passwordFiles.contains(QString()))
+        target.passwordFiles.clear();
+    if (credentials.passwordCommand)
+        target.setPasswordCommand(*credentials.passwordCommand, invocation.deployment.specs);
+    target.sentinelPasswordFile = rereadablePath(credentials.sentinelPasswordFile);
+    if (invocation.deployment.specs.value(0).password.reveal() == qgetenv("REDISCLI_AUTH"))
+        target.needsPassword = false;
+}
+
+/// A recorder's ACL user can usually only watch, and the operators who read its alerts have their own.
+CommandTarget targetWithoutUser(QList<ConnectionSpec> specs)
+{
+    for (ConnectionSpec& spec : specs) {
+        spec.user.clear();
+        spec.kubeSecret.clear();
+        spec.forgetPasswords();
+    }
+    CommandTarget target = CommandTarget::of(specs);
+    target.lacksUser = true;
+    return target;
+}
+
+} // namespace
 
 CommandTarget commandTarget(const Invocation& invocation)
 {
     const TypedTargets& typed = invocation.typed;
-    CommandTarget target = CommandTarget::of(invocation.deployment.specs);
+    const QList<ConnectionSpec>& specs = invocation.deployment.specs;
+    const bool isRecorder = invocation.command == u"record";
+    const bool hidesUser = isRecorder && !typed.connection
+        && std::ranges::any_of(
+            specs, [](const ConnectionSpec& spec) { return !spec.user.isEmpty() && spec.user != u"default"; });
+    CommandTarget target = hidesUser ? targetWithoutUser(specs) : CommandTarget::of(specs);
+    if (!hidesUser)
+        addCredentials(target, invocation);
     if (target.hasServer())
         target.savedName = typed.connection.value_or(QString());
     target.environment = invocation.deployment.environment;
+    target.timeout = typed.timeout.value_or(Milliseconds(0));
     // A recorder's --read-only restricts the recorder, not the operator who runs an alert's command. The settings of a
     // saved connection and the environment still apply.
-    target.readOnly = invocation.deployment.readOnly && !(invocation.command == u"record" && typed.readOnly);
-    // Standard input and pipes cannot be read a second time.
-    for (const QString& file : typed.credentials.passwordFiles) {
-        if (const QFileInfo info(file); info.isFile() && !file.startsWith(QLatin1StringView("/dev/")))
-            target.passwordFiles += info.absoluteFilePath();
-    }
-    if (target.passwordFiles.size() != typed.credentials.passwordFiles.size())
-        target.passwordFiles.clear();
+    target.readOnly = invocation.deployment.readOnly && !(isRecorder && typed.readOnly);
+    target.isSavedReadOnly = invocation.deployment.readOnly && !typed.readOnly;
     const QString familiesFile
         = typed.familiesFile.isEmpty() ? qEnvironmentVariable("LOCKSCOPE_FAMILIES_FILE") : typed.familiesFile;
     if (const QFileInfo info(familiesFile); info.isFile())

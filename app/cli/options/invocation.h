@@ -36,6 +36,7 @@ struct Invocation {
     QString command;
     QStringList arguments; ///< after the command: the key
     bool isKeyExact = false; ///< the key came from `--key`, and has no other reading
+    qsizetype exactKeyCount = 0; ///< of a command with several keys: how many of the last arguments came from `--key`
 
     // What the command is like.
     bool mayWrite = false; ///< it has the option --arm

@@ -48,8 +48,9 @@ ActFlow::~ActFlow()
     m_handler(std::move(m_result));
 }
 
-void ActFlow::start()
+void ActFlow::start(const ActContinuity& continuity)
 {
+    m_continuity = continuity;
     const ForceReleaseTarget& target = m_result.target;
     const bool kills = target.act == LockAct::KillConnection;
     // What no family took for a lock is ended as a string key would be: that must not be a part of somebody's lock.
@@ -69,12 +70,54 @@ void ActFlow::send(bool otherSlots)
 {
     if (m_result.target.withoutScript)
         return sendTransaction(otherSlots);
-    const ActCall call = actCall(m_family, m_result.target, otherSlots);
+    const ActCall call = m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now());
+    // EXEC ends a WATCH, and a reconnection or a redirect loses it.
+    if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()
+        && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
+        return sendWatched(*watcher, call);
     runScript(m_connection, scriptOf(call.source), call.keys, call.arguments,
         [self = QPointer(this)](const Result<ReplyView>& reply) {
             if (self)
                 self->onScriptAnswer(reply);
         });
+}
+
+void ActFlow::sendWatched(Connection& watcher, const ActCall& call)
+{
+    const Command script(
+        QByteArrayList { "EVAL", call.source, QByteArray::number(call.keys.size()) } + call.keys + call.arguments);
+    // Not pipelined: if MULTI were rejected, the script would run at once, and then again.
+    watcher.send({ "MULTI" }, [self = QPointer(this), &watcher, script](const Result<ReplyView>& begun) {
+        if (!self)
+            return;
+        if (!begun)
+            return self->send(false);
+        const auto queueError = std::make_shared<std::optional<Error>>();
+        watcher.send(script, [queueError](const Result<ReplyView>& queued) {
+            if (!queued)
+                *queueError = queued.error();
+        });
+        watcher.send({ "EXEC" }, [self, queueError](const Result<ReplyView>& reply) {
+            if (self)
+                self->onExecuted(reply, *queueError);
+        });
+    });
+}
+
+void ActFlow::onExecuted(const Result<ReplyView>& reply, const std::optional<Error>& queueError)
+{
+    // Nothing ran. A full server, for example, rejects transactions but still runs a script that only deletes.
+    if ((queueError && !queueError->serverCode.isEmpty()) || (!reply && reply.error().serverCode == "EXECABORT"))
+        return send(false);
+    if (queueError || !reply)
+        setActFailure(m_result, queueError ? *queueError : reply.error());
+    else if (!reply->isArray())
+        setRetaken(m_result);
+    else if (reply->at(0).isError())
+        setActFailure(m_result, errorFromReply(reply->at(0).toByteArray(), m_connection.spec().endpoint().text()));
+    else
+        readActOutcome(m_result, reply->at(0));
+    conclude();
 }
 
 void ActFlow::sendTransaction(bool otherSlots)
@@ -86,13 +129,15 @@ void ActFlow::sendTransaction(bool otherSlots)
         return finish();
     }
     releaseWithTransaction(
-        m_connection, target, std::move(*transaction), otherSlots, [self = QPointer(this)](ForceReleaseResult result) {
+        m_connection, target, std::move(*transaction), otherSlots,
+        [self = QPointer(this)](ForceReleaseResult result) {
             if (!self)
                 return;
             result.left = self->m_result.left;
             self->m_result = std::move(result);
             self->conclude();
-        });
+        },
+        m_continuity);
 }
 
 void ActFlow::onScriptAnswer(const Result<ReplyView>& reply)

@@ -3,6 +3,7 @@
 
 #include "base/uniquefunction.h"
 #include "families/familyregistry.h"
+#include "operations/execute/actcontinuity.h"
 #include "operations/model/lockoperation.h"
 #include "redis/link/connection.h"
 
@@ -23,10 +24,12 @@ public:
         const ForceReleaseTarget& target, Handler handler, QObject* parent);
     ~ActFlow() override;
     /// May call the handler before it returns.
-    void start();
+    void start(const ActContinuity& continuity = {});
 
 private:
     void send(bool otherSlots);
+    void sendWatched(Connection& watcher, const ActCall& call);
+    void onExecuted(const Result<ReplyView>& reply, const std::optional<Error>& queueError);
     void sendTransaction(bool otherSlots);
     void onScriptAnswer(const Result<ReplyView>& reply);
     void conclude();
@@ -39,6 +42,7 @@ private:
     const Clock& m_clock;
     const FamilyRegistry& m_registry;
     const LockFamily& m_family;
+    ActContinuity m_continuity;
     ForceReleaseResult m_result;
     Handler m_handler;
 };

@@ -371,10 +371,12 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
     forceRelease(target, std::move(ended));
 }
 
-void LockTarget::forceRelease(const ForceReleaseTarget& target, UniqueFunction<void(ForceReleaseResult)> handler)
+void LockTarget::forceRelease(
+    const ForceReleaseTarget& target, UniqueFunction<void(ForceReleaseResult)> handler, const ActContinuity& continuity)
 {
-    const auto act = [this](Connection& master, const ForceReleaseTarget& what, ActFlow::Handler done) {
-        (new ActFlow(master, m_clock, *m_registry, what, std::move(done), this))->start();
+    const auto act = [this, &continuity](Connection& master, const ForceReleaseTarget& what, ActFlow::Handler done) {
+        (new ActFlow(master, m_clock, *m_registry, what, std::move(done), this))
+            ->start(isQuorum() ? ActContinuity() : continuity);
     };
     if (!isQuorum())
         return act(*m_masters.first(), target, std::move(handler));

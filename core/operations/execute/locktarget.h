@@ -4,6 +4,7 @@
 #include "base/uniquefunction.h"
 #include "families/familyregistry.h"
 #include "locks/oldvalue.h"
+#include "operations/execute/actcontinuity.h"
 #include "operations/model/quorumround.h"
 
 #include <optional>
@@ -53,8 +54,9 @@ public:
     /// Errors: as extend(). Deleted by whoever has it with this token; a quorum of deletions is success.
     void release(const ReleaseRequest& request, Handler<void> handler);
     /// The target's act on every master, with a result for each where there are several. A take-over that too few of
-    /// them grant is undone there.
-    void forceRelease(const ForceReleaseTarget& target, UniqueFunction<void(ForceReleaseResult)> handler);
+    /// them grant is undone there. `continuity` applies only to a single master.
+    void forceRelease(const ForceReleaseTarget& target, UniqueFunction<void(ForceReleaseResult)> handler,
+        const ActContinuity& continuity = {});
 
     /// Instead of all that there are; outlives this object.
     void useFamilies(const FamilyRegistry& registry) { m_registry = &registry; }

@@ -27,6 +27,7 @@ struct TransactionJob {
     ForceReleaseTarget target;
     ReleaseTransaction transaction;
     UniqueFunction<void(ForceReleaseResult)> handler;
+    ActContinuity continuity {};
     int attempts = 0;
     bool isMemoryFull = false; ///< the server refused to queue DEL
 };
@@ -154,13 +155,14 @@ void TransactionQueue::watch()
         };
         send({ "GETRANGE", sibling, "0", end }, compareSibling, Errors::Ignore);
     }
+    if (job.transaction.isSharedForm || job.continuity.keyDeadline)
+        send({ "PTTL", key }, [](WatchedLock& lock, ReplyView reply) { lock.sample.ttlMs = reply.toInteger(); });
     if (job.transaction.isSharedForm) {
         const auto takeTellingKey
             = [](WatchedLock& lock, ReplyView reply) { lock.sample.hasTellingKey = reply.toInteger() > 0; };
         const auto takeClients = [](WatchedLock& lock, ReplyView reply) {
             lock.mayBeBlocked = !reply.bytes().contains("blocked_clients:0");
         };
-        send({ "PTTL", key }, [](WatchedLock& lock, ReplyView reply) { lock.sample.ttlMs = reply.toInteger(); });
         send({ "EXISTS", keyBesideCount(key) }, takeTellingKey, Errors::Ignore);
         send({ "INFO", "clients" }, takeClients, Errors::Ignore);
     }
@@ -180,6 +182,10 @@ void TransactionQueue::compare()
         refuse(makeError(ErrorKind::NotSupported, QCoreApplication::translate("lockscope::Counts", counts)));
     } else if (!job.target.anyToken && (m_lock.length != expected.size() || m_lock.sample.value != expected)) {
         finish(ReleaseOutcome::HolderChanged);
+    } else if (!job.continuity.acceptsTtl(m_lock.sample.ttlMs, steadyNow())
+        || (job.continuity.keyDeadline == noDeadline && job.attempts > 0)) {
+        // Without a TTL, the write that aborted the last attempt is the only sign of a new hold.
+        finish(ReleaseOutcome::HolderChanged, retakenError());
     } else if (job.isMemoryFull) {
         // No token is compared, so DEL needs no transaction.
         send(deletion(), [](WatchedLock& lock, ReplyView /*reply*/) { lock.isDeleted = true; });
@@ -282,7 +288,7 @@ QString transactionLine(const char* command, const QByteArrayList& keys)
 } // namespace
 
 void releaseWithTransaction(Connection& connection, const ForceReleaseTarget& target, ReleaseTransaction transaction,
-    bool skipOtherSlots, UniqueFunction<void(ForceReleaseResult)> handler)
+    bool skipOtherSlots, UniqueFunction<void(ForceReleaseResult)> handler, const ActContinuity& continuity)
 {
     if (skipOtherSlots) {
         const auto isElsewhere
@@ -294,7 +300,7 @@ void releaseWithTransaction(Connection& connection, const ForceReleaseTarget& ta
         connection.findChild<QObject*>(transactionQueueName, Qt::FindDirectChildrenOnly));
     if (!queue)
         queue = new TransactionQueue(connection);
-    queue->add({ target, std::move(transaction), std::move(handler) });
+    queue->add({ target, std::move(transaction), std::move(handler), continuity });
 }
 
 QStringList transactionPreview(const ForceReleaseTarget& target, const ReleaseTransaction& transaction)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "operations/execute/actcontinuity.h"
 #include "operations/model/lockoperation.h"
 #include "redis/link/connection.h"
 
@@ -13,7 +14,7 @@ namespace lockscope {
 /// lost, the outcome is unknown and nothing is sent again. With `skipOtherSlots`, side keys in other cluster slots are
 /// left alone. The handler is called once, on the connection's thread, unless `connection` is destroyed first.
 void releaseWithTransaction(Connection& connection, const ForceReleaseTarget& target, ReleaseTransaction transaction,
-    bool skipOtherSlots, UniqueFunction<void(ForceReleaseResult)> handler);
+    bool skipOtherSlots, UniqueFunction<void(ForceReleaseResult)> handler, const ActContinuity& continuity = {});
 
 /// The commands of such a release in redis-cli notation, one for each line, for previews.
 [[nodiscard]] QStringList transactionPreview(const ForceReleaseTarget& target, const ReleaseTransaction& transaction);

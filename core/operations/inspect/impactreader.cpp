@@ -7,6 +7,7 @@
 #include "operations/inspect/rightsneeded.h"
 #include "operations/inspect/sametoken.h"
 #include "operations/model/actanswer.h"
+#include "operations/model/serveridentity.h"
 #include "redis/serverfacts.h"
 #include "redis/servertroubles.h"
 #include "redis/topology/topologymap.h"
@@ -53,9 +54,14 @@ private:
 void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
 {
     m_impact.seen = std::move(seen);
-    if (!m_impact.seen.exists)
-        return m_handler(std::move(m_impact));
     const auto self = shared_from_this();
+    if (!m_impact.seen.exists) {
+        readIdentities({ &m_connection }, [self](const Result<QList<ServerIdentity>>& servers) {
+            self->m_impact.server = servers->first();
+            self->m_handler(std::move(self->m_impact));
+        });
+        return;
+    }
     m_awaited = 3;
     const ForceReleaseTarget firstHolder { m_impact.seen.key, m_impact.seen.family, m_impact.seen.token };
     readTargetValue(m_connection, m_clock, m_registry, firstHolder, [self](const Result<OldValue>& old) {
@@ -118,6 +124,8 @@ void ImpactReader::askServer()
     m_awaited += 3;
     m_connection.send({ "INFO", "server" }, [self](const Result<ReplyView>& reply) {
         self->m_impact.isCluster = reply && factsIn(reply->bytes()).mode == "cluster";
+        if (reply)
+            self->m_impact.server.runId = infoField(reply->bytes(), "run_id");
         self->answered();
     });
     m_connection.send({ "INFO", "replication" }, [self](const Result<ReplyView>& reply) {
@@ -126,6 +134,10 @@ void ImpactReader::askServer()
             && reply->bytes().contains("slave_read_only:1");
         if (const std::optional<Endpoint> master = reply ? masterOf(reply->bytes()) : std::nullopt)
             self->m_impact.masterOfReplica = master->text();
+        if (reply) {
+            self->m_impact.server.replicationId = infoField(reply->bytes(), "master_replid");
+            self->m_impact.server.formerReplicationId = infoField(reply->bytes(), "master_replid2");
+        }
         self->answered();
     });
     m_connection.send({ "COMMAND", "INFO", "eval", "watch", "multi", "exec" }, [self](const Result<ReplyView>& reply) {

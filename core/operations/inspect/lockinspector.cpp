@@ -131,6 +131,9 @@ void Inspection::sendReads()
             self->m_seen.ttlMs = reply->toInteger(-1);
         else
             self->refuse(reply.error());
+        if (const qint64 ttlMs = self->m_seen.ttlMs; reply && ttlMs >= -1)
+            self->m_seen.keyDeadline
+                = ttlMs < 0 ? noDeadline : self->m_clock.now() + Milliseconds(std::min(ttlMs, maximumTtlMs));
         const KeyType type = keyTypeByName(self->m_seen.type);
         const bool isStructure = type != KeyType::String && type != KeyType::Other;
         if (isStructure && !self->m_error && self->m_seen.ttlMs != -2)

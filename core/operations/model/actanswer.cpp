@@ -48,6 +48,12 @@ Error scriptRequiredError()
                           "an ACL user), or release the lock from the application that holds it"));
 }
 
+Error retakenError()
+{
+    return makeError(ErrorKind::Taken,
+        OperationText::tr("the lock was reacquired or renewed with the same token after you selected it"));
+}
+
 QString partOfLockText()
 {
     return OperationText::tr("this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope "
@@ -66,6 +72,13 @@ void refuseAct(ForceReleaseResult& result, ErrorKind kind, const QString& detail
     result.error = makeError(kind, detail);
 }
 
+void setRetaken(ForceReleaseResult& result)
+{
+    result.outcome = ReleaseOutcome::HolderChanged;
+    result.token = result.target.expectedToken;
+    result.error = retakenError();
+}
+
 void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
 {
     const QByteArrayView word = reply.at(0).bytes();
@@ -79,6 +92,8 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::AlreadyGone;
     } else if (word == QByteArrayView("changed")) {
         result.outcome = ReleaseOutcome::HolderChanged;
+    } else if (word == QByteArrayView("retaken")) {
+        setRetaken(result);
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
             OperationText::tr("this key is not a lock: its name or related keys indicate that its value (%1) is a "

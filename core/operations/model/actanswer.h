@@ -28,6 +28,10 @@ void refuseAct(ForceReleaseResult& result, ErrorKind kind, const QString& detail
 [[nodiscard]] bool isScriptRefusal(const Error& error);
 /// The refusal of an action that needs a script on a server that does not allow scripts.
 [[nodiscard]] Error scriptRequiredError();
+/// Why a lock was not released although it has the expected token.
+[[nodiscard]] Error retakenError();
+/// HolderChanged, with retakenError().
+void setRetaken(ForceReleaseResult& result);
 /// Why a key that lies beside a lock is not ended by itself.
 [[nodiscard]] QString partOfLockText();
 /// What one script cannot reach in a cluster, and how to go on without it.

@@ -5,6 +5,7 @@
 #include "families/model/lockfamily.h"
 #include "locks/lockrecord.h"
 #include "locks/oldvalue.h"
+#include "locks/status/serveridentity.h"
 
 #include <QHash>
 #include <QList>
@@ -89,6 +90,8 @@ struct InspectRequest {
     bool findsOtherKeys = true; ///< Deployment::assess(): search the keyspace for LockInspection::together
 };
 
+class HoldCondition;
+
 /// What tells the selected hold from a later hold with the same token. It is checked right before the action.
 struct HoldGuard {
     std::optional<SteadyTime> deadline {}; ///< the hold's deadline, or noDeadline; not compared if empty
@@ -96,6 +99,7 @@ struct HoldGuard {
     WatchTicket watch {}; ///< the key must not have been written since it was first read with this ticket
     bool needsWatch = false; ///< refuse the action if the key could not be watched
     bool isBroken = false; ///< an earlier read has already shown that the hold ended
+    std::shared_ptr<const HoldCondition> condition {}; ///< the filter that the hold must still match; may be null
 };
 
 /// One lock to be acted on, with the token that the operator saw.
@@ -187,6 +191,7 @@ struct LockInspection {
     QList<AuxiliaryFound> auxiliary;
     qint64 valueBytes = 0; ///< STRLEN: larger than maximumTokenBytes means that no token was read
     qint64 ttlMs = -1; ///< until nobody holds it any more; -1 none
+    std::optional<SteadyTime> keyDeadline {}; ///< by the key's own TTL, or noDeadline; empty if it was not read
     qint64 idleSeconds = -1; ///< OBJECT IDLETIME; -1 unknown
     FamilyId family = FamilyId::None;
     float confidence = 0;
@@ -325,6 +330,7 @@ struct ReleaseImpact {
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
     QString masterOfReplica; ///< `host:port` of that server's master; empty if unknown
     bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
+    ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
 };
 
 } // namespace lockscope

@@ -119,6 +119,11 @@ void ForceReleaseBatch::setPlace(const ActContext& place, Environment environmen
     for (const ForceReleaseTarget& target : std::as_const(m_request.targets)) {
         m_intents.append(intentFor(target, m_request, place, environment));
         m_intents.last().servers = known;
+        // `place` names the master of the first key only.
+        const TopologyMap& map = m_router.map();
+        if (const int master = map.masterOf(target.key);
+            map.kind == Topology::Cluster && master >= 0 && target.place.node.isEmpty())
+            m_intents.last().server = map.masters.at(master).name();
     }
     m_firstMaster = servers.value(0);
     m_isPlaceKnown = true;
@@ -211,12 +216,12 @@ void ForceReleaseBatch::sendNext()
             onOutcome(index, std::move(refused));
             continue;
         }
-        m_guards.check(
-            m_request.targets.at(index), [self = QPointer(this), index](std::optional<ForceReleaseResult> result) {
-                if (self && result)
-                    self->onOutcome(index, std::move(*result));
+        m_guards.check(m_request.targets.at(index),
+            [self = QPointer(this), index](tl::expected<ActContinuity, ForceReleaseResult> checked) {
+                if (self && checked)
+                    self->send(index, *checked);
                 else if (self)
-                    self->send(index);
+                    self->onOutcome(index, std::move(checked.error()));
             });
     }
     m_sending = false;
@@ -224,12 +229,12 @@ void ForceReleaseBatch::sendNext()
         checkForFailover();
 }
 
-void ForceReleaseBatch::send(qsizetype index)
+void ForceReleaseBatch::send(qsizetype index, const ActContinuity& continuity)
 {
     using Answer = LockRouter::Handler<ForceReleaseResult>;
     const ForceReleaseTarget& target = m_request.targets.at(index);
     const LockRouter::Act<ForceReleaseResult> end
-        = [self = QPointer(this), index, target](LockTarget& there, Answer answered) {
+        = [self = QPointer(this), index, target, continuity](LockTarget& there, Answer answered) {
               const Endpoint asked = there.isQuorum() ? Endpoint() : there.anyMaster().spec().endpoint();
               if (self && !there.isQuorum())
                   self->m_askedMasters.insert(index, asked);
@@ -243,7 +248,7 @@ void ForceReleaseBatch::send(qsizetype index)
                   else
                       answered(std::move(result));
               };
-              there.forceRelease(target, std::move(told));
+              there.forceRelease(target, std::move(told), continuity);
           };
     auto done = [self = QPointer(this), index, target](Result<ForceReleaseResult> result) {
         ForceReleaseResult refused;

@@ -44,7 +44,7 @@ private:
     void recordWhenKnown();
     void record();
     void sendNext();
-    void send(qsizetype index);
+    void send(qsizetype index, const ActContinuity& continuity);
     void lookAtSuccessor(ForceReleaseResult result, LockRouter::Handler<ForceReleaseResult> handler);
     [[nodiscard]] std::optional<Error> silenceAt(qsizetype index) const;
     [[nodiscard]] std::optional<Error> lossOf(qsizetype index) const;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/holdguards.h"
 
+#include "assessment/holdidentity.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
+#include "operations/release/holdcondition.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QPointer>
@@ -12,8 +14,6 @@ namespace lockscope {
 
 namespace {
 
-/// Two readings of one deadline differ by the latency of the link.
-constexpr Milliseconds deadlineTolerance { 1000 };
 constexpr size_t mostWatchedKeys = 256;
 constexpr Milliseconds watchCleanupInterval { 1000 };
 
@@ -27,20 +27,10 @@ ForceReleaseResult guardResult(const ForceReleaseTarget& target, ReleaseOutcome 
     return result;
 }
 
-std::optional<ForceReleaseResult> resultOfLook(const ForceReleaseTarget& target, const Result<LockInspection>& seen)
+/// A guard exists because the token is not trusted to identify the hold, whatever it looks like.
+HoldIdentity guardedIdentity(const HoldGuard& guard)
 {
-    if (!seen)
-        return guardResult(target, ReleaseOutcome::Refused, seen.error());
-    if (!seen->exists)
-        return guardResult(target, ReleaseOutcome::AlreadyGone, {});
-    if (!mayBeHeldWith(*seen, target.expectedToken)) {
-        ForceReleaseResult changed = guardResult(target, ReleaseOutcome::HolderChanged, {});
-        changed.token = seen->token;
-        return changed;
-    }
-    if (!isSameHold(*target.guard, *seen, target.expectedToken))
-        return guardResult(target, ReleaseOutcome::HolderChanged, retakenError());
-    return {};
+    return { .tokenIds = { 0 }, .scope = TokenScope::Holder, .deadline = guard.deadline, .storedMs = guard.storedMs };
 }
 
 } // namespace
@@ -48,33 +38,28 @@ std::optional<ForceReleaseResult> resultOfLook(const ForceReleaseTarget& target,
 HoldGuard holdGuardOf(const LockInspection& lock, const QByteArray& token)
 {
     const auto holder = std::ranges::find(lock.holders, token, &LockHolder::token);
-    if (holder != lock.holders.end() && holder->storedMs > 0)
-        return { .storedMs = holder->storedMs };
     const qint64 ttlMs = describeHolder(lock, token).ttlMs;
-    return { .deadline = ttlMs < 0 ? noDeadline : lock.at + Milliseconds(std::min(ttlMs, maximumTtlMs)) };
+    return { .deadline = ttlMs < 0 ? noDeadline : lock.at + Milliseconds(std::min(ttlMs, maximumTtlMs)),
+        .storedMs = holder == lock.holders.end() ? 0 : holder->storedMs };
 }
 
-bool isSameHold(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+bool fitsGuard(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
 {
     if (guard.isBroken || !lock.exists || !mayBeHeldWith(lock, token))
         return false;
     const HoldGuard now = holdGuardOf(lock, token);
-    if (guard.storedMs > 0)
-        return now.storedMs == guard.storedMs;
-    if (!guard.deadline || !now.deadline || guard.deadline == now.deadline)
-        return true;
-    return guard.deadline != noDeadline && now.deadline != noDeadline
-        && std::chrono::abs(*guard.deadline - *now.deadline) <= deadlineTolerance;
-}
-
-Error retakenError()
-{
-    return makeError(ErrorKind::Taken,
-        OperationText::tr("the lock was reacquired or renewed with the same token after you selected it"));
+    // A TTL of centuries is capped, so that its deadline moves with the clock.
+    const auto isEndless = [&lock](SteadyTime end) { return end > lock.at + Milliseconds(maximumTtlMs / 2); };
+    const bool hasNothingToCompare = guard.storedMs == 0
+        && (!guard.deadline
+            || (isEndless(*guard.deadline) && isEndless(*now.deadline)
+                && (guard.deadline == noDeadline) == (now.deadline == noDeadline)));
+    return hasNothingToCompare || compareHolds(guardedIdentity(guard), guardedIdentity(now)) == Sameness::Same;
 }
 
 struct HoldGuards::Watch {
     QList<QPointer<Connection>> links; ///< one for each master
+    QByteArray key;
     qsizetype awaited = 0; ///< replies to WATCH, and later to EXEC
     UniqueFunction<void()> opened;
     Writes writes = Writes::None;
@@ -94,8 +79,9 @@ struct HoldGuards::Watch {
     }
 };
 
-HoldGuards::HoldGuards(LockRouter& router, Milliseconds timeout)
+HoldGuards::HoldGuards(LockRouter& router, const EvidenceSource& evidence, Milliseconds timeout)
     : m_router(router)
+    , m_evidence(evidence)
     , m_timeout(timeout)
 {
     connect(&m_cleanup, &QTimer::timeout, this, &HoldGuards::closeUnused);
@@ -115,6 +101,7 @@ void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> nex
         return;
     }
     const auto watch = std::make_shared<Watch>();
+    watch->key = request.key;
     watch->opened = std::move(next);
     watch->awaited = 1;
     m_watches.emplace(request.watch, watch);
@@ -173,36 +160,80 @@ void HoldGuards::askForWrites(const WatchTicket& ticket, UniqueFunction<void(Wri
             link->send({ "EXEC" }, [watch](const Result<ReplyView>& reply) {
                 watch->note(!reply ? Writes::Unknown : reply->isArray() ? Writes::None : Writes::Some);
             });
+            // The server reads this together with EXEC, so the key stays watched until the action.
+            link->send({ "WATCH", watch->key }, [](const Result<ReplyView>& /*reply*/) {});
         }
     }
     watch->note(Writes::None);
 }
 
+std::optional<ForceReleaseResult> HoldGuards::resultOfLook(
+    const ForceReleaseTarget& target, const Result<LockInspection>& seen) const
+{
+    if (!seen)
+        return guardResult(target, ReleaseOutcome::Refused, seen.error());
+    if (!seen->exists)
+        return guardResult(target, ReleaseOutcome::AlreadyGone, {});
+    if (!target.anyToken && !mayBeHeldWith(*seen, target.expectedToken)) {
+        ForceReleaseResult changed = guardResult(target, ReleaseOutcome::HolderChanged, {});
+        changed.token = seen->token;
+        return changed;
+    }
+    const HoldCondition* condition = target.guard->condition.get();
+    ReleaseImpact impact;
+    impact.seen = *seen;
+    if (condition && m_evidence)
+        m_evidence(impact);
+    if (!target.anyToken
+        && (!fitsGuard(*target.guard, *seen, target.expectedToken)
+            || (condition && !condition->isContinuedBy(impact.known))))
+        return guardResult(target, ReleaseOutcome::HolderChanged, retakenError());
+    if (condition && !condition->isMetBy(*seen, target.expectedToken, impact.known))
+        return guardResult(target, ReleaseOutcome::Refused, unmetConditionError());
+    return {};
+}
+
 void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
 {
     if (!target.guard) {
-        handler(std::nullopt);
+        handler(ActContinuity());
         return;
     }
     auto looked = [this, target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
-        if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen); result || !target.guard->watch) {
-            handler(std::move(result));
+        if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen)) {
+            handler(tl::unexpected(std::move(*result)));
             return;
         }
-        askForWrites(target.guard->watch, [target, handler = std::move(handler)](Writes writes) mutable {
-            if (writes == Writes::Some)
-                handler(guardResult(target, ReleaseOutcome::HolderChanged, retakenError()));
-            else if (writes == Writes::Unknown && target.guard->needsWatch)
-                handler(guardResult(target, ReleaseOutcome::Refused,
-                    makeError(ErrorKind::Usage,
-                        OperationText::tr(
-                            "the age of the lock cannot be verified: its token may have been reused, and the key could "
-                            "not be watched (WATCH). Release the lock without an age condition"))));
-            else
-                handler(std::nullopt);
-        });
+        ActContinuity continuity;
+        // The release of one holder can change the TTL of the key that it shares with the others.
+        if (target.guard->deadline && !target.isOneOfSeveral)
+            continuity.keyDeadline = seen->keyDeadline;
+        if (target.guard->watch)
+            checkWrites(target, continuity, std::move(handler));
+        else
+            handler(continuity);
     };
     m_router.inspect({ target.key, target.place }, std::move(looked));
+}
+
+void HoldGuards::checkWrites(const ForceReleaseTarget& target, ActContinuity continuity, Handler handler)
+{
+    auto answered = [this, target, continuity, handler = std::move(handler)](Writes writes) mutable {
+        if (writes == Writes::Some) {
+            handler(tl::unexpected(guardResult(target, ReleaseOutcome::HolderChanged, retakenError())));
+        } else if (writes == Writes::Unknown && target.guard->needsWatch) {
+            handler(tl::unexpected(guardResult(target, ReleaseOutcome::Refused,
+                makeError(ErrorKind::Usage,
+                    OperationText::tr("the lock may have been reacquired with the same token, and its key could not be "
+                                      "watched (WATCH). To release the lock anyway, select it without a filter")))));
+        } else {
+            const auto watch = m_watches.find(target.guard->watch);
+            if (writes == Writes::None && !target.isOneOfSeveral && watch->second->links.size() == 1)
+                continuity.watcher = watch->second->links.first();
+            handler(continuity);
+        }
+    };
+    askForWrites(target.guard->watch, std::move(answered));
 }
 
 void HoldGuards::closeUnused()

@@ -9,22 +9,23 @@
 
 namespace lockscope {
 
-/// Whether `lock` still shows the hold of `token` that `guard` describes. Does not consider HoldGuard::watch.
-[[nodiscard]] bool isSameHold(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token);
+/// Whether `lock` can still show the hold of `token` that `guard` describes. If the guard has neither a stored time
+/// nor a deadline to compare, only HoldGuard::watch or HoldGuard::condition can reveal a new hold.
+[[nodiscard]] bool fitsGuard(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token);
 /// The guard that describes the hold of `token` as `lock` shows it.
 [[nodiscard]] HoldGuard holdGuardOf(const LockInspection& lock, const QByteArray& token);
-/// Why a lock was not released although it has the expected token.
-[[nodiscard]] Error retakenError();
 
 /// Checks the HoldGuard of a target. Without a TTL, only WATCH reveals that a lock was acquired again with the same
 /// token. EXEC reports on all watched keys at once, so each key needs a connection of its own. Engine thread.
 class HoldGuards final : public QObject {
 public:
-    /// No value: the hold is unchanged. Otherwise, the final result of the target.
-    using Handler = UniqueFunction<void(std::optional<ForceReleaseResult>)>;
+    /// If the hold is unchanged, what the action has to verify. Otherwise, the final result of the target.
+    using Handler = UniqueFunction<void(tl::expected<ActContinuity, ForceReleaseResult>)>;
+    /// Sets ReleaseImpact::known.
+    using EvidenceSource = std::function<void(ReleaseImpact&)>;
 
-    /// `router` outlives this object. `timeout` applies to opening a connection.
-    HoldGuards(LockRouter& router, Milliseconds timeout);
+    /// `router` and `evidence` outlive this object; `evidence` may be empty. `timeout` applies to opening a connection.
+    HoldGuards(LockRouter& router, const EvidenceSource& evidence, Milliseconds timeout);
     ~HoldGuards() override;
 
     /// Starts watching the key, unless the request has no ticket or its ticket is known. Calls `next` exactly once,
@@ -39,9 +40,13 @@ private:
 
     void open(const std::shared_ptr<Watch>& watch, const QList<Connection*>& masters, const QByteArray& key);
     void askForWrites(const WatchTicket& ticket, UniqueFunction<void(Writes)> handler);
+    [[nodiscard]] std::optional<ForceReleaseResult> resultOfLook(
+        const ForceReleaseTarget& target, const Result<LockInspection>& seen) const;
+    void checkWrites(const ForceReleaseTarget& target, ActContinuity continuity, Handler handler);
     void closeUnused();
 
     LockRouter& m_router;
+    const EvidenceSource& m_evidence;
     const Milliseconds m_timeout;
     std::map<std::weak_ptr<const char>, std::shared_ptr<Watch>, std::owner_less<>> m_watches;
     QTimer m_cleanup;

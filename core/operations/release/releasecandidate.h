@@ -36,7 +36,9 @@ struct ReleaseCandidate {
     /// The selected holders. If it is set, only these are affected, whatever the ReleaseAim is.
     std::optional<QByteArrayList> chosen;
     QString skipReason {}; ///< why the selection does not allow an action on this lock; empty if it does
-    bool isAgeBound = false; ///< selected by an age condition, which no later hold of the same token satisfies
+    std::shared_ptr<const HoldCondition> condition {}; ///< the filter that selected it; null if the token suffices
+    bool isUnmatched = false; ///< the newest read does not meet `condition`
+    std::optional<SteadyTime> expectedDeadline {}; ///< as the operator specified it, or noDeadline
     QHash<QByteArray, HoldGuard> guards {}; ///< by token, as each selected hold was first read
     WatchTicket watch {};
     std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releaseplanner.h"
 
+#include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
@@ -9,6 +10,7 @@
 #include "operations/model/actanswer.h"
 #include "operations/model/restorable.h"
 #include "operations/release/acttext.h"
+#include "operations/release/holdcondition.h"
 #include "operations/release/holdguards.h"
 #include "operations/release/predictedrefusal.h"
 
@@ -173,8 +175,8 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 {
     if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
         return false;
-    return candidate.isAgeBound
-        || actingFamily(FamilyRegistry::instance(), candidate.family()).isSharedToken(candidate.seen.token);
+    return candidate.condition || candidate.expectedDeadline
+        || tokenScopeOf(candidate.seen.token, candidate.seen.type, candidate.family()) == TokenScope::Shared;
 }
 
 const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candidate) const
@@ -252,6 +254,8 @@ ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) cons
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
     if (candidate.look == Look::HolderChanged && (m_aim != ReleaseAim::Whoever || candidate.chosen) && !isLeftover)
         return { ReleaseOutcome::HolderChanged, changeErrorOf(candidate) };
+    if (candidate.isUnmatched)
+        return { ReleaseOutcome::Refused, unmetConditionError() };
     if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
         return { ReleaseOutcome::Refused,
             makeError(ErrorKind::Usage,
@@ -312,6 +316,8 @@ QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& cand
         // What names nobody cannot be compared: the look right before the act has to do.
         target.anyToken = !candidate.chosen;
         target.expectedToken.clear();
+        if (candidate.condition && !candidate.seen.hasToken)
+            target.guard = HoldGuard { .condition = candidate.condition };
         return QList { target } + otherKeyTargets(target, otherKeysOf(candidate), candidate.found.token);
     }
     // Releasing a writer also removes its own read holds, so the writer goes last.
@@ -325,6 +331,7 @@ QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& cand
         if (isGuarded(candidate)) {
             targets[i].guard = candidate.guards.value(tokens.at(i));
             targets[i].guard->watch = candidate.watch;
+            targets[i].guard->condition = candidate.condition;
         }
     }
     return targets + otherKeyTargets(targets.constFirst(), otherKeysOf(candidate), tokens.constFirst());

@@ -4,10 +4,10 @@
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
-#include "families/model/valuekind.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/model/actanswer.h"
 #include "operations/release/acttext.h"
+#include "operations/release/holdcondition.h"
 #include "operations/release/holdguards.h"
 
 #include <algorithm>
@@ -22,23 +22,32 @@ bool isSameValue(const LockInspection& one, const LockInspection& other)
     return one.type == other.type && one.valueBytes == other.valueBytes && one.freePermits == other.freePermits;
 }
 
+bool needsContinuity(const ReleaseCandidate& candidate)
+{
+    return candidate.condition && candidate.condition->needsContinuity();
+}
+
 /// Describes the hold as it was selected, so that a change before the first read counts too.
 HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& token)
 {
     constexpr auto idleResolution = std::chrono::seconds(2);
     const LockRecord& seen = candidate.seen;
     const LockInspection& found = candidate.found;
+    if (candidate.expectedDeadline)
+        return { .deadline = candidate.expectedDeadline };
     HoldGuard guard = holdGuardOf(found, token);
     const std::vector<LockHolder> holders = listedHolders(seen);
     if (const auto holder = std::ranges::find(holders, token, &LockHolder::token);
         holder != holders.end() && holder->storedMs > 0)
         return { .storedMs = holder->storedMs };
-    if (seen.renewals > 0)
+    // If the lock was selected because its renewals had stopped, the next renewal disproves that.
+    const bool hasStopped = candidate.condition && seen.extras->rhythm && seen.extras->rhythm->overdue > 0;
+    if (guard.storedMs > 0 || (seen.renewals > 0 && !hasStopped))
         guard.deadline.reset(); // renewals move it
     else if (holders.size() < 2 && found.holders.size() < 2 && found.nodes.isEmpty())
         guard.deadline = seen.deadline;
-    if (candidate.isAgeBound && !seen.hasDeadline()) {
-        guard.needsWatch = !valueSenseOf(token).isGenerated();
+    if (needsContinuity(candidate) && !seen.hasDeadline()) {
+        guard.needsWatch = !hasOwnToken(seen);
         // Nothing of ours has accessed the key since a single listing read it.
         guard.isBroken = seen.isReadOnce && found.idleSeconds >= 0
             && std::chrono::seconds(found.idleSeconds) + idleResolution < found.at - seen.verifiedAt;
@@ -70,6 +79,7 @@ ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
         candidate.seen.database = -1;
         candidate.seen.token = hold.token.value_or(QByteArray());
         candidate.seen.hasToken = hold.token.has_value();
+        candidate.expectedDeadline = hold.deadline;
         candidate.isNamed = true;
         review.m_candidates.append(candidate);
     }
@@ -82,10 +92,12 @@ bool ReleaseReview::lacksWatch(qsizetype index) const
     const LockRecord& lock = candidate.seen;
     if (candidate.watch || candidate.result || !m_planner.isGuarded(candidate) || lock.hasDeadline())
         return false;
-    // Other holders and application data also write to a structure, which only an age condition has to exclude.
+    if (hasOwnToken(lock) && !needsContinuity(candidate))
+        return false;
+    // Other holders and application data also write to a structure, so a write to it is weaker evidence.
     const bool storesTimes
         = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
-    return lock.type == KeyType::String || (candidate.isAgeBound && !storesTimes);
+    return lock.type == KeyType::String || (needsContinuity(candidate) && !storesTimes);
 }
 
 InspectRequest ReleaseReview::nextRequest(qsizetype index)
@@ -106,7 +118,7 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
             candidate.guards.insert(token, firstGuardOf(candidate, token));
     }
     for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
-        guard->isBroken = !isSameHold(*guard, candidate.found, guard.key());
+        guard->isBroken = !fitsGuard(*guard, candidate.found, guard.key());
 }
 
 bool ReleaseReview::allLooked() const
@@ -170,6 +182,9 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
     const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
                                                 : !found.hasToken && (!before.exists || isSameValue(before, found));
     candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
+    const auto isMatch = [&](const QByteArray& token) { return candidate.condition->isMetBy(found, token); };
+    candidate.isUnmatched
+        = isSame && candidate.condition && (meant.isEmpty() ? !isMatch({}) : std::ranges::none_of(meant, isMatch));
     // What was known beside the lock was known of its holder.
     const QByteArray holder = held != meant.end() ? *held : found.token;
     if (candidate.impact && (isSame || found.hasToken) && mayBeHeldWith(candidate.impact->seen, holder))
@@ -235,7 +250,9 @@ void ReleaseReview::adopt(qsizetype index)
     fresh.database = candidate.seen.database;
     candidate.seen = fresh;
     candidate.adopted = true;
-    candidate.isAgeBound = false;
+    candidate.condition.reset();
+    candidate.isUnmatched = false;
+    candidate.expectedDeadline.reset();
     candidate.guards.clear();
     candidate.watch.reset();
     // Of several new holders, none is a target until the operator selects it.
@@ -413,6 +430,7 @@ QList<ForceReleaseTarget> ReleaseReview::handBackTargets() const
             continue;
         ForceReleaseTarget target = result.target;
         target.act = LockAct::HandBack;
+        target.guard.reset(); // it describes the former hold
         target.expectedToken = result.target.newToken;
         target.newToken = result.token;
         target.ttlMs = result.oldTtlMs;

@@ -9,6 +9,7 @@ namespace lockscope {
 struct NamedHold {
     QByteArray key;
     std::optional<QByteArray> token {};
+    std::optional<SteadyTime> deadline {}; ///< that the hold must have, or noDeadline; requires `token`
 
     friend bool operator==(const NamedHold&, const NamedHold&) = default;
 };
@@ -24,7 +25,10 @@ public:
 
     // Set by ReleaseSelection.
     void skip(qsizetype index, const QString& reason) { m_candidates[index].skipReason = reason; }
-    void bindToAge(qsizetype index) { m_candidates[index].isAgeBound = true; }
+    void bind(qsizetype index, std::shared_ptr<const HoldCondition> condition)
+    {
+        m_candidates[index].condition = std::move(condition);
+    }
     /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
     void includeOtherKeys(qsizetype limit) { m_planner.includeOtherKeys(limit); }
 

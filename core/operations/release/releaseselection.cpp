@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releaseselection.h"
 
+#include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
-#include "families/model/valuekind.h"
 #include "locks/lockage.h"
+#include "operations/release/holdcondition.h"
 #include "table/holdermatch.h"
 #include "table/unknownage.h"
 
@@ -80,6 +81,12 @@ QString unprovenAgeReason(AgeDoubt doubt)
                                    : ageDoubtText(doubt);
 }
 
+QString presumedEvidenceText()
+{
+    return SelectionText::tr("This lock matches the filter only by evidence that may be about an earlier hold. Trace "
+                             "the lock to check it, or release it without the filter.");
+}
+
 } // namespace
 
 ReleaseSelection::ReleaseSelection(const WatchStatus& status, const Rules& rules, SteadyTime now)
@@ -138,20 +145,20 @@ ReleaseSelection ReleaseSelection::ofRows(
         else if (listedHolders(row).size() > 1 || selection.matches(row))
             selection.add(row);
         else
-            selection.m_locks.append({ row }); // picked before the filter hid it
+            selection.m_locks.append({ .lock = row, .isByFilter = false }); // picked before the filter hid it
     }
     selection.noteOmissions();
     return selection;
 }
 
-ReleaseSelection ReleaseSelection::ofKeys(const QList<NamedHold>& holds)
+ReleaseSelection ReleaseSelection::ofKeys(const QList<NamedHold>& holds, bool isOnlyNamed)
 {
     ReleaseSelection selection({}, {}, {});
     for (const NamedHold& hold : holds) {
         if (!selection.m_named.contains(hold))
             selection.m_named.append(hold);
     }
-    selection.m_includesOtherKeys = selection.m_named.size() == 1;
+    selection.m_includesOtherKeys = selection.m_named.size() == 1 && !isOnlyNamed;
     return selection;
 }
 
@@ -181,13 +188,33 @@ bool ReleaseSelection::matches(const LockRecord& lock) const
     });
 }
 
-/// A lock that was selected by its holder or its TTL is never released from another holder, even without a token check.
+/// A lock that was selected by its holder or its state is never released from another holder, even without a token
+/// check.
 void ReleaseSelection::add(const LockRecord& lock)
 {
     const LockFilter& filter = m_rules.filter;
-    const bool isRestricted = listedHolders(lock).size() > 1 || dependsOnHolder(filter, lock, m_now)
-        || (lock.hasToken && filter.dependsOnTime());
-    m_locks.append({ lock, isRestricted ? std::optional(matchingHolders(filter, lock, m_now)) : std::nullopt });
+    const LockRecord proven = provenRecord(lock);
+    if (matches(lock) && !matches(proven)) {
+        m_presumed.append({ lock, {}, presumedEvidenceText() });
+        return;
+    }
+    std::optional<QByteArrayList> holders;
+    if (listedHolders(lock).size() > 1 || dependsOnHolder(filter, proven, m_now))
+        holders = matchingHolders(filter, proven, m_now);
+    else if (lock.hasToken && filter.dependsOnState())
+        holders = QByteArrayList { lock.token };
+    m_locks.append({ lock, holders });
+}
+
+/// A filter that concerns only names needs no further check if the token identifies the hold.
+std::shared_ptr<const HoldCondition> ReleaseSelection::conditionOf(const Selected& one) const
+{
+    const LockFilter& filter = m_rules.filter;
+    const LockRecord& lock = one.lock;
+    if (!one.isByFilter || filter.isEmpty() || (!filter.dependsOnState() && (!lock.hasToken || hasOwnToken(lock))))
+        return nullptr;
+    return std::make_shared<const HoldCondition>(
+        filter, lock, one.holders.value_or(QByteArrayList { lock.token }), m_now);
 }
 
 AgeDoubt ReleaseSelection::ageDoubtOf(const LockRecord& hold) const
@@ -195,7 +222,7 @@ AgeDoubt ReleaseSelection::ageDoubtOf(const LockRecord& hold) const
     const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
     // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
     const bool mayHideAcquisition = hold.renewals > 0 || (m_isPolled && !hold.hasDeadline());
-    if (!isStored && mayHideAcquisition && !valueSenseOf(hold.token).isGenerated())
+    if (!isStored && mayHideAcquisition && !hasOwnToken(hold))
         return AgeDoubt::Rewritten;
     return hold.ageDoubt;
 }
@@ -223,10 +250,14 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     QByteArrayList proven;
     std::optional<AgeDoubt> doubt;
     bool mayMatch = false;
+    bool isPresumed = false;
     for (const LockRecord& hold : holdsOfLock(lock)) {
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
         const AgeRange range = provenAgeRange(hold);
-        if (matchesAt(range.least) && matchesAt(range.greatest)) {
+        const bool isMatch = matchesAt(range.least) && matchesAt(range.greatest);
+        if (isMatch && !filter.accepts(withExactAge(provenRecord(hold), range.least, m_now), m_now)) {
+            isPresumed = true;
+        } else if (isMatch) {
             proven.append(hold.token);
             m_usesIdleTime = m_usesIdleTime || (hold.idleSeconds() > 0 && !matchesAt(Milliseconds(0)));
         } else if (filter.accepts(hold, m_now)) {
@@ -241,22 +272,38 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     }
     if (!proven.isEmpty())
         m_locks.append({ lock, lock.hasToken ? std::optional(proven) : std::nullopt });
-    if (doubt || (isPicked && proven.isEmpty()))
-        m_skipped.append({ lock, {}, unprovenAgeReason(doubt.value_or(AgeDoubt::None)) });
+    if (isPresumed)
+        m_presumed.append({ lock, {}, presumedEvidenceText() });
+    else if (doubt || (isPicked && proven.isEmpty()))
+        skipByAge(lock, unprovenAgeReason(doubt.value_or(AgeDoubt::None)));
     else if (mayMatch)
         m_unknownAges.append(lock.key);
 }
 
+void ReleaseSelection::skipByAge(const LockRecord& lock, const QString& cause)
+{
+    m_unprovenAges[cause].append(lock.key);
+    m_skipped.append({ lock, {},
+        SelectionText::tr("The age of this lock could not be verified: %1. To release it anyway, remove the "
+                          "age condition from the filter.")
+            .arg(cause) });
+}
+
 void ReleaseSelection::noteOmissions()
 {
-    QMap<QString, QByteArrayList> skipped;
-    for (const Selected& one : std::as_const(m_skipped))
-        skipped[one.skipReason].append(one.lock.key);
-    for (auto reason = skipped.cbegin(); reason != skipped.cend(); ++reason)
+    for (auto reason = m_unprovenAges.cbegin(); reason != m_unprovenAges.cend(); ++reason)
         m_coverage.add({ BlindSpot::Kind::UnknownAges,
             SelectionText::tr("%n locks were skipped because their age could not be verified (%1): %2", nullptr,
                 pluralCount(reason->size()))
                 .arg(reason.key(), firstKeysText(*reason)) });
+    QByteArrayList presumed;
+    for (const Selected& one : std::as_const(m_presumed))
+        presumed.append(one.lock.key);
+    if (!presumed.isEmpty())
+        m_coverage.add({ BlindSpot::Kind::NotChecked,
+            SelectionText::tr("these locks were skipped because they match only by evidence that may be about an "
+                              "earlier hold; run diagnose to check them: %1")
+                .arg(firstKeysText(presumed)) });
     if (!m_unknownAges.isEmpty())
         m_coverage.add({ BlindSpot::Kind::UnknownAges,
             SelectionText::tr(
@@ -292,13 +339,10 @@ ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const
         review.includeOtherKeys(limit());
     for (qsizetype i = 0; i < locks.size(); ++i) {
         const Selected& one = locks.at(i);
-        if (!one.skipReason.isEmpty())
-            review.skip(i,
-                SelectionText::tr("The age of this lock could not be verified: %1. To release it anyway, remove the "
-                                  "age condition from the filter.")
-                    .arg(one.skipReason));
-        else if (!m_rules.filter.ageThresholds().isEmpty())
-            review.bindToAge(i);
+        if (one.skipReason.isEmpty())
+            review.bind(i, conditionOf(one));
+        else
+            review.skip(i, one.skipReason);
         if (one.holders)
             review.choose(i, *one.holders);
     }
@@ -310,7 +354,7 @@ ReleaseReview ReleaseSelection::nextBatch()
     ++m_batches;
     const QList<Selected> batch = m_locks.mid(m_taken, limit());
     m_taken = m_named.isEmpty() ? m_taken + batch.size() : count();
-    return reviewOf(m_locks.isEmpty() ? m_skipped.mid(0, limit()) : batch);
+    return reviewOf(m_locks.isEmpty() ? (m_skipped + m_presumed).mid(0, limit()) : batch);
 }
 
 ReleaseReview ReleaseSelection::all() const { return reviewOf(m_locks); }

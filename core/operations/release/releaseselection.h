@@ -6,6 +6,8 @@
 #include "operations/release/releasereview.h"
 #include "table/lockfilter.h"
 
+#include <QMap>
+
 namespace lockscope {
 
 /// The holds that an operator has selected for an action, which is the most that the action may affect. Decides for the
@@ -26,8 +28,8 @@ public:
     /// Rows that the operator picked from a table that shows `filter`, in their order.
     [[nodiscard]] static ReleaseSelection ofRows(
         const QList<LockRecord>& rows, const WatchStatus& status, const LockFilter& filter, SteadyTime now);
-    /// Locks that the operator named. A single one includes the other keys of a multi-key lock.
-    [[nodiscard]] static ReleaseSelection ofKeys(const QList<NamedHold>& holds);
+    /// Locks that the operator named. Unless `isOnlyNamed`, a single one includes the other keys of a multi-key lock.
+    [[nodiscard]] static ReleaseSelection ofKeys(const QList<NamedHold>& holds, bool isOnlyNamed = false);
 
     /// `lock` with all holders that `seen` has read. A listing contains only a sample of a large lock's holders.
     [[nodiscard]] static LockRecord withAllHolders(LockRecord lock, const LockInspection& seen);
@@ -59,6 +61,7 @@ private:
         LockRecord lock;
         std::optional<QByteArrayList> holders {}; ///< empty: not restricted
         QString skipReason {};
+        bool isByFilter = true; ///< false: the operator picked it although it does not match
     };
 
     struct AgeRange {
@@ -71,7 +74,9 @@ private:
     [[nodiscard]] AgeRange provenAgeRange(const LockRecord& hold) const;
     [[nodiscard]] AgeDoubt ageDoubtOf(const LockRecord& hold) const;
     void add(const LockRecord& lock);
+    [[nodiscard]] std::shared_ptr<const HoldCondition> conditionOf(const Selected& one) const;
     void addByAge(const LockRecord& lock, bool isPicked);
+    void skipByAge(const LockRecord& lock, const QString& cause);
     void noteOmissions();
     [[nodiscard]] ReleaseReview reviewOf(const QList<Selected>& locks) const;
 
@@ -85,6 +90,8 @@ private:
     QList<NamedHold> m_named;
     QList<Selected> m_locks;
     QList<Selected> m_skipped;
+    QList<Selected> m_presumed; ///< match only by evidence that may be about an earlier hold
+    QMap<QString, QByteArrayList> m_unprovenAges; ///< the keys of `m_skipped`, by cause
     QByteArrayList m_unknownAges; ///< keys that do not match as listed, but might at their true age
     qsizetype m_possible = 0;
     qsizetype m_taken = 0;

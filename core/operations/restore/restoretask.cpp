@@ -247,7 +247,28 @@ void RestoreTask::record(qint64 ttlMs)
             return;
         if (!ids)
             return self->finish(fail(ids.error()));
-        self->send(ids->first());
+        self->claim(ids->first());
+    });
+}
+
+/// The audit log orders the intents of all processes, and only the first restore of an entry is sent.
+void RestoreTask::claim(qint64 intentId)
+{
+    m_audit.readOldValue(m_old.entry.id, [self = QPointer(this), intentId](const Result<AuditOldValue>& old) {
+        if (!self)
+            return;
+        if (old && (old->restoreSentBy == intentId || old->restoreSentBy == 0))
+            return self->send(intentId);
+        const Error error = !old ? old.error()
+                                 : makeError(ErrorKind::Usage,
+                                     RestoreText::tr("entry %1 is already being restored by entry %2")
+                                         .arg(old->entry.id)
+                                         .arg(old->restoreSentBy));
+        self->m_audit.appendOutcomes({ { intentId, "not_sent", self->m_result.tokenFingerprint, errorMessage(error) } },
+            [self, error](const Status& /*written*/) {
+                if (self)
+                    self->finish(fail(error));
+            });
     });
 }
 

@@ -43,6 +43,7 @@ private:
     void lookAt(Connection& master, HolderRestoreHandler handler);
     void onLook();
     void record(qint64 ttlMs);
+    void claim(qint64 intentId);
     void send(qint64 intentId);
     void onSent();
     /// The same to every master; `next` once all have answered.

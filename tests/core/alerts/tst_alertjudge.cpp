@@ -334,9 +334,11 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "5000", "no TTL" }), qPrintable(notice.cause));
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
     QVERIFY(statesFacts(notice.evidence, { "connection", "no longer exists" }));
-    QVERIFY2(notice.mend.startsWith(
-                 QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder==worker-7' --reason TEXT")),
-        qPrintable(notice.mend));
+    // The release touches only the locks that the notice names.
+    QVERIFY2(notice.mend.startsWith(u"lockscope-cli force-release orders:4711 "), qPrintable(notice.mend));
+    QCOMPARE(notice.mend.count(u"orders:"), notice.locks.size());
+    QVERIFY2(notice.diagnose.startsWith(u"lockscope-cli diagnose") && !notice.diagnose.contains(u"orders:"),
+        qPrintable(notice.diagnose));
 }
 
 void TestAlertJudge::conditionWithTimeIsPendingFirst()
@@ -960,14 +962,14 @@ void TestAlertJudge::commandMeansThisHolderAlone()
         watch.change(orphanOf("orders:1", "Web-7"));
         watch.change(orphanOf("orders:2", "Web-7"));
         const Notice notice = watch.wait(10s).value(0);
-        if (!look.token) { // no filter can tell: one lock after the other
-            QVERIFY2(notice.mend.contains(QStringLiteral("force-release orders:1 ")), qPrintable(notice.mend));
+        QVERIFY2(notice.mend.contains(u"force-release orders:1 orders:2 "), qPrintable(notice.mend));
+        if (!look.token) // no filter can tell
             continue;
-        }
-        const LockFilter filter = LockFilter::parse(notice.mend.section(QLatin1Char('\''), 1, 1));
-        QVERIFY2(notice.mend.contains(QStringLiteral("holder==Web-7")), qPrintable(notice.mend));
-        QVERIFY2(filter.accepts(orphanOf("orders:1", "Web-7"), watch.moment().now), qPrintable(notice.mend));
-        QVERIFY2(!filter.accepts(orphanOf("orders:1", "Web-70"), watch.moment().now), qPrintable(notice.mend));
+        const LockFilter filter = LockFilter::parse(notice.look.section(QLatin1Char('\''), 1, 1));
+        QVERIFY2(notice.look.contains(QStringLiteral("holder==Web-7")), qPrintable(notice.look));
+        QVERIFY2(filter.accepts(orphanOf("orders:1", "Web-7"), watch.moment().now), qPrintable(notice.look));
+        QVERIFY2(!filter.accepts(orphanOf("orders:1", "Web-70"), watch.moment().now), qPrintable(notice.look));
+        QVERIFY2(statesFacts(notice.evidence, { "same token" }), qPrintable(notice.evidence));
     }
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "assessment/observation.h"
 #include "assessment/problemtext.h"
 #include "base/text/bytetext.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 #include "assessment/evidencejson.h"
+#include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "support/assessedlocks.h"
 #include "support/testseed.h"

@@ -439,13 +439,15 @@ void RecordingTest::aForcedEndHasItsReason()
     noteForcedEnds(all, { act });
     QCOMPARE(all.intervals[0].ended, HoldEnd::Forced);
     QCOMPARE(all.acts[all.intervals[0].act].reason, QStringLiteral("stuck"));
-    // Another database, another holder, another time.
-    for (int other = 0; other < 3; ++other) {
+    // Another database, another holder, another time, another server.
+    for (int other = 0; other < 4; ++other) {
         AuditEntry wrong = act;
+        wrong.server = other == 3 ? QStringLiteral("staging:6379") : act.server;
         wrong.database += other == 0;
         wrong.tokenFingerprint = other == 1 ? QStringLiteral("00000000") : act.tokenFingerprint;
         wrong.atMs -= other == 2 ? 60'000 : 0;
         all = history();
+        all.nodes = { QStringLiteral("shop:6379") };
         noteForcedEnds(all, { wrong });
         QCOMPARE(all.intervals[0].ended, HoldEnd::Released);
     }

@@ -250,8 +250,8 @@ void AlertsPanelTest::suggestedCommandsKeepTheConnection()
     const AlertWatch& alerts = m_fixture->window.findChild<AlertControl*>()->watch();
     QTRY_VERIFY_WITH_TIMEOUT(alerts.firingCount() == 1, patience);
     const QString release = alerts.notices().first().mend;
-    QVERIFY2(release.endsWith(QStringLiteral(" --connection 'eu/my shop' --environment production --read-only")),
-        qPrintable(release));
+    QVERIFY2(
+        release.endsWith(QStringLiteral(" --connection 'eu/my shop' --environment production")), qPrintable(release));
 }
 
 void AlertsPanelTest::rulesAreEditedWithAPreview()

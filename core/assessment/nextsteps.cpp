@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/nextsteps.h"
+
+#include "assessment/holdidentity.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct StepText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+constexpr size_t mostSuggestedBatches = 10;
+
+/// A command can be bound to a hold only through its token.
+bool isReleasable(const SharedLock& lock)
+{
+    return lock->hasToken && lock->state != LockState::Stale
+        && (!lock->extras->holders || lock->extras->holders->size() <= 1);
+}
+
+/// Whether the deadline stays the same as long as the hold is in the state that was reported.
+bool hasSteadyDeadline(const LockRecord& lock, SteadyTime now)
+{
+    // The masters of a quorum have different deadlines, and a TTL of centuries is capped.
+    if (!lock.hasDeadline() || lock.extras->votes || lock.remaining(now) > Milliseconds(maximumTtlMs / 2))
+        return false;
+    const HoldEvidence* evidence = lock.extras->evidence.get();
+    if (evidence && evidence->isExtendedByOthers)
+        return false;
+    const Liveness liveness = assess(lock, now).liveness;
+    const bool wasRenewed = lock.renewals > 0 || (evidence && evidence->wasRenewed);
+    return !wasRenewed || liveness == Liveness::Silent || liveness == Liveness::Gone;
+}
+
+/// What a command with this target needs before it works.
+QStringList prerequisitesOf(const CommandTarget& target)
+{
+    QStringList texts;
+    if (target.lacksPassword())
+        texts += StepText::tr("The command omits the password, so add a password option such as --askpass.");
+    if (target.isSavedReadOnly)
+        texts += StepText::tr("The saved connection is read-only, so clear that setting first.");
+    return texts;
+}
+
+QString commandForFirstKey(const char* name, const Problem& problem, const CommandTarget& target)
+{
+    const QByteArray& key = problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
+    return SuggestedCommand(name).key(key).database(problem.database).text(target);
+}
+
+QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
+{
+    std::vector<SharedLock> locks;
+    std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
+    if (locks.empty())
+        return { { text, commandForFirstKey("show", problem, target) } };
+    // Releasing one lock is enough to break a cycle.
+    if (problem.kind == ProblemKind::Deadlock)
+        locks.resize(1);
+    const QLatin1StringView kind = problemKindName(problem.kind);
+    const Clock& clock = SystemClock::instance();
+    QList<NextStep> steps;
+    const size_t batches = (locks.size() + batchSize - 1) / batchSize;
+    for (size_t i = 0; i < std::min(batches, mostSuggestedBatches); ++i) {
+        const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
+        const SuggestedRelease release = suggestedRelease(
+            batch, QByteArray(kind.data(), kind.size()), target, clock.now(), clock.wallNow().toMSecsSinceEpoch());
+        QStringList warnings = QStringList(release.warning) + (i == 0 ? prerequisitesOf(target) : QStringList());
+        warnings.removeAll(QString());
+        const QString action = i == 0 ? text : StepText::tr("Then release batch %1 of %2.").arg(i + 1).arg(batches);
+        steps.append({ (QStringList(action) + warnings).join(u' '), release.command, warnings.join(u' ') });
+    }
+    if (batches > mostSuggestedBatches)
+        steps.append({ StepText::tr("Run diagnose again for the remaining locks."), {} });
+    return steps;
+}
+
+QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
+{
+    if (problem.severity == TraceSeverity::Info)
+        return { { StepText::tr("No action is needed if the waiters are standby processes."), {} } };
+    QList<NextStep> steps;
+    if (const HoldEvidence* evidence = problem.locks.front()->extras->evidence.get();
+        !evidence || !evidence->isTraced()) {
+        steps.append({ StepText::tr("Trace the lock to identify its holder and waiters."),
+            commandForFirstKey("diagnose", problem, target) });
+    }
+    if (problem.verdict.liveness == Liveness::Alive) {
+        steps.append({ StepText::tr("Inspect or restart the holder's process. Releasing the lock would let a second "
+                                    "worker run concurrently."),
+            {} });
+        return steps;
+    }
+    return steps
+        + releaseSteps(problem,
+            StepText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
+            batchSize);
+}
+
+} // namespace
+
+SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
+    const CommandTarget& target, SteadyTime now, qint64 wallMs)
+{
+    SuggestedRelease release;
+    QList<SuggestedHold> holds;
+    for (const SharedLock& lock : locks) {
+        if (!isReleasable(lock))
+            continue;
+        // A record from a recording has only the fingerprint.
+        const bool isPrint = isFingerprint(lock->token);
+        SuggestedHold hold { lock->key,
+            isPrint ? lock->token : QByteArray('#' + tokenFingerprint(lock->token).toLatin1()),
+            lock->hasDeadline() ? "any" : "never" };
+        const bool isOwnToken = !isPrint && identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family));
+        if (!isOwnToken && hasSteadyDeadline(*lock, now)) {
+            const qint64 leftMs = std::chrono::duration_cast<Milliseconds>(lock->deadline - now).count();
+            hold.expiry = rfc3339(QDateTime::fromMSecsSinceEpoch(wallMs + leftMs)).toLatin1();
+        } else if (!isOwnToken) {
+            release.warning = StepText::tr("The next holder may write the same token, and the command cannot "
+                                           "distinguish its lock from this one. Check the holder right before you "
+                                           "run the command, and run it only once.");
+        }
+        holds.append(hold);
+    }
+    if (!holds.isEmpty()) {
+        release.command = SuggestedCommand("force-release")
+                              .holds(holds)
+                              .option("reason", reason)
+                              .database(locks.front()->database)
+                              .text(target);
+    }
+    return release;
+}
+
+QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
+{
+    const auto size = size_t(std::max(batchSize, 1));
+    switch (problem.kind) {
+    case ProblemKind::Deadlock:
+        return releaseSteps(problem,
+                   StepText::tr("To break the cycle, restart one of these clients or release one of the locks."),
+                   target, size)
+            + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
+    case ProblemKind::Blocking:
+        return blockingSteps(problem, target, size);
+    case ProblemKind::Abandoned:
+        return releaseSteps(problem,
+            StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
+                pluralCount(problem.locks.size())),
+            target, size);
+    case ProblemKind::LeaseTooShort:
+    case ProblemKind::Misuse:
+        break;
+    }
+    return { { problem.finding ? problem.finding->fix : QString(), {} } };
+}
+
+} // namespace lockscope

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "families/model/lockact.h"
+#include "redis/link/connection.h"
+
+#include <QPointer>
+
+namespace lockscope {
+
+/// What extends the last check of a hold up to the action, so that the server verifies it atomically. Engine thread.
+struct ActContinuity {
+    std::optional<SteadyTime> keyDeadline {}; ///< that the key must still have, or noDeadline; empty: any
+    QPointer<Connection> watcher {}; ///< has a WATCH on the key and is otherwise idle; may be null
+
+    /// Whether a key with this PTTL, which was read at `now`, still has `keyDeadline`.
+    [[nodiscard]] bool acceptsTtl(qint64 ttlMs, SteadyTime now) const;
+    /// `call`, whose script first replies ["retaken"] if the key has another deadline. It must be sent at `now`.
+    [[nodiscard]] ActCall guarded(ActCall call, SteadyTime now) const;
+};
+
+} // namespace lockscope
