@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdidentity.h"
 
+#include "base/text/letters.h"
 #include "families/familyregistry.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
@@ -47,8 +48,13 @@ TokenScope scopeOfValue(QByteArrayView token)
     constexpr qsizetype longestFlag = 2;
     constexpr qsizetype longestProcessId = 9;
     constexpr qsizetype secondsDigits = 10;
+    constexpr qsizetype longestPlainWord = 10;
+    // A trace asks for every lock command, so the most common tokens take the shortest path.
+    const TokenShape shape = tokenShape(token);
+    if (shape == TokenShape::Hex || shape == TokenShape::Uuid)
+        return TokenScope::Random;
     const ValueSense sense = valueSenseOf(token);
-    if (sense.isStamped || tokenShape(token) == TokenShape::TimeUuid)
+    if (sense.isStamped || shape == TokenShape::TimeUuid)
         return TokenScope::Timed;
     if (sense.isGenerated())
         return TokenScope::Random;
@@ -66,7 +72,9 @@ TokenScope scopeOfValue(QByteArrayView token)
             return TokenScope::Random;
         return token.size() <= longestFlag ? TokenScope::Shared : TokenScope::Holder;
     case ValueKind::Word:
-        if (sense.saysLocked || sense.saysBusy)
+        if (sense.saysLocked || sense.saysBusy
+            || (token.size() <= longestPlainWord
+                && (std::ranges::all_of(token, isSmall) || std::ranges::all_of(token, isCapital))))
             return TokenScope::Shared;
         break;
     default:

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/tracedevidence.h"
 #include "families/leasedefaults.h"
+#include "locks/names/keypattern.h"
 
 #include <algorithm>
 
@@ -25,10 +26,24 @@ constexpr Milliseconds afterRenewal = 3s;
 /// Libraries renew after a third or half of the lease, so a longer lease is not renewed during a diagnosis.
 constexpr Milliseconds longestAwaitedLease = 135s;
 
-bool hasTraceFinding(const TraceReport& report, const QByteArray& key, ProblemKind kind)
+bool isDeadlockedInTrace(const TraceReport& report, const TracedLock& lock)
 {
-    return std::ranges::any_of(report.findings,
-        [&](const TraceFinding& finding) { return problemKindOf(finding) == kind && finding.keys.contains(key); });
+    return std::ranges::any_of(report.findings, [&lock](const TraceFinding& finding) {
+        return finding.kind == TraceFinding::Kind::Deadlock && finding.names(lock.database, lock.key);
+    });
+}
+
+/// Whether a finding says that holders lose this lock. A finding lists only a sample of the keys of its group.
+bool isLossExplained(const TraceReport& report, const TracedLock& lock)
+{
+    return std::ranges::any_of(report.findings, [&lock](const TraceFinding& finding) {
+        if (finding.kind != TraceFinding::Kind::WorkOutlastsTtl && finding.kind != TraceFinding::Kind::LostLock)
+            return false;
+        return finding.names(lock.database, lock.key)
+            || (finding.database == lock.database && finding.keyTotal() > finding.keys.size()
+                && lock.state != TracedLock::State::Held
+                && keyPatternOf(finding.keys.first()) == keyPatternOf(lock.key));
+    });
 }
 
 } // namespace
@@ -64,19 +79,26 @@ bool needsMoreObservation(const TraceReport& report, Milliseconds limit)
     const ObservationTime time { Milliseconds(report.durationMs), limit };
     const EvidenceMoment end { SteadyTime() + 24h, report.startedMs + report.durationMs };
     // A subscribed waiter shows itself only when it retries, which Redisson does once per TTL. Until then, a cycle
-    // through two such locks cannot be seen.
+    // through two such locks cannot be seen. After the retry, the cycle must persist before the trace reports it.
     const auto hasHiddenWaiters = [&report](const TracedLock& lock) {
-        return lock.state == TracedLock::State::Held && lock.queued > lock.waiters.size() && lock.releases == 0
-            && !hasTraceFinding(report, lock.key, ProblemKind::Deadlock);
+        const bool hasJustAppeared
+            = lock.queued > 0 && std::ranges::any_of(lock.waiters, [](const TracedWaiter& waiter) {
+                  return waiter.attempts == 1 && Milliseconds(waiter.waitingMs) < afterRenewal;
+              });
+        return lock.state == TracedLock::State::Held && (lock.queued > lock.waiters.size() || hasJustAppeared)
+            && lock.releases == 0 && !isDeadlockedInTrace(report, lock);
     };
     const auto isContended = [](const TracedLock& lock) { return lock.queued > 0 || !lock.waiters.isEmpty(); };
     if (std::ranges::any_of(report.locks, hasHiddenWaiters) && std::ranges::count_if(report.locks, isContended) > 1)
         return true;
     const auto isOpen = [&](const TracedLock& lock) {
-        if (hasTraceFinding(report, lock.key, ProblemKind::Deadlock))
+        if (isDeadlockedInTrace(report, lock))
             return time.elapsed < deadlockTime;
-        if (hasTraceFinding(report, lock.key, ProblemKind::LeaseTooShort))
+        if (isLossExplained(report, lock))
             return false;
+        // A second renewal shows that the client still relies on a lock that is gone.
+        if (lock.refusedRenewals > 0 && time.elapsed < slowWaiterTime)
+            return true;
         // The holder of an expired lock may still return to it.
         if (lock.expiries > 0)
             return true;

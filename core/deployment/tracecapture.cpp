@@ -77,6 +77,10 @@ Result<TraceReport> analyseCapture(
     const bool isWhole = filter.finish();
     if (node.lines() == 0)
         return *isAtEnd ? unreadable(foreignCaptureText(capture.head, !isWhole)) : fail(ErrorKind::Cancelled);
+    if (node.isNewestFirst()) {
+        return unreadable(TraceCaptureText::tr(
+            "The capture is sorted with the newest command first. Reverse its lines, for example with tac."));
+    }
     TraceReport report = analysis.report();
     report.bytes = capture.size;
     if (!*isAtEnd) {

@@ -70,7 +70,7 @@ void TraceRun::preflight(UniqueFunction<void(Result<TracePreflight>)> handler)
     m_onPreflight = std::move(handler);
     const std::function<void()> measured = afterAllNodes([this] { m_onPreflight(evaluateLoads()); });
     for (const Node& node : m_nodes)
-        node.tracer->measure(m_setting.leadsOn, measured);
+        node.tracer->measure(m_setting.leadsOn, m_setting.ownCommands, measured);
 }
 
 Result<TracePreflight> TraceRun::evaluateLoads() const

@@ -21,6 +21,8 @@ struct TraceSetting {
     Coverage coverage = Coverage::complete(); ///< of the scan that found the seeds
     bool leadsOn = false; ///< see WatchOptions
     bool hasScannedOneKey = false; ///< the watch is limited to the traced key, so `seeds` omits all other locks
+    /// How many commands Lockscope's watch has sent to a master so far; empty without a watch.
+    std::function<quint64(const Endpoint&)> ownCommands {};
 };
 
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is

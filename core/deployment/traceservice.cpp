@@ -88,6 +88,8 @@ TraceSetting TraceService::setting(const TraceRequest& request) const
     setting.leadsOn = m_options.watch.leadsOn;
     setting.hasScannedOneKey
         = m_watch && request.scope.key && m_options.watch.matches == QByteArrayList { globEscaped(*request.scope.key) };
+    if (m_watch)
+        setting.ownCommands = [watch = m_watch](const Endpoint& master) { return watch->commandsSentTo(master); };
     if (!m_knownLocks)
         return setting;
     if (!request.scope.key)
@@ -108,6 +110,13 @@ TraceSetting TraceService::setting(const TraceRequest& request) const
             seed.idleMs
                 = lock->idleSeconds() * 1000 + std::chrono::duration_cast<Milliseconds>(now - lock->firstSeen).count();
         setting.seeds.push_back(seed);
+    }
+    // A watch that continues still knows the other locks.
+    if (kept != locks.end() && !request.scope.key) {
+        setting.coverage.add({ BlindSpot::Kind::NotChecked,
+            TraceServiceText::tr("of the locks that no client accessed, the trace read only the oldest %1")
+                .arg(mostTraceSeeds),
+            !m_options.watch.follow });
     }
     if (kept != locks.end() || (!m_knownLocks->status.completeness.complete && m_options.watch.follow))
         setting.notes

@@ -32,6 +32,11 @@ void writeTracedCount(JsonWriter& json, QByteArrayView name, qint64 count)
     json.field(name, count < 0 ? std::nullopt : std::optional(count));
 }
 
+void writeTracedBound(JsonWriter& json, QByteArrayView name, bool isExact)
+{
+    json.field(name, QLatin1StringView(isExact ? "exact" : "at_least"));
+}
+
 void writeTracedHolder(JsonWriter& json, const TracedHolder& holder)
 {
     json.beginObject();
@@ -58,6 +63,7 @@ void writeTracedClients(JsonWriter& json, const TracedLock& lock)
         writeTracedCount(json, "attempts", waiter.attempts);
         writeTracedCount(json, "waiting_ms", waiter.waitingMs);
         json.field("style", QLatin1StringView(styles[size_t(waiter.style)]));
+        json.field("waiting", waiter.isWaiting);
         json.endObject();
     }
     json.endArray();
@@ -82,6 +88,11 @@ void writeTracedLock(JsonWriter& json, const TracedLock& lock)
     writeTracedCount(json, "renewals", lock.renewals);
     writeTracedCount(json, "failed_attempts", lock.failedAttempts);
     writeTracedCount(json, "queued", lock.queued);
+    writeTracedCount(json, "waiter_count", lock.waiterTotal());
+    writeTracedBound(json, "waiters_bound", lock.isWaiterCountExact);
+    writeTracedCount(json, "waiting", lock.waitingCount);
+    writeTracedCount(json, "wait_total_ms", lock.waitTotalMs);
+    writeTracedCount(json, "wait_max_ms", lock.waitMaxMs);
     writeTracedClients(json, lock);
     json.endObject();
 }
@@ -100,13 +111,18 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
     json.field("kind", traceKindName(finding.kind));
     json.field("severity", traceSeverityName(finding.severity));
     json.field("certainty", traceCertaintyName(finding.certainty));
+    writeTracedCount(json, "db", finding.database);
     json.beginArray("keys");
     for (const QByteArray& key : finding.keys)
         json.string(tracedUtf8(key));
     json.endArray();
+    writeTracedCount(json, "key_count", finding.keyTotal());
     writeTracedAddresses(json, "clients", finding.clients);
+    json.field("more_clients", finding.hasMoreClients);
     writeTracedAddresses(json, "victims", finding.victims);
+    json.field("more_victims", finding.hasMoreVictims);
     writeTracedCount(json, "count", finding.count);
+    writeTracedBound(json, "count_bound", finding.isKeyCountExact);
     json.field("evidence", finding.evidence);
     json.field("fix", finding.fix);
     json.beginArray("cycle");
@@ -115,6 +131,8 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
         writeTracedClient(json, step.client);
         json.bytes("holds", step.holds);
         json.bytes("waits_for", step.waitsFor);
+        writeTracedCount(json, "holds_db", step.holdsDatabase < 0 ? finding.database : step.holdsDatabase);
+        writeTracedCount(json, "waits_for_db", step.waitsForDatabase < 0 ? finding.database : step.waitsForDatabase);
         json.endObject();
     }
     json.endArray();
@@ -155,6 +173,7 @@ QByteArray traceToJson(const TraceReport& report)
     writeTracedCount(json, "bytes", report.bytes);
     writeTracedCount(json, "skipped_lines", report.skippedLines);
     writeTracedCount(json, "omitted_locks", report.omittedLocks);
+    writeTracedCount(json, "omitted_findings", report.omittedFindings);
     writeTracedCount(json, "audit_id", report.auditId > 0 ? report.auditId : -1);
     json.beginArray("locks");
     for (const TracedLock& lock : report.locks)

@@ -67,6 +67,9 @@ QString tracedLockText(const TracedLock& lock)
         facts += TraceText::tr("acquisitions: %1").arg(lock.acquisitions);
     if (lock.renewals > 0)
         facts += TraceText::tr("renewals: %1").arg(lock.renewals);
+    if (lock.waiterTotal() > std::max<qint64>(lock.waiters.size(), lock.queued)
+        || (!lock.isWaiterCountExact && !lock.waiters.isEmpty()))
+        facts += TraceText::tr("total waiters: %1").arg(tracedCountText(lock.waiterTotal(), lock.isWaiterCountExact));
     if (lock.queued > 0)
         facts += TraceText::tr("clients subscribed or queued: %1").arg(lock.queued);
     return QStringLiteral("%1  %2").arg(displayText(lock.key, widestTracedKey), tracedList(facts));
@@ -91,6 +94,10 @@ QString tracedWaiterText(const TracedWaiter& waiter)
     QString style = TraceText::tr("attempts: %1").arg(waiter.attempts);
     if (waiter.style != TracedWaiter::Style::Polling)
         style = waiter.style == TracedWaiter::Style::Blocked ? TraceText::tr("blocked") : TraceText::tr("subscribed");
+    if (!waiter.isWaiting) {
+        return TraceText::tr("waiter %1 was refused, and may have moved on (%2)")
+            .arg(tracedClientText(waiter.client), style);
+    }
     return TraceText::tr("waiter %1 has waited at least %2 (%3)")
         .arg(tracedClientText(waiter.client), tracedMsText(waiter.waitingMs), style);
 }
@@ -120,10 +127,14 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
             break;
         shown += row.waiter < 0 && !row.closesCycle ? 1 : 0;
         const QString indent(2 + 2 * row.depth, u' ');
-        const QList<TracedWaiter>& waiters = report.locks[row.lock].waiters;
+        const TracedLock& lock = report.locks[row.lock];
+        const QList<TracedWaiter>& waiters = lock.waiters;
         if (row.waiter >= mostWaiters && waiters[row.waiter].heldLocks.isEmpty()) {
             if (row.waiter == waiters.size() - 1)
-                text += indent + TraceText::tr("total waiters: %1").arg(waiters.size()) + u'\n';
+                text += indent
+                    + TraceText::tr("total waiters: %1")
+                          .arg(tracedCountText(lock.waiterTotal(), lock.isWaiterCountExact))
+                    + u'\n';
             continue;
         }
         const QStringList lines = traceRowText(report, row);
@@ -157,11 +168,12 @@ QString traceSummaryText(const TraceReport& report)
 {
     const auto warnings = std::ranges::count_if(
         report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
+    const QString locks = tracedCountText(report.locks.size(), report.omittedLocks == 0);
     if (report.stop == TraceStop::MonitorRefused)
-        return TraceText::tr("MONITOR did not run. Locks found: %1.").arg(report.locks.size());
+        return TraceText::tr("MONITOR did not run. Locks found: %1.").arg(locks);
     return TraceText::tr("Traced for %1. Commands: %2. Locks: %3. Problems: %4.")
-        .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), QString::number(report.locks.size()),
-            QString::number(warnings));
+        .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), locks,
+            QString::number(warnings + report.omittedWarnings));
 }
 
 QString traceCoverageText(const TraceReport& report)
@@ -185,28 +197,37 @@ QString traceFindingHeading(const TraceFinding& finding)
             finding.certainty == TraceCertainty::Observed ? TraceText::tr("observed") : TraceText::tr("probable"));
 }
 
+QString traceFindingKeysText(const TraceFinding& finding)
+{
+    QStringList keys;
+    for (const QByteArray& key : finding.keys)
+        keys += tracedKeyText(finding.database, key);
+    if (finding.keyTotal() == keys.size())
+        return tracedList(keys);
+    return TraceText::tr("%1, and others (total: %2)")
+        .arg(tracedList(keys), tracedCountText(finding.keyTotal(), finding.isKeyCountExact));
+}
+
+QString traceFindingClientsText(const QList<TracedClient>& clients, bool hasMore)
+{
+    QStringList texts;
+    std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
+    return hasMore && !texts.isEmpty() ? TraceText::tr("%1, and others").arg(tracedList(texts)) : tracedList(texts);
+}
+
 QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding)
 {
-    const auto clientList = [](const QList<TracedClient>& clients) {
-        QStringList texts;
-        std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
-        return tracedList(texts);
-    };
     QList<std::pair<QString, QString>> fields { { {}, finding.evidence } };
     const bool isMistake
         = finding.kind > TraceFinding::Kind::Deadlock && finding.kind < TraceFinding::Kind::SilentHolder;
     if (isMistake && finding.count > 1)
-        fields.append({ TraceText::tr("Occurrences"), QString::number(finding.count) });
-    if (isMistake && finding.keys.size() > 1) {
-        QStringList keys;
-        for (const QByteArray& key : finding.keys)
-            keys += displayText(key, widestTracedKey);
-        fields.append({ TraceText::tr("Keys"), tracedList(keys) });
-    }
+        fields.append({ TraceText::tr("Occurrences"), tracedCountText(finding.count, finding.isKeyCountExact) });
+    if (finding.cycle.isEmpty() && finding.keys.size() > 1)
+        fields.append({ TraceText::tr("Keys"), traceFindingKeysText(finding) });
     if (isMistake && finding.clients.size() > 1)
-        fields.append({ TraceText::tr("Clients"), clientList(finding.clients) });
+        fields.append({ TraceText::tr("Clients"), traceFindingClientsText(finding.clients, finding.hasMoreClients) });
     if (isMistake && finding.victims.size() > 1)
-        fields.append({ TraceText::tr("Victims"), clientList(finding.victims) });
+        fields.append({ TraceText::tr("Victims"), traceFindingClientsText(finding.victims, finding.hasMoreVictims) });
     fields.append({ TraceText::tr("Fix"), finding.fix });
     return fields;
 }
@@ -217,7 +238,7 @@ QStringList traceRowText(const TraceReport& report, const BlockingRow& row)
     if (row.waiter >= 0)
         return { tracedWaiterText(lock.waiters[row.waiter]) };
     if (row.closesCycle)
-        return { TraceText::tr("%1  closes the cycle").arg(displayText(lock.key, widestTracedKey)) };
+        return { TraceText::tr("%1  closes the cycle").arg(tracedKeyText(lock.database, lock.key)) };
     QStringList lines { tracedLockText(lock) };
     for (const TracedHolder& holder : lock.holders)
         lines += tracedHolderText(holder, report.startedMs + report.durationMs);
@@ -235,7 +256,7 @@ QString traceToText(const TraceReport& report, int width, int mostLocks)
     int contended = 0;
     for (const TraceFinding& finding : report.findings) {
         // The tree shows the same.
-        if (finding.kind == TraceFinding::Kind::Contention && finding.keys.size() == 1
+        if (finding.kind == TraceFinding::Kind::Contention && finding.cycle.isEmpty()
             && (report.hasWarnings() || ++contended > mostContended))
             continue;
         text += u'\n' + traceFindingHeading(finding) + u'\n';

@@ -16,6 +16,10 @@ namespace lockscope {
 [[nodiscard]] QString traceCoverageText(const TraceReport& report);
 /// `Deadlock (critical, probable)`
 [[nodiscard]] QString traceFindingHeading(const TraceFinding& finding);
+/// The keys of a finding, with their database and, if they are a sample, their number.
+[[nodiscard]] QString traceFindingKeysText(const TraceFinding& finding);
+/// The clients or victims of a finding. `hasMore`: they are a sample.
+[[nodiscard]] QString traceFindingClientsText(const QList<TracedClient>& clients, bool hasMore);
 /// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.
 [[nodiscard]] QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding);
 /// One row of the blocking tree. A lock row has a line for the lock and one for each holder.

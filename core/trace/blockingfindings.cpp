@@ -7,6 +7,7 @@
 #include "trace/findingtext.h"
 
 #include <algorithm>
+#include <map>
 
 namespace lockscope {
 
@@ -78,7 +79,7 @@ TraceFinding holderFinding(TraceFinding::Kind kind, const TracedLock& lock, cons
     finding.severity = verdict.problem ? verdict.severity : TraceSeverity::Info;
     finding.certainty = verdict.certainty;
     for (const TracedHolder& holder : lock.holders) {
-        addFindingName(finding.clients, holder.client);
+        addFindingClient(finding, holder.client);
         finding.certainty = std::max(finding.certainty, holder.certainty);
     }
     return finding;
@@ -93,13 +94,7 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
     finding.evidence = TraceFindingText::tr(
         "Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have "
         "crashed, may be suspended, or may be working without renewing the lock.")
-                           .arg(tracedKeyText(summary.lock.key), tracedSpanText(silence.count()));
-    if (summary.presumedWriteUs != 0) {
-        finding.evidence += u' '
-            + TraceFindingText::tr(
-                "If the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.")
-                  .arg(tracedSpanText(summary.node->nowUs() - summary.presumedWriteUs));
-    }
+                           .arg(tracedKeyText(summary.lock), tracedSpanText(silence.count()));
     return finding;
 }
 
@@ -107,7 +102,7 @@ TraceFinding problemFinding(TraceFinding::Kind kind, const TracedLock& lock, con
 {
     TraceFinding finding = holderFinding(kind, lock, judged.verdict);
     finding.evidence = TraceFindingText::tr("%1: %2. %3")
-                           .arg(tracedKeyText(lock.key), problemPhrase(judged.verdict),
+                           .arg(tracedKeyText(lock), problemPhrase(judged.verdict),
                                livenessText(judged.record, judged.verdict, judged.now()));
     return finding;
 }
@@ -127,7 +122,7 @@ void addDeadlockHint(
         + TraceFindingText::tr("This may be a deadlock: the holder of %1 is also inactive, and each holder may be "
                                "waiting for the other's lock. To check, take thread dumps of the waiters. A trace can "
                                "confirm a deadlock only if the holders renew their locks.")
-              .arg(tracedKeyText((*other)->lock.key));
+              .arg(tracedKeyText((*other)->lock));
 }
 
 std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
@@ -136,11 +131,11 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
         return {};
     TraceFinding finding;
     for (const TracedHolder& holder : lock.holders)
-        addFindingName(finding.clients, holder.client);
+        addFindingClient(finding, holder.client);
     finding.evidence
-        = TraceFindingText::tr("Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.")
-              .arg(tracedKeyText(lock.key), QString::number(lock.failedAttempts), QString::number(lock.acquisitions),
-                  QString::number(lock.waiters.size()));
+        = TraceFindingText::tr("Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Current waiters: %4.")
+              .arg(tracedKeyText(lock), QString::number(lock.failedAttempts), QString::number(lock.acquisitions),
+                  tracedCountText(lock.waiterCount, lock.isWaiterCountExact || lock.waiterCount == 0));
     return finding;
 }
 
@@ -176,26 +171,32 @@ QList<TraceFinding> blockingFindings(const std::vector<TracedLockSummary>& locks
             silent.push_back(&summary);
     }
     QList<TraceFinding> findings;
-    std::optional<TraceFinding> abandoned; // one finding, because a crashed process can leave many locks
+    // One finding for each database, because a crashed process can leave many locks.
+    std::map<qint32, TraceFinding> abandoned;
     for (size_t i = 0; i < locks.size(); ++i) {
         std::optional<TraceFinding> finding
             = locks[i].isSelected && !isExplained[i] ? findingOfHold(locks[i], silent) : std::nullopt;
         if (!finding)
             continue;
-        finding->keys = { locks[i].lock.key };
-        for (const TracedWaiter& waiter : locks[i].lock.waiters)
-            addFindingName(finding->victims, waiter.client);
+        const TracedLock& lock = locks[i].lock;
+        finding->database = lock.database;
+        finding->keys = { lock.key };
+        finding->keyCount = 1;
+        finding->hasMoreVictims = lock.waiterCount > lock.waiters.size();
+        for (const TracedWaiter& waiter : lock.waiters)
+            addFindingVictim(*finding, waiter.client);
         if (finding->kind != TraceFinding::Kind::Abandoned) {
             findings.append(*finding);
-        } else if (!abandoned) {
-            abandoned = finding;
-        } else {
-            ++abandoned->count;
-            addFindingName(abandoned->keys, locks[i].lock.key);
+            continue;
         }
+        const auto [entry, isNew] = abandoned.try_emplace(lock.database, *finding);
+        TraceFinding& merged = entry->second;
+        merged.keyCount = merged.count += isNew ? 0 : 1;
+        merged.isKeyCountExact = merged.isKeyCountExact && locks[i].node->evictedLocks() == 0;
+        addFindingName(merged.keys, lock.key);
     }
-    if (abandoned)
-        findings.append(*abandoned);
+    for (const auto& [database, finding] : abandoned)
+        findings.append(finding);
     return findings;
 }
 

@@ -18,6 +18,7 @@ struct WriteOptions {
     enum class Condition : quint8 { None, IfAbsent, IfPresent, IfEqual, IfDigest, IfDifferent };
 
     Condition condition = Condition::None;
+    bool isForFields = false; ///< FNX or FXX, unlike NX and XX
     std::string_view operand;
     std::optional<qint64> expiresUs;
     LockEffect::TtlRule ttlRule = LockEffect::TtlRule::Always;
@@ -40,6 +41,7 @@ WriteOptions writeOptionsOf(CommandWords words, qint64 nowUs)
             options.expiresUs = monitorExpiry(unit->second, words[++i], nowUs);
         } else if (const auto* entry = std::ranges::find_if(conditions, isWord); entry != std::end(conditions)) {
             options.condition = entry->second;
+            options.isForFields = entry->first.starts_with('f');
             options.operand = entry->second >= IfEqual && hasOperand ? words[++i] : std::string_view();
         } else if (isMonitorWord(words[i], "fields") && hasOperand) {
             options.fields = words.subspan(i + 2);
@@ -193,7 +195,9 @@ void readFieldListEffects(const MonitorLine& line, std::vector<CommandEffect>& e
     if (line.verb == HSetEx) {
         effect = valueWrite(key, {}, options);
         // With several fields, the outcome for each depends on all the others.
-        if (effect.kind != EffectKind::Overwrite && options.fields.size() > 2)
+        effect.testsWholeKey = effect.kind != EffectKind::Overwrite && !options.isForFields;
+        if (effect.kind != EffectKind::Overwrite
+            && (options.fields.size() > 2 || (effect.testsWholeKey && effect.kind != EffectKind::Attempt)))
             effect.kind = EffectKind::Invalidate;
     } else if (hasAmount) {
         const auto unit = MonitorVerb(int(line.verb) - int(HExpire) + int(Expire));

@@ -18,6 +18,7 @@ struct CommandEffect {
     qint64 expiresUs = traceNever;
     LockEffect::TtlRule ttlRule = LockEffect::TtlRule::Always;
     bool isByDigest = false;
+    bool testsWholeKey = false;
 };
 
 /// Replaces `effects` with those of a command that reads or changes keys; other commands have none. A command that is

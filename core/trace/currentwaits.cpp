@@ -7,14 +7,22 @@ namespace lockscope {
 
 namespace {
 
-/// Libraries that are woken by a message also poll, but as rarely as every 10 s.
-constexpr qint64 slowestRetryUs = 12 * traceSecond;
 constexpr qint64 leastWaiterPolls = 3;
 constexpr qint64 slowestPollUs = 5 * traceSecond;
 /// Beside clients that try to acquire the lock, a slower reader is more likely a bystander.
 constexpr qint64 slowestCompetingPollUs = 500 * traceMillisecond;
 /// More connections of one host than this, each used for a single attempt, are taken for one client that reconnects.
 constexpr qsizetype mostSingleAttempts = 8;
+
+/// Whether the client waits for a message. A pattern subscription names no lock, so the client's attempts must link
+/// them.
+bool isAsleepOnLock(const NodeTrace& node, const KeyTrace& trace, const TracedWait& wait, qint64 queued)
+{
+    return wait.parkedUntilUs > node.nowUs() || (wait.readsTtl && queued > 0)
+        || (wait.hasAskedTwice && trace.waits().isForCurrentHold(wait)
+            && node.nowUs() - wait.lastUs <= longestPatternSleepUs
+            && node.patternSubscribers().contains(wait.peers.latest()->host));
+}
 
 bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const TracedWait& wait, qint64 queued)
 {
@@ -28,21 +36,18 @@ bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const Trace
         return false;
     if (wait.parkedUntilUs > node.nowUs())
         return !wait.parkedOn || node.isConnected(*wait.parkedOn).value_or(true);
-    if ((wait.readsTtl && queued > 0) || wait.isRetrying(node.nowUs()))
+    if (isAsleepOnLock(node, trace, wait, queued) || wait.isRetrying(node.nowUs()))
         return true;
     // One attempt shows no rhythm yet, but a connection that has done nothing since may be waiting for the next.
     const TracePeer& peer = *wait.peers.latest();
     return wait.attemptsOnHold == 1 && trace.waits().isForCurrentHold(wait) && peer.workCount == wait.workCount
-        && node.nowUs() - wait.lastUs <= slowestRetryUs && node.isConnected(peer).value_or(true);
+        && node.nowUs() - wait.lastUs <= slowestTracedRetryUs && node.isConnected(peer).value_or(true);
 }
 
-/// The stress lab and the demo act as applications.
 bool isLockscopeReader(const NodeTrace& node, const TracePeer& peer)
 {
     const ListedClient* listed = node.listedClient(peer.address);
-    const QByteArray& name = listed && peer.name.isEmpty() ? listed->name : peer.name;
-    return (name == "lockscope" || name.startsWith("lockscope-")) && name != "lockscope-lab"
-        && name != "lockscope-demo";
+    return isLockscopeClientName(listed && peer.name.isEmpty() ? listed->name : peer.name);
 }
 
 bool isStillPolling(
@@ -50,16 +55,19 @@ bool isStillPolling(
 {
     if (poll.attempts < leastWaiterPolls || poll.intervalUs() > slowestPollUs || !poll.isRetrying(node.nowUs()))
         return false;
+    // A dashboard reads other keys too, whereas a blocked thread cannot.
+    if (poll.isObserver || !poll.doesLittleElse())
+        return false;
     const PeerRef& peer = poll.peers.latest();
     const auto isHolder = [&peer](const TracedHold& hold) { return hold.peers.contains(peer); };
     const auto isSameClient = [&](const CurrentWait& other) {
         const PeerRef& latest = other.wait->peers.latest();
         return isSameHost(latest, peer) && (other.wait->peers.contains(peer) || trace.waits().isPolling(latest));
     };
-    if (trace.waits().isObserver(peer) || isLockscopeReader(node, *peer) || std::ranges::any_of(trace.holds(), isHolder)
+    if (isLockscopeReader(node, *peer) || std::ranges::any_of(trace.holds(), isHolder)
         || std::ranges::any_of(attempting, isSameClient))
         return false;
-    return attempting.empty() || (poll.intervalUs() <= slowestCompetingPollUs && !poll.hasWorked);
+    return attempting.empty() || (poll.intervalUs() <= slowestCompetingPollUs && poll.otherCommands == 0);
 }
 
 /// Whether `later` continues the wait of `earlier` on another connection of the same host.
@@ -79,6 +87,53 @@ void absorbWait(CurrentWait& client, CurrentWait& other)
 {
     client.attempts += std::exchange(other.attempts, 0);
     client.sinceUs = std::min(client.sinceUs, other.sinceUs);
+    client.isWaiting = client.isWaiting || other.isWaiting;
+    // Only their address links the two connections.
+    client.isOneThread = false;
+}
+
+/// Whether the attempts cannot be those of several threads on one connection.
+bool isWaitOfOneThread(const TracedWait& wait)
+{
+    if (wait.token.owner != 0 || wait.repeatsUniqueToken || wait.attempts == 1)
+        return true;
+    // One thread pauses between its attempts. Those of independent threads sometimes come close together.
+    constexpr qint64 mostUnevenGap = 8;
+    const TracePeer& peer = *wait.peers.latest();
+    return !peer.isShared && !peer.isAnonymous && wait.doesLittleElse()
+        && wait.shortestGapUs * mostUnevenGap >= wait.intervalUs();
+}
+
+CurrentWait currentWaitOf(const NodeTrace& node, const KeyTrace& trace, const TracedWait& wait, qint64 queued)
+{
+    const bool isAsleep = isAsleepOnLock(node, trace, wait, queued);
+    const bool hasRhythm = !wait.onlyReads && trace.waits().hasOneRhythm(wait.peers.latest()->host);
+    return { &wait, wait.attempts, wait.sinceUs, isAsleep,
+        isAsleep || wait.showsWaiting() || (hasRhythm && wait.isPrompt()), isWaitOfOneThread(wait) };
+}
+
+/// Each connection or client stands for at least one thread, and each unique token that is being retried for one.
+void countWaitingThreads(CurrentWaits& waits, const KeyWaits& recorded, qint64 nowUs)
+{
+    struct HostCounts {
+        qint64 clients = 0;
+        qint64 waiting = 0;
+        qint64 tokens = 0;
+    };
+    std::unordered_map<quint64, HostCounts> hosts;
+    for (const auto& [host, tokens] : recorded.retryingThreads(nowUs))
+        hosts[host].tokens = tokens;
+    waits.isExact = !recorded.mayHaveMoreWaiters(nowUs);
+    for (const CurrentWait& client : waits.clients) {
+        HostCounts& counts = hosts[client.wait->peers.latest()->host];
+        ++counts.clients;
+        counts.waiting += client.isWaiting ? 1 : 0;
+        waits.isExact = waits.isExact && client.isOneThread;
+    }
+    for (const auto& [host, counts] : hosts) {
+        waits.threads += std::max(counts.clients, counts.tokens);
+        waits.waitingThreads += std::max(counts.waiting, counts.tokens);
+    }
 }
 
 /// Merges the waits of one host that belong to one client. They are sorted by their last attempt.
@@ -90,7 +145,7 @@ void mergeHostWaits(const NodeTrace& node, const KeyWaits& waits, std::span<Curr
         return isSingle(current) && node.clients() && !node.listedClient(current.wait->peers.latest()->address);
     };
     const bool reconnects = std::ranges::count_if(host, isSingle) > mostSingleAttempts
-        || std::ranges::count_if(host, isNewConnection) > 2;
+        || std::ranges::count_if(host, isNewConnection) > 1;
     for (size_t i = 0; i < host.size(); ++i) {
         const auto rest = host.subspan(i + 1, std::min(host.size() - i - 1, mostCompared));
         const auto next = std::ranges::find_if(rest, [&](const CurrentWait& later) {
@@ -104,17 +159,17 @@ void mergeHostWaits(const NodeTrace& node, const KeyWaits& waits, std::span<Curr
 
 } // namespace
 
-std::vector<CurrentWait> currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 queued)
+CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 queued)
 {
     std::vector<CurrentWait> current;
     for (const auto& [id, wait] : trace.waits().attempts()) {
         if (isStillAttempting(node, trace, wait, queued))
-            current.push_back({ &wait, wait.attempts, wait.sinceUs });
+            current.push_back(currentWaitOf(node, trace, wait, queued));
     }
     const size_t attempting = current.size();
     for (const auto& [id, poll] : trace.waits().polls()) {
         if (!trace.holds().empty() && isStillPolling(node, trace, poll, std::span(current).first(attempting)))
-            current.push_back({ &poll, poll.attempts, poll.sinceUs });
+            current.push_back(currentWaitOf(node, trace, poll, queued));
     }
     // A thread that its token names, or that sleeps until a notification, is a client of its own.
     const auto separate = std::partition(current.begin(), current.end(),
@@ -130,7 +185,9 @@ std::vector<CurrentWait> currentWaits(const NodeTrace& node, const KeyTrace& tra
     std::erase_if(current, [](const CurrentWait& one) { return one.attempts == 0; });
     std::ranges::sort(
         current, {}, [](const CurrentWait& one) { return std::pair(one.sinceUs, one.wait->peers.latest()->address); });
-    return current;
+    CurrentWaits waits { std::move(current) };
+    countWaitingThreads(waits, trace.waits(), node.nowUs());
+    return waits;
 }
 
 } // namespace lockscope

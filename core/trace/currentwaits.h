@@ -10,10 +10,20 @@ struct CurrentWait {
     const TracedWait* wait = nullptr; ///< that of its latest connection
     qint64 attempts = 0;
     qint64 sinceUs = 0;
+    bool isAsleep = false; ///< it is known to wait without sending commands
+    bool isWaiting = false; ///< see TracedWaiter
+    bool isOneThread = true; ///< false: it may stand for several clients that cannot be told apart
 };
 
-/// The clients that wait for the key at the node's current time, longest wait first. The pointers are valid until the
-/// node receives more input.
-[[nodiscard]] std::vector<CurrentWait> currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 queued);
+struct CurrentWaits {
+    std::vector<CurrentWait> clients; ///< longest wait first
+    qint64 threads = 0; ///< at least clients.size(), because threads can share a connection
+    qint64 waitingThreads = 0; ///< of `threads`, those that are known to wait
+    bool isExact = true; ///< false: there may be more threads
+};
+
+/// The clients that wait for the key at the node's current time, or were recently refused. The pointers are valid until
+/// the node receives more input.
+[[nodiscard]] CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 queued);
 
 } // namespace lockscope

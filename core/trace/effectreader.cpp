@@ -28,7 +28,7 @@ void applyWatch(LockEffect& effect)
     using enum LockEffect::Kind;
     const TracePeer& peer = *effect.peer();
     const bool isWatched = std::ranges::find(peer.watchedKeys, effect.keyId) != peer.watchedKeys.end()
-        || (peer.isAnonymous && !peer.watchedKeys.empty());
+        || (peer.isAnonymous && !peer.watchedKeys.empty()) || peer.watchedKeys.size() == mostWatchedKeys;
     if (!peer.isInTransaction || !isWatched || effect.isOnMember)
         return;
     if (effect.kind == Delete) {
@@ -60,6 +60,7 @@ LockEffect bareEffect(const MonitorLine& line, const PeerRef& peer, const Comman
     effect.isOnMember = isMemberVerb(line.verb);
     effect.isCounter = line.verb == MonitorVerb::HIncrBy;
     effect.isByDigest = command.isByDigest;
+    effect.testsWholeKey = command.testsWholeKey;
     effect.isAtomic = peer && peer->isInTransaction;
     return effect;
 }
@@ -74,6 +75,8 @@ EffectReader::EffectReader(EffectSink& sink, PeerTable& peers)
 
 void EffectReader::read(const MonitorLine& line)
 {
+    if (line.arguments.size() == MonitorParser::mostArguments && canChangeSeveralKeys(line.verb))
+        m_hasSkippedKeys = true;
     if (line.client.empty())
         return readScriptStep(line);
     endScript();
@@ -98,7 +101,7 @@ void EffectReader::readDamaged(const MonitorLine& line)
     if (!canChangeKeys(line.verb))
         return;
     if (line.arguments.empty() || canChangeSeveralKeys(line.verb))
-        m_sink.onFlush();
+        m_sink.onFlush({});
     else
         invalidate(line, line.arguments.front());
 }
@@ -135,7 +138,7 @@ bool EffectReader::readCommand(const MonitorLine& line, const PeerRef& peer)
         }
         return true;
     case Flush:
-        m_sink.onFlush();
+        m_sink.onFlush(line.database);
         return false;
     case Ping:
         if (!line.arguments.empty())
@@ -165,11 +168,11 @@ bool EffectReader::readWait(const MonitorLine& line, const PeerRef& peer)
         const bool isEndless = line.arguments.back().find_first_not_of("0.") == std::string_view::npos;
         // The margin covers a fractional timeout and the client's next attempt.
         const qint64 untilUs = monitorExpiry(MonitorVerb::Expire, line.arguments.back(), line.timeUs) + 2 * traceSecond;
-        return m_sink.onPark(peer, line.arguments.front(), false, isEndless ? traceNever : untilUs);
+        return m_sink.onPark(peer, line.arguments.front(), line.database, isEndless ? traceNever : untilUs);
     }
     for (const std::string_view channel : line.arguments) {
         if (line.verb == MonitorVerb::Subscribe)
-            m_sink.onPark(peer, channel, true, traceNever);
+            m_sink.onPark(peer, channel, {}, traceNever);
         else
             m_sink.onUnsubscribe(peer, channel);
     }
@@ -247,7 +250,7 @@ void EffectReader::readScriptStep(const MonitorLine& line)
 {
     m_hasSeenSteps = true;
     if (line.verb == MonitorVerb::Flush)
-        m_sink.onFlush();
+        m_sink.onFlush(line.database);
     readCommandEffects(line, m_effects);
     if (m_caller)
         return m_script.addStep(line, m_effects);
@@ -260,6 +263,7 @@ void EffectReader::endScript()
 {
     if (!m_caller)
         return;
+    m_hasSkippedKeys = m_hasSkippedKeys || m_script.hasMoreKeys();
     // A call without steps is an EVALSHA that the server did not know.
     bool isWaiting = !m_script.hasSteps();
     for (size_t i = 0; i < m_script.keyCount(); ++i) {

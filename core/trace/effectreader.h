@@ -11,12 +11,13 @@ class EffectSink {
 public:
     /// Returns true if the effect is something that a blocked thread does: a retry, a renewal or a look at a lock.
     virtual bool onEffect(const LockEffect& effect) = 0;
-    /// A client blocks on a list or subscribes to a channel. `untilUs` is traceNever without a timeout. Returns true if
-    /// the client waits for a lock.
-    virtual bool onPark(const PeerRef& peer, std::string_view name, bool isSubscription, qint64 untilUs) = 0;
+    /// A client blocks on a list in the database `listDatabase`, or else subscribes to a channel. `untilUs` is
+    /// traceNever without a timeout. Returns true if the client waits for a lock.
+    virtual bool onPark(const PeerRef& peer, std::string_view name, std::optional<qint32> listDatabase, qint64 untilUs)
+        = 0;
     virtual void onUnsubscribe(const PeerRef& peer, std::string_view channel) = 0;
-    /// The state of every key has become unknown.
-    virtual void onFlush() = 0;
+    /// The state of every key has become unknown. `flushed`: a database whose keys a client has removed, if any.
+    virtual void onFlush(std::optional<qint32> flushed) = 0;
     virtual void onPing(std::string_view message) = 0;
     [[nodiscard]] virtual TracedLock::State stateOf(quint64 keyId) = 0;
 
@@ -38,6 +39,8 @@ public:
     void endScript();
     /// Whether several scripts were called on keys, but the input never showed a command that a script ran.
     [[nodiscard]] bool areScriptsOpaque() const { return !m_hasSeenSteps && m_opaqueCalls > 2; }
+    /// Whether a command that can change keys had more of them than are analyzed.
+    [[nodiscard]] bool hasSkippedKeys() const { return m_hasSkippedKeys; }
 
 private:
     void beginScript(const MonitorLine& line, const PeerRef& peer);
@@ -58,6 +61,7 @@ private:
     ScriptCall m_script;
     PeerRef m_caller; // null outside a script call
     bool m_hasSeenSteps = false;
+    bool m_hasSkippedKeys = false;
     qint64 m_opaqueCalls = 0;
 };
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/durationtext.h"
-#include "base/text/bytetext.h"
+#include "locks/evidence/tracereport.h"
 #include "trace/tracepeer.h"
 
 #include <QCoreApplication>
@@ -25,13 +25,27 @@ inline constexpr qsizetype mostFindingsOfKind = 50;
     return durationText(Milliseconds(us / traceMillisecond));
 }
 
-[[nodiscard]] inline QString tracedKeyText(const QByteArray& key) { return displayText(key, 120); }
+[[nodiscard]] inline QString tracedKeyText(const TracedLock& lock) { return tracedKeyText(lock.database, lock.key); }
 
-/// Appends a key or client to a finding's list, unless the list is full or already contains it.
-template <typename T> void addFindingName(QList<T>& list, const T& value)
+/// Appends a key or client to a finding's list, unless the list already contains it. Returns false if the list is full.
+template <typename T> bool addFindingName(QList<T>& list, const T& value)
 {
-    if (list.size() < mostFindingNames && !list.contains(value))
-        list.append(value);
+    if (list.contains(value))
+        return true;
+    if (list.size() >= mostFindingNames)
+        return false;
+    list.append(value);
+    return true;
+}
+
+inline void addFindingClient(TraceFinding& finding, const TracedClient& client)
+{
+    finding.hasMoreClients = !addFindingName(finding.clients, client) || finding.hasMoreClients;
+}
+
+inline void addFindingVictim(TraceFinding& finding, const TracedClient& client)
+{
+    finding.hasMoreVictims = !addFindingName(finding.victims, client) || finding.hasMoreVictims;
 }
 
 } // namespace lockscope

@@ -10,6 +10,9 @@ namespace {
 constexpr size_t mostLostHolds = 16;
 constexpr size_t mostKeyReads = 16;
 constexpr size_t mostKeyIncidents = 32;
+constexpr size_t mostRenewers = 16;
+/// A watchdog may renew once more after a release, and a client may repeat a failed command at once.
+constexpr qint64 shortestLossUs = traceSecond / 2;
 /// A command this close to the modelled expiry may still have found the key.
 constexpr qint64 expiryDoubtUs = 5 * traceMillisecond;
 
@@ -27,6 +30,7 @@ TracedIncident& KeyMistakes::addIncident(
     if (found == m_incidents.end() && m_incidents.size() >= mostKeyIncidents) {
         // The new culprit replaces an earlier one, so that the count stays right and the names stay current.
         found = std::ranges::find_if(m_incidents, isSameKind);
+        m_isComplete = false;
         if (found != m_incidents.end())
             found->culprit = culprit;
     }
@@ -38,8 +42,10 @@ TracedIncident& KeyMistakes::addIncident(
 
 KeyMistakes::LostHold& KeyMistakes::loseHold(const TracedHold& hold, const PeerRef& deletedBy)
 {
-    if (m_lostHolds.size() == mostLostHolds)
+    if (m_lostHolds.size() == mostLostHolds) {
         m_lostHolds.erase(m_lostHolds.begin());
+        m_isComplete = false;
+    }
     LostHold& lost = m_lostHolds.emplace_back();
     lost.hold = hold;
     lost.deletedBy = deletedBy;
@@ -55,6 +61,73 @@ void KeyMistakes::noteFailure(const PeerRef& peer, const TokenFacts& token)
     }
     std::erase_if(
         m_lostHolds, [&](const LostHold& lost) { return token.isDistinct && lost.hold.token.id == token.id; });
+    std::erase_if(m_renewers, [&](const Renewer& renewer) { return renewer.tokenId == token.id; });
+}
+
+void KeyMistakes::noteEnding(const TokenFacts& token)
+{
+    std::shift_right(m_endedTokens.begin(), m_endedTokens.end(), 1);
+    m_endedTokens.front() = token.id;
+}
+
+KeyMistakes::Renewer& KeyMistakes::addRenewer(const TokenFacts& token, qint64 timeUs)
+{
+    if (m_renewers.size() == mostRenewers) {
+        m_renewers.erase(m_renewers.begin());
+        m_isComplete = false;
+    }
+    return m_renewers.emplace_back(Renewer { token.id, timeUs });
+}
+
+void KeyMistakes::reportLoss(const TracedHold& hold, LockLoss loss, const PeerRef& successor)
+{
+    TracedIncident& incident = addIncident(TraceFinding::Kind::LostLock,
+        successor ? TraceSeverity::Critical : TraceSeverity::Warning, certaintyIf(hold.isCertain), hold.peers.latest());
+    ++incident.count;
+    incident.loss = loss;
+    incident.victims.add(successor);
+    addRenewer(hold.token, hold.lastActiveUs).isReported = true;
+}
+
+/// A script that acquires the lock would have written a free key. One that renews the lock cannot.
+bool KeyMistakes::judgeRefusedRenewal(const LockEffect& effect, const TokenFacts& token, bool isFree)
+{
+    const auto known = std::ranges::find(m_renewers, token.id, &Renewer::tokenId);
+    if (known == m_renewers.end() && (!isFree || !effect.isSoleKey || !token.isGenerated))
+        return false;
+    if (known == m_renewers.end() && std::ranges::find(m_endedTokens, token.id) != m_endedTokens.end())
+        return true;
+    Renewer& renewer = known != m_renewers.end() ? *known : addRenewer(token, effect.timeUs);
+    m_refusedRenewals += isFree ? 1 : 0;
+    if (effect.timeUs - renewer.sinceUs >= shortestLossUs && !std::exchange(renewer.isReported, true)) {
+        ++addIncident(TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, effect.peer())
+              .count;
+    }
+    return true;
+}
+
+std::vector<TracedIncident> KeyMistakes::lapses(const std::function<bool(const TracePeer&, qint64)>& wasConnected) const
+{
+    std::vector<TracedIncident> found;
+    for (const LostHold& lost : m_lostHolds) {
+        const TracedHold& hold = lost.hold;
+        const PeerRef& peer = hold.peers.latest();
+        // One extension can be a deliberate cooldown. Libraries that name threads extend a lock only to keep it.
+        const bool wasRenewing = hold.token.isGenerated && hold.beats >= (hold.token.owner != 0 ? 1 : 2);
+        if (!wasRenewing || lost.deletedBy || lost.isFlushed || !lost.successor || !peer || peer->isAnonymous
+            || !wasConnected(*peer, hold.expiresUs))
+            continue;
+        found.push_back({ TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, peer, {}, 1,
+            hold.renewalIntervalUs, LockLoss::Lapse });
+        found.back().victims.add(lost.successor);
+    }
+    return found;
+}
+
+bool KeyMistakes::has(TraceFinding::Kind kind, TraceSeverity leastSeverity) const
+{
+    return std::ranges::any_of(m_incidents,
+        [&](const TracedIncident& incident) { return incident.kind == kind && incident.severity >= leastSeverity; });
 }
 
 void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
@@ -69,8 +142,10 @@ void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
 void KeyMistakes::noteRead(const PeerRef& peer, qint64 timeUs)
 {
     std::erase_if(m_reads, [&](const auto& read) { return read.peer == peer; });
-    if (m_reads.size() == mostKeyReads)
+    if (m_reads.size() == mostKeyReads) {
         m_reads.erase(m_reads.begin());
+        m_isComplete = false;
+    }
     m_reads.push_back({ peer, timeUs });
 }
 
@@ -164,7 +239,18 @@ KeyMistakes::LateUse KeyMistakes::judgeLateUse(const LockEffect& effect, const T
     if (lost == m_lostHolds.end())
         return {};
     LateUse use { true };
-    if (!lost->deletedBy) {
+    // Any client may look a token up, for example to clean up after its holder.
+    const TracedHold& earlier = lost->hold;
+    if (effect.kind == LockEffect::Kind::Poll && !earlier.peers.contains(effect.peer())
+        && (earlier.token.owner == 0 || !isSameHost(earlier.peers.latest(), effect.peer())))
+        return use;
+    if (lost->isFlushed && effect.timeUs <= lost->hold.expiresUs) {
+        // Only a script shows that it was refused.
+        if (effect.kind != LockEffect::Kind::Check || effect.verb != MonitorVerb::Script)
+            return use;
+        lost->hold.peers.add(effect.peer());
+        reportLoss(lost->hold, LockLoss::Flush, isShared ? nullptr : lost->successor);
+    } else if (!lost->deletedBy) {
         if (effect.timeUs <= lost->hold.expiresUs + expiryDoubtUs)
             return use;
         reportLateUse(*lost, effect, isShared);
@@ -179,6 +265,7 @@ KeyMistakes::LateUse KeyMistakes::judgeLateUse(const LockEffect& effect, const T
         reportForeignRelease(*lost, effect.peer(), TraceSeverity::Critical, certaintyIf(lost->hold.isCertain));
     }
     use.isMistake = true;
+    noteEnding(lost->hold.token);
     m_lostHolds.erase(lost);
     return use;
 }
@@ -186,6 +273,8 @@ KeyMistakes::LateUse KeyMistakes::judgeLateUse(const LockEffect& effect, const T
 void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, bool wasRefused, bool isShared)
 {
     const PeerRef& peer = effect.peer();
+    // A plain DEL does not show whether it found the key, and it explains later refusals.
+    std::erase_if(m_lostHolds, [](const LostHold& lost) { return lost.isFlushed && !lost.hasSuccessor; });
     const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer);
     const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.peer == peer; });
     const auto own = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {

@@ -5,6 +5,9 @@
 #include "trace/lockeffect.h"
 #include "trace/tokenfacts.h"
 
+#include <array>
+#include <functional>
+
 namespace lockscope {
 
 /// One token's possession of a key.
@@ -18,12 +21,21 @@ struct TracedHold {
     qint64 lastRenewedUs = 0;
     qint64 renewalIntervalUs = 0; ///< the longest time between two writes of the TTL; 0 if unknown
     qint64 retryIntervalUs = 0; ///< of the holder's attempts before it acquired the key; 0 if it did not wait
+    qint64 beats = 0; ///< consecutive renewals that checked the token and extended the lease
     bool isExact = false; ///< the acquisition was observed at `sinceUs`
     /// False: the hold is an assumption about an attempt on a key whose state was unknown.
     bool isCertain = true;
     bool isPeerCertain = true;
     bool isAtExpiry = false; ///< uncertain because the attempt came very close to the previous hold's expiry
     bool hasRefusedHolder = false; ///< the holder's connection tried to acquire the key again
+    bool mayBeLost = false; ///< its latest script call looked like a refused renewal
+};
+
+/// How a holder lost its lock.
+enum class LockLoss : quint8 {
+    Unknown, ///< the holder tried to renew a lock that was gone
+    Flush,
+    Lapse, ///< the renewals stopped although the holder stayed connected
 };
 
 /// A mistake that one client made on one key, once or repeatedly.
@@ -35,8 +47,9 @@ struct TracedIncident {
     PeerSet victims;
     qint64 count = 0;
     /// WorkOutlastsTtl: how long after the expiry the client still used the lock. BusyRetry: the mean interval.
-    /// NonAtomicRelease: the time between GET and DEL.
+    /// NonAtomicRelease: the time between GET and DEL. A lapse: the interval of the renewals.
     qint64 measureUs = 0;
+    LockLoss loss = LockLoss::Unknown; ///< LostLock only
 };
 
 /// Holds of one key that expired while their holders appeared to work and other clients waited.
@@ -70,6 +83,15 @@ public:
     /// Removes and returns the lost hold of a token that has just proved that it still holds the key.
     [[nodiscard]] std::optional<TracedHold> recoverHold(const TokenFacts& token);
     void forgetLostHolds() { m_lostHolds.clear(); }
+    /// A flush has probably removed the hold. It is reported when its holder is refused.
+    void noteFlushed(const TracedHold& hold) { loseHold(hold, nullptr).isFlushed = true; }
+    /// The token's hold has ended in a known way, so further renewals of it show no other mistake.
+    void noteEnding(const TokenFacts& token);
+    /// Reports a holder whose lock disappeared before its TTL elapsed.
+    void reportLoss(const TracedHold& hold, LockLoss loss, const PeerRef& successor);
+    /// Judges a script that received a token and a TTL, and only read the key. Returns true if it is a renewal by a
+    /// client that has lost the lock, and therefore no attempt to acquire it. `isFree`: the key did not exist.
+    [[nodiscard]] bool judgeRefusedRenewal(const LockEffect& effect, const TokenFacts& token, bool isFree);
 
     /// Judges a refused renewal or release. `isShared`: the key can have several holders.
     [[nodiscard]] LateUse judgeLateUse(const LockEffect& effect, const TokenFacts& token, bool isShared);
@@ -83,6 +105,14 @@ public:
     [[nodiscard]] const std::vector<TracedIncident>& incidents() const { return m_incidents; }
     /// Null unless the lease keeps expiring in a way that a throttle or a crash does not explain.
     [[nodiscard]] const TracedOverruns* overruns() const;
+    /// The holds that expired and were taken over after their renewals had stopped. A crash looks the same, so
+    /// `wasConnected` says whether the holder's connection was open after the given time.
+    [[nodiscard]] std::vector<TracedIncident> lapses(
+        const std::function<bool(const TracePeer&, qint64)>& wasConnected) const;
+    [[nodiscard]] bool has(TraceFinding::Kind kind, TraceSeverity leastSeverity = TraceSeverity::Info) const;
+    [[nodiscard]] qint64 refusedRenewals() const { return m_refusedRenewals; } ///< while the key did not exist
+    /// False if evidence or culprits were dropped, so that there may be more mistakes.
+    [[nodiscard]] bool isComplete() const { return m_isComplete; }
     [[nodiscard]] bool isEmpty() const { return m_incidents.empty() && !overruns(); }
     [[nodiscard]] size_t entryCount() const { return m_lostHolds.size() + m_incidents.size() + m_reads.size(); }
 
@@ -93,6 +123,7 @@ private:
         PeerRef deletedBy; ///< null if it expired
         PeerRef successor;
         bool hasSuccessor = false;
+        bool isFlushed = false; ///< a flush came before its expiry
         bool wasDeleterRefused = false;
         bool hasPeerMovedOn = false; ///< its connection has tried to acquire the key since
         std::optional<TraceSeverity> reportedAs;
@@ -106,7 +137,15 @@ private:
         qint64 timeUs = 0;
     };
 
+    /// A client that renews a lock that it does not hold.
+    struct Renewer {
+        quint64 tokenId = 0;
+        qint64 sinceUs = 0;
+        bool isReported = false;
+    };
+
     LostHold& loseHold(const TracedHold& hold, const PeerRef& deletedBy);
+    Renewer& addRenewer(const TokenFacts& token, qint64 timeUs);
     void judgeForeignDelete(const LockEffect& effect, const TracedHold& hold, bool isDeleterLate, bool wasRefused);
     void reportLateUse(const LostHold& lost, const LockEffect& effect, bool isShared);
     void reportForeignRelease(LostHold& lost, const PeerRef& victim, TraceSeverity severity, TraceCertainty certainty);
@@ -114,6 +153,10 @@ private:
     std::vector<LostHold> m_lostHolds;
     std::vector<TracedIncident> m_incidents;
     std::vector<Read> m_reads; // recent GETs outside scripts, one for each connection
+    std::vector<Renewer> m_renewers;
+    std::array<quint64, 4> m_endedTokens {}; // the latest first
+    qint64 m_refusedRenewals = 0;
+    bool m_isComplete = true;
     TracedOverruns m_overruns;
     qint64 m_throttledHolds = 0; // expired holds whose holder did not behave as if it held a lock
     bool m_hasSurvivor = false; // a client has come back after its hold overran

@@ -14,6 +14,8 @@ constexpr qint64 lateExpiryUs = 20 * traceMillisecond;
 constexpr qint64 sameExpiryUs = 100 * traceMillisecond;
 /// Some libraries set the TTL again right after they acquire a lock.
 constexpr qint64 shortestRenewalIntervalUs = 50 * traceMillisecond;
+/// The scripts of an acquisition in several steps follow each other within this.
+constexpr qint64 longestAcquisitionUs = traceSecond;
 constexpr size_t mostTracedHolds = 256;
 
 bool isSameExpiry(qint64 a, qint64 b) { return a == b || std::abs(a - b) < sameExpiryUs; }
@@ -89,7 +91,10 @@ bool KeyTrace::apply(LockEffect effect)
     case Read:
     case Poll:
     case Inspect:
-        onLook(effect);
+        if (effect.isOnMember && token.isGenerated)
+            onOwnershipCheck(effect, token);
+        else
+            onLook(effect);
         return true;
     case Doubt:
         m_isKnown = m_mayAssume = false;
@@ -136,6 +141,16 @@ void KeyTrace::forget(qint64 nowUs)
     noteChange(nowUs);
 }
 
+void KeyTrace::flush(qint64 nowUs)
+{
+    const std::vector<TracedHold> flushed = std::exchange(m_holds, {});
+    forget(nowUs);
+    for (const TracedHold& hold : flushed) {
+        if (hold.isCertain && hold.token.isDistinct && hold.expiresUs > nowUs)
+            m_mistakes.noteFlushed(hold);
+    }
+}
+
 bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
 {
     const bool isParked = m_waits.park(peer, isSubscription, untilUs);
@@ -177,8 +192,10 @@ void KeyTrace::noteChange(qint64 nowUs)
 
 TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs)
 {
-    if (m_holds.size() == mostTracedHolds)
+    if (m_holds.size() == mostTracedHolds) {
         m_holds.erase(m_holds.begin());
+        m_hasDroppedHolds = true;
+    }
     TracedHold& hold = m_holds.emplace_back();
     hold.token = token;
     hold.sinceUs = sinceUs;
@@ -203,7 +220,7 @@ void KeyTrace::confirm(TracedHold& hold)
 {
     const PeerRef& peer = hold.peers.latest();
     hold.isCertain = true;
-    hold.retryIntervalUs = m_waits.endWait(peer, hold.token);
+    hold.retryIntervalUs = m_waits.endWait(peer, hold.token, hold.isExact ? hold.sinceUs : 0);
     if (peer)
         peer->lastHandoverUs = std::max(peer->lastHandoverUs, hold.sinceUs);
 }
@@ -211,6 +228,7 @@ void KeyTrace::confirm(TracedHold& hold)
 void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
 {
     hold.lastActiveUs = effect.timeUs;
+    hold.mayBeLost = false;
     if (effect.ttlRule == LockEffect::TtlRule::Never)
         return;
     // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
@@ -219,8 +237,13 @@ void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
     const qint64 previousUs = hold.lastRenewedUs > 0 ? hold.lastRenewedUs
         : hold.isExact                               ? hold.sinceUs
                                                      : (hasBothTtls ? hold.expiresUs - leaseUs : effect.timeUs);
-    if (effect.timeUs - previousUs >= shortestRenewalIntervalUs)
+    if (effect.timeUs - previousUs >= shortestRenewalIntervalUs) {
         hold.renewalIntervalUs = std::max(hold.renewalIntervalUs, effect.timeUs - previousUs);
+        hold.beats += effect.kind == LockEffect::Kind::Expire ? 0 : 1;
+    }
+    // Some libraries shorten the TTL instead of releasing the lock.
+    if (hasBothTtls && effect.expiresUs < hold.expiresUs)
+        hold.beats = 0;
     hold.expiresUs = effect.expiresUs;
     hold.leaseUs = m_leaseUs = leaseUs;
     hold.lastRenewedUs = m_writtenUs = effect.timeUs;
@@ -230,6 +253,7 @@ void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
 void KeyTrace::endHold(const TracedHold& hold, const LockEffect& effect)
 {
     m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - hold.sinceUs);
+    m_mistakes.noteEnding(hold.token);
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
     ++m_counts.releases;
     effect.peer()->lastHandoverUs = effect.timeUs;
@@ -295,6 +319,10 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
 {
     const PeerRef& peer = effect.peer();
     m_acquiringVerb = effect.verb;
+    if (effect.testsWholeKey && m_holds.empty()) {
+        m_isKnown = false;
+        m_mayAssume = true;
+    }
     m_isReadAsCache = m_isReadAsCache || peer->lastReadKey == effect.keyId;
     if (effect.expiresUs == traceNever && !effect.isAtomic && !effect.isCounter)
         m_attemptWithoutTtlUs = effect.timeUs;
@@ -344,7 +372,12 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     }
     // In an unknown state, a script that looked for the token and then wrote it is more likely a renewal. It may still
     // be an acquisition, so the hold dates from now.
-    const bool wasWaiting = m_waits.trail(token.id) != nullptr;
+    const TokenTrail* trail = m_waits.trail(token.id);
+    const bool wasWaiting = trail != nullptr;
+    // No holder has left since the token's only attempt, so that script prepared this one and was not refused.
+    if (trail && trail->count == 1 && !trail->isAmbiguous && !effect.isSoleKey && m_holds.empty()
+        && m_waits.isForCurrentHold(*trail) && effect.timeUs - trail->lastUs < longestAcquisitionUs)
+        m_waits.retractFailure();
     if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !wasWaiting && (!isString || m_holds.empty())) {
         m_isShared = m_isShared || !m_holds.empty();
         m_isKnown = isString;
@@ -430,6 +463,7 @@ void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
         endHold(*hold, effect);
     } else {
         ++m_counts.releases;
+        m_mistakes.noteEnding(token);
         if (!m_holds.empty() && !m_holds.front().isCertain)
             revokeAssumption();
         // The hold began before the trace.
@@ -489,14 +523,41 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
             hold->peers.add(effect.peer());
             hold->lastActiveUs = effect.timeUs;
         }
+        // A renewal that sets no TTL has not found the key, for example after an eviction. A reading decides.
+        if (effect.hasTtlArgument && effect.isSoleKey && hold->token.isGenerated && !hold->peers.all().empty()) {
+            hold->mayBeLost = true;
+            m_writtenUs = effect.timeUs;
+        }
     } else if (effect.asksToAcquire) {
         m_attemptedUs = effect.timeUs;
         m_mayAssume = false;
         m_acquiringVerb = effect.verb;
         noteFailure(effect, token);
-    } else if (!isLateUse(effect, token) && effect.hasTtlArgument && effect.type == KeyType::String) {
-        noteFailure(effect, token, true);
+    } else if (!isLateUse(effect, token) && effect.hasTtlArgument) {
+        onRefusedScript(effect, token);
     }
+}
+
+/// The script may have tried to acquire, renew or release the lock.
+void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token)
+{
+    // A client that has failed to acquire the lock may still send its release script.
+    const TokenTrail* trail = m_waits.trail(token.id);
+    const bool isFree = state() == TracedLock::State::Free && (!trail || trail->isAmbiguous);
+    if (m_mistakes.judgeRefusedRenewal(effect, token, isFree))
+        m_waits.endWait(effect.peer(), token);
+    else if (effect.type == KeyType::String)
+        noteFailure(effect, token, true);
+}
+
+/// A command outside a script asks whether the token is a member, as Redisson's isHeldByCurrentThread() does.
+void KeyTrace::onOwnershipCheck(const LockEffect& effect, const TokenFacts& token)
+{
+    TracedHold* hold = holdOf(effect, token);
+    if (!hold)
+        (void)isLateUse(effect, token);
+    else if (hold->isCertain && isSameHost(hold->peers.latest(), effect.peer()))
+        hold->lastActiveUs = effect.timeUs;
 }
 
 void KeyTrace::onExpire(const LockEffect& effect)
@@ -574,7 +635,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 
 bool KeyTrace::onReplace(const LockEffect& effect, const TokenFacts& token)
 {
-    if (needsReading()) {
+    if (!m_isKnown || (!m_holds.empty() && !m_holds.front().isCertain)) {
         forget(effect.timeUs);
         return false;
     }
@@ -617,6 +678,8 @@ void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64
     if (!hold->isExact && idleSeconds > 0)
         hold->sinceUs = std::min(hold->sinceUs, readUs - idleSeconds * traceSecond);
     hold->expiresUs = expiresUs;
+    hold->mayBeLost = false;
+    (void)m_mistakes.recoverHold(hold->token);
 }
 
 bool KeyTrace::apply(const KeyState& state, qint64 readUs)
@@ -636,7 +699,14 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
     };
     if (!m_holds.empty() && !m_holds.front().isCertain && !isListed(m_holds.front()))
         revokeAssumption();
-    std::erase_if(m_holds, [&](const TracedHold& hold) { return !isListed(hold); });
+    for (const TracedHold& hold : m_holds) {
+        // The reading can have run later than `readUs`, and a library can keep expired holders in the key.
+        const bool isGone = state.holders.empty() || (hold.isExact && hold.token.isUnique && !isListed(hold));
+        if (hold.mayBeLost && isGone && !m_isShared && hold.expiresUs > readUs + traceSecond)
+            m_mistakes.reportLoss(hold, LockLoss::Unknown, nullptr);
+    }
+    if (std::erase_if(m_holds, [&](const TracedHold& hold) { return !isListed(hold); }) > 0 && m_holds.empty())
+        m_waits.noteHandover();
     for (const KeyState::Holder& holder : state.holders)
         applyHolder(holder, readUs, state.holders.size() == 1 ? state.idleSeconds : -1);
     m_isShared = m_isShared || m_holds.size() > 1;
@@ -651,7 +721,10 @@ TracedLock::State KeyTrace::state() const
     return m_isKnown ? TracedLock::State::Free : TracedLock::State::Unknown;
 }
 
-bool KeyTrace::needsReading() const { return !m_isKnown || (!m_holds.empty() && !m_holds.front().isCertain); }
+bool KeyTrace::needsReading() const
+{
+    return !m_isKnown || (!m_holds.empty() && (!m_holds.front().isCertain || m_holds.front().mayBeLost));
+}
 
 bool KeyTrace::hasPlainCycle() const
 {
@@ -662,6 +735,10 @@ bool KeyTrace::hasPlainCycle() const
 
 bool KeyTrace::isUsedAsLock() const
 {
+    // Clients that were refused and then delete the winner's key ignore a lock. A cache entry is read or overwritten.
+    if (m_waits.failedAttempts() > 0 && !m_isReadAsCache && m_overwrites == 0
+        && m_mistakes.has(TraceFinding::Kind::ForeignRelease, TraceSeverity::Critical))
+        return true;
     if (m_hasProtocol || !hasPlainCycle())
         return m_hasProtocol;
     // Overlapping holds are contention too.

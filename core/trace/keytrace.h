@@ -39,9 +39,11 @@ public:
     void advance(qint64 nowUs);
     /// Discards the holds, because commands may have been missed.
     void forget(qint64 nowUs);
+    /// Like forget(), after a client has flushed the key's database.
+    void flush(qint64 nowUs);
     /// See KeyWaits.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
-    void unpark(const PeerRef& peer) { m_waits.unpark(peer); }
+    void unpark(const PeerRef& peer, qint64 nowUs) { m_waits.unpark(peer, nowUs); }
 
     [[nodiscard]] const std::vector<TracedHold>& holds() const { return m_holds; }
     [[nodiscard]] const KeyWaits& waits() const { return m_waits; }
@@ -62,6 +64,7 @@ public:
         return m_waits.lastPossibleAcquisitionUs(waiting);
     }
     [[nodiscard]] bool isShared() const { return m_isShared; } ///< it had several holders at once
+    [[nodiscard]] bool hasDroppedHolds() const { return m_hasDroppedHolds; } ///< it had too many holders
     [[nodiscard]] qint64 changedUs() const { return m_changedUs; }
     [[nodiscard]] qint64 longestReleasedHoldUs() const { return m_longestReleasedUs; }
     /// The TTL of the latest acquisition or renewal; 0 if there was none, or it set no TTL.
@@ -78,6 +81,8 @@ private:
     void onRenew(const LockEffect& effect, const TokenFacts& token);
     void onRelease(const LockEffect& effect, const TokenFacts& token);
     void onCheck(const LockEffect& effect, const TokenFacts& token);
+    void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
+    void onOwnershipCheck(const LockEffect& effect, const TokenFacts& token);
     void onExpire(const LockEffect& effect);
     void onDelete(const LockEffect& effect);
     [[nodiscard]] bool onOverwrite(const LockEffect& effect, const TokenFacts& token);
@@ -107,6 +112,7 @@ private:
     bool m_isKnown = false; // m_holds lists every holder
     bool m_mayAssume = true; // nothing suggests that an unknown client holds the key
     bool m_isShared = false;
+    bool m_hasDroppedHolds = false;
     bool m_hasProtocol = false;
     bool m_hasDeletedOwnToken = false;
     bool m_isReadAsCache = false;

@@ -2,12 +2,13 @@
 #include "trace/keywaits.h"
 
 #include <algorithm>
+#include <unordered_set>
 
 namespace lockscope {
 
 namespace {
 
-constexpr size_t mostWaitEntries = 2048;
+constexpr size_t mostWaitEntries = 16'384;
 /// Well below the shortest default of a lock library (5 ms), even with timer jitter.
 constexpr qint64 fastRetryUs = 4500;
 /// Exponential backoff starts fast, so the first retries against each holder do not count.
@@ -16,19 +17,20 @@ constexpr qint64 leastFastRetries = 50;
 constexpr qint64 leastObserverReads = 3;
 /// How long a client that has asked twice in a row is taken to sleep until a notification.
 constexpr qint64 presumedSleepUs = 30 * traceSecond;
+/// The slowest retries that show waiting even without a repeated token.
+constexpr qint64 slowestPromptRetryUs = 2 * traceSecond;
+/// A waiter whose entry was dropped has shown itself again after this long.
+constexpr qint64 droppedWaiterUs = 60 * traceSecond;
 
-/// Drops the older half of a full table.
-template <typename Table> void trimWaitTable(Table& table)
+/// Whether a table entry is that of a client that has shown that it will return.
+template <typename Entry> bool isEstablishedWaiter(const Entry& entry, qint64 nowUs)
 {
-    if (table.size() < mostWaitEntries)
-        return;
-    std::vector<qint64> times;
-    times.reserve(table.size());
-    for (const auto& entry : table)
-        times.push_back(entry.second.lastUs);
-    const auto middle = times.begin() + qsizetype(times.size() / 2);
-    std::nth_element(times.begin(), middle, times.end());
-    std::erase_if(table, [limit = *middle](const auto& entry) { return entry.second.lastUs <= limit; });
+    if constexpr (std::is_same_v<Entry, TracedWait>)
+        return entry.parkedUntilUs > nowUs || (entry.attempts > 1 && entry.isRetrying(nowUs));
+    else if constexpr (std::is_same_v<Entry, TokenTrail>)
+        return entry.isRetrying(nowUs);
+    else
+        return false;
 }
 
 void endTracedWait(TracedWait& wait)
@@ -54,9 +56,80 @@ bool TracedWait::isRetrying(qint64 nowUs) const
     return attempts > 0 && nowUs - lastUs <= std::max({ 2 * traceSecond, 3 * intervalUs(), longestGapUs * 5 / 2 });
 }
 
+bool TracedWait::isPrompt() const { return attempts >= 3 && intervalUs() <= slowestPromptRetryUs; }
+
+bool TracedWait::showsWaiting() const
+{
+    // The other commands on a connection say nothing about a thread that the token names.
+    return repeatsUniqueToken || (isPrompt() && (token.owner != 0 || doesLittleElse()));
+}
+
+bool TokenTrail::isRetrying(qint64 nowUs) const
+{
+    return token.isUnique && longestGapUs > 0 && nowUs - lastUs <= std::max(2 * traceSecond, longestGapUs * 5 / 2);
+}
+
+/// Drops old entries first, then lets the table grow, and finally keeps a sample. A table that dropped its oldest
+/// entries instead would never see a second attempt from any of a large number of waiters.
+template <typename Entries> void KeyWaits::makeRoom(Entries& table, qint64 nowUs)
+{
+    if (table.size() < m_capacity)
+        return;
+    const auto isCrowded = [&] { return table.size() > m_capacity * 3 / 4; };
+    std::erase_if(table, [nowUs](const auto& entry) {
+        return nowUs - entry.second.lastUs > slowestTracedRetryUs && !isEstablishedWaiter(entry.second, nowUs);
+    });
+    if (isCrowded() && m_capacity < mostWaitEntries) {
+        m_capacity *= 2;
+        return;
+    }
+    m_droppedUs = nowUs;
+    for (bool sparesWaiters = true; isCrowded(); sparesWaiters = false) {
+        size_t position = 0;
+        std::erase_if(table, [&](const auto& entry) {
+            return ++position % 3 == 0 && !(sparesWaiters && isEstablishedWaiter(entry.second, nowUs));
+        });
+    }
+}
+
+bool KeyWaits::mayHaveMoreWaiters(qint64 nowUs) const
+{
+    return m_hasSharedTokens || (m_droppedUs != 0 && nowUs - m_droppedUs < droppedWaiterUs);
+}
+
+void KeyWaits::noteHandover()
+{
+    ++m_generation;
+    m_refusalsOnHold = 0;
+}
+
+void KeyWaits::retractFailure()
+{
+    m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0);
+    m_refusalsOnHold = std::max<qint64>(m_refusalsOnHold - 1, 0);
+}
+
+void KeyWaits::addWaitingTime(qint64 sinceUs, qint64 countedUs, qint64 nowUs)
+{
+    m_waitedUs += std::max<qint64>(nowUs - std::max(sinceUs, countedUs), 0);
+    m_longestWaitUs = std::max(m_longestWaitUs, nowUs - sinceUs);
+}
+
+void KeyWaits::extendTrail(TokenTrail& trail, const LockEffect& effect) const
+{
+    const qint64 gapUs = effect.timeUs - trail.lastUs;
+    const bool isNewRequest = trail.count == 0 || (!isForCurrentHold(trail) && gapUs > slowestTracedRetryUs);
+    trail.sinceUs = isNewRequest ? effect.timeUs : trail.sinceUs;
+    trail.longestGapUs = isNewRequest ? 0 : std::max<qint64>({ trail.longestGapUs, gapUs, 1 });
+    ++trail.count;
+    trail.generation = m_generation;
+    trail.lastUs = effect.timeUs;
+    trail.expiresUs = effect.expiresUs;
+}
+
 TokenTrail& KeyWaits::trailOf(const PeerRef& peer, const TokenFacts& token, qint64 nowUs)
 {
-    trimWaitTable(m_trails);
+    makeRoom(m_trails, nowUs);
     const auto [entry, isNew] = m_trails.try_emplace(trailId(peer, token));
     TokenTrail& trail = entry->second;
     // A token stays with the waiter of its first connection when a pool moves it to another.
@@ -75,13 +148,19 @@ void KeyWaits::addAttempt(TracedWait& wait, const LockEffect& effect, bool isSam
     const qint64 gapUs = effect.timeUs - wait.lastUs;
     const bool isSameHold = isForCurrentHold(wait);
     if (wait.attempts == 0 || (!isSameRequest && !isSameHold && gapUs > 2 * traceSecond)) {
-        wait.attempts = wait.attemptsOnHold = wait.longestGapUs = 0;
+        wait.attempts = wait.attemptsOnHold = wait.longestGapUs = wait.lastGapUs = wait.otherCommands = 0;
+        wait.shortestGapUs = traceNever;
         wait.sinceUs = effect.timeUs;
-        wait.hasWorked = false;
         wait.peers = {};
     } else {
         wait.longestGapUs = std::max(wait.longestGapUs, gapUs);
-        wait.hasWorked = wait.hasWorked || wait.workCount != effect.peer()->workCount;
+        wait.shortestGapUs = std::min(wait.shortestGapUs, gapUs);
+        wait.lastGapUs = gapUs;
+        // The count of another connection cannot be compared. Reading another lock does not count as work.
+        const auto work = wait.peers.latest() == effect.peer() ? qint64(effect.peer()->workCount - wait.workCount)
+                                                               : qint64(effect.peer()->lastWorkUs > wait.lastUs);
+        const bool readsOtherKeys = wait.onlyReads && effect.peer()->lastPolledKey != effect.keyId;
+        wait.otherCommands += std::max<qint64>(work, readsOtherKeys ? 1 : 0);
     }
     ++wait.attempts;
     wait.attemptsOnHold = isSameHold ? wait.attemptsOnHold + 1 : 1;
@@ -97,7 +176,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
     const PeerRef& peer = effect.peer();
     const qint64 nowUs = effect.timeUs;
     TokenTrail& trail = trailOf(peer, token, nowUs);
-    trimWaitTable(m_waits);
+    makeRoom(m_waits, nowUs);
     TracedWait& wait = m_waits[trail.waitId];
     const bool isSameRequest = token.isDistinct && trail.count > 0;
     if (isSameRequest && wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer)
@@ -108,7 +187,12 @@ KeyWaits::Failure KeyWaits::noteFailure(
     if (token.isDistinct && !isSameRequest)
         measureRhythm(peer->host, nowUs);
     const qint64 gapUs = nowUs - wait.lastUs;
+    const qint64 previousUs = trail.lastUs;
+    const bool wasAsleep = wait.attempts == 1 || wait.lastGapUs > slowestPromptRetryUs;
+    const bool wasParked = wait.parkedUntilUs > nowUs;
     addAttempt(wait, effect, isSameRequest);
+    extendTrail(trail, effect);
+    wait.hasAskedTwice = wasAsleep && trail.isRetrying(nowUs) && effect.isAtomic && gapUs < traceSecond / 4;
     // Redisson asks, subscribes unless another thread already has, asks again, and then sleeps.
     if (effect.readsTtl && wait.attempts == 2 && gapUs < 100 * traceMillisecond && !wait.parkedOn)
         wait.parkedUntilUs = nowUs + presumedSleepUs;
@@ -120,24 +204,40 @@ KeyWaits::Failure KeyWaits::noteFailure(
     wait.isAmbiguous = isAmbiguous;
     wait.readsTtl = effect.readsTtl;
     wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
-    ++trail.count;
-    trail.generation = m_generation;
-    trail.lastUs = nowUs;
-    trail.expiresUs = effect.expiresUs;
+    wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || trail.isRetrying(nowUs));
+    // Threads that share a connection share its wait, so their tokens are the better measure.
+    if (trail.isRetrying(nowUs)) {
+        addWaitingTime(trail.sinceUs, previousUs, wait.countedUs = nowUs);
+    } else if (wasParked || (!wait.repeatsUniqueToken && wait.showsWaiting())) {
+        addWaitingTime(wait.sinceUs, wait.countedUs, nowUs);
+        wait.countedUs = nowUs;
+    }
+    trail.isAmbiguous = isAmbiguous && (trail.count == 1 || trail.isAmbiguous);
     trail.mayHaveAcquired = !isStateKnown && token.isDistinct && effect.kind == LockEffect::Kind::Attempt;
-    m_failedAttempts += isAmbiguous && wait.attempts == 1 ? 0 : 1;
+    const qint64 refusals = isAmbiguous && wait.attempts == 1 ? 0 : 1;
+    m_failedAttempts += refusals;
+    m_refusalsOnHold += refusals;
     failure.repeatsUniqueToken = token.isGenerated && trail.count >= 3 && !isAmbiguous;
     return failure;
+}
+
+void KeyWaits::noteInspection(const PeerRef& peer)
+{
+    // The set holds only the latest few connections, so a connection that has a poll is also marked there.
+    m_observers.add(peer);
+    if (const auto found = m_polls.find(connectionId(peer)); found != m_polls.end())
+        found->second.isObserver = true;
 }
 
 void KeyWaits::notePoll(const LockEffect& effect, bool isHeld)
 {
     const PeerRef& peer = effect.peer();
-    if (m_observers.contains(peer) || peer->isAnonymous)
+    if (peer->isAnonymous)
         return;
-    trimWaitTable(m_polls);
+    makeRoom(m_polls, effect.timeUs);
     TracedWait& poll = m_polls[connectionId(peer)];
     poll.onlyReads = true;
+    poll.isObserver = poll.isObserver || m_observers.contains(peer);
     if (isHeld) {
         poll.streak = 0;
         addAttempt(poll, effect, false);
@@ -148,8 +248,7 @@ void KeyWaits::notePoll(const LockEffect& effect, bool isHeld)
     poll.workCount = peer->workCount;
     poll.attempts = 0;
     poll.lastUs = effect.timeUs;
-    if (poll.streak >= leastObserverReads)
-        m_observers.add(peer);
+    poll.isObserver = poll.isObserver || poll.streak >= leastObserverReads;
 }
 
 void KeyWaits::measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure) const
@@ -176,7 +275,7 @@ void KeyWaits::measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffec
 
 void KeyWaits::measureRhythm(quint64 host, qint64 nowUs)
 {
-    trimWaitTable(m_rhythms);
+    makeRoom(m_rhythms, nowUs);
     Rhythm& rhythm = m_rhythms[host];
     const qint64 gapUs = nowUs - std::exchange(rhythm.lastUs, nowUs);
     // Two independent waiters with one period pass this test only if they are half a period apart to within 2%.
@@ -191,20 +290,29 @@ bool KeyWaits::hasOneRhythm(quint64 host) const
         && found->second.evenGaps * 3 >= found->second.gaps * 2;
 }
 
-qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& token)
+qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& token, qint64 timeUs)
 {
     if (!peer || (m_waits.empty() && m_polls.empty()))
         return 0;
     m_polls.erase(connectionId(peer));
     quint64 waitId = token.owner != 0 ? token.owner : connectionId(peer);
+    bool isCounted = timeUs == 0;
     if (const auto found = m_trails.find(trailId(peer, token)); found != m_trails.end()) {
-        waitId = found->second.waitId;
+        const TokenTrail& ended = found->second;
+        waitId = ended.waitId;
+        if (!isCounted && token.isUnique && timeUs - ended.lastUs <= slowestTracedRetryUs) {
+            addWaitingTime(ended.sinceUs, ended.lastUs, timeUs);
+            isCounted = true;
+        }
         m_trails.erase(found);
     }
     const auto found = m_waits.find(waitId);
     if (found == m_waits.end())
         return 0;
     TracedWait& wait = found->second;
+    const bool wasRetrying = !wait.repeatsUniqueToken && wait.showsWaiting() && wait.isRetrying(timeUs);
+    if (!isCounted && (wait.parkedUntilUs > timeUs || wasRetrying))
+        addWaitingTime(wait.sinceUs, wait.countedUs, timeUs);
     const qint64 intervalUs = wait.attempts >= 3 ? wait.intervalUs() : 0;
     endTracedWait(wait);
     return intervalUs;
@@ -238,9 +346,31 @@ const TokenTrail* KeyWaits::firstPossibleAcquisition(qint64 timeUs) const
     return first;
 }
 
-bool KeyWaits::isObserver(const PeerRef& peer) const { return m_observers.contains(peer); }
+std::unordered_map<quint64, qint64> KeyWaits::retryingThreads(qint64 nowUs) const
+{
+    // A request begins at its first attempt and ends at its latest. At equal times, beginnings sort first.
+    std::vector<std::tuple<quint64, qint64, bool>> changes;
+    for (const auto& [id, request] : m_trails) {
+        if (!request.isRetrying(nowUs))
+            continue;
+        changes.emplace_back(request.peers.latest()->host, request.sinceUs, false);
+        changes.emplace_back(request.peers.latest()->host, request.lastUs, true);
+    }
+    std::ranges::sort(changes);
+    std::unordered_map<quint64, qint64> threads;
+    qint64 open = 0;
+    for (const auto& [host, timeUs, isEnd] : changes) {
+        open += isEnd ? -1 : 1;
+        threads[host] = std::max(threads[host], open);
+    }
+    return threads;
+}
 
-bool KeyWaits::isPolling(const PeerRef& peer) const { return m_polls.contains(connectionId(peer)); }
+bool KeyWaits::isPolling(const PeerRef& peer) const
+{
+    const auto found = m_polls.find(connectionId(peer));
+    return found != m_polls.end() && !found->second.isObserver;
+}
 
 PeerRef KeyWaits::waiterAt(qint64 timeUs, const PeerSet& holder) const
 {
@@ -254,13 +384,13 @@ PeerRef KeyWaits::waiterAt(qint64 timeUs, const PeerSet& holder) const
 
 qint64 KeyWaits::lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const
 {
+    std::unordered_set<quint64> stillWaiting;
+    for (const TracedWait* wait : waiting)
+        stillWaiting.insert(wait->token.id);
     qint64 lastUs = 0;
-    for (const auto& entry : m_trails) {
-        const TokenTrail& trail = entry.second;
-        const auto isStillWaiting = [&trail](const TracedWait* wait) { return wait->token.id == trail.token.id; };
+    for (const auto& [id, trail] : m_trails) {
         // Some clients use a new token for every attempt.
-        if (trail.mayHaveAcquired && trail.count > 1 && trail.lastUs > lastUs
-            && std::ranges::none_of(waiting, isStillWaiting))
+        if (trail.mayHaveAcquired && trail.count > 1 && trail.lastUs > lastUs && !stillWaiting.contains(trail.token.id))
             lastUs = trail.lastUs;
     }
     return lastUs;
@@ -290,12 +420,14 @@ bool KeyWaits::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
     return true;
 }
 
-void KeyWaits::unpark(const PeerRef& peer)
+void KeyWaits::unpark(const PeerRef& peer, qint64 nowUs)
 {
     for (auto& [id, wait] : m_waits) {
         const bool isPresumed = !wait.parkedOn && wait.parkedUntilUs > 0 && isSameHost(wait.peers.latest(), peer);
-        if (wait.parkedOn == peer || isPresumed)
-            endTracedWait(wait);
+        if (wait.parkedOn != peer && !isPresumed)
+            continue;
+        addWaitingTime(wait.sinceUs, wait.countedUs, std::min(nowUs, wait.parkedUntilUs));
+        endTracedWait(wait);
     }
 }
 

@@ -7,6 +7,11 @@
 
 namespace lockscope {
 
+/// Libraries that are woken by a message also poll, but as rarely as every 10 s.
+inline constexpr qint64 slowestTracedRetryUs = 12 * traceSecond;
+/// Spring's waiters sleep for a default lease of 60 s unless a message wakes them.
+inline constexpr qint64 longestPatternSleepUs = 62 * traceSecond;
+
 /// A connection, or a thread if the tokens name one, that failed to acquire the key or that polls it.
 struct TracedWait {
     PeerSet peers;
@@ -16,6 +21,9 @@ struct TracedWait {
     qint64 sinceUs = 0;
     qint64 lastUs = 0;
     qint64 longestGapUs = 0; ///< between two attempts
+    qint64 shortestGapUs = 0;
+    qint64 lastGapUs = 0;
+    qint64 countedUs = 0; ///< KeyWaits::waitedUs() includes this wait up to then
     qint64 leaseUs = 0; ///< the TTL that it asked for; 0 if unknown
     qint64 ttlArgument = 0; ///< see LockEffect
     qint64 parkedUntilUs = 0; ///< it sleeps until a notification arrives, or until then
@@ -24,8 +32,11 @@ struct TracedWait {
     bool isAmbiguous = false; ///< one such attempt could also be a refused renewal
     bool readsTtl = false;
     bool repeatsToken = false; ///< it used one distinct token for several attempts
+    bool repeatsUniqueToken = false; ///< that token identifies one request for the lock
+    bool hasAskedTwice = false; ///< its last two script calls came in quick succession, as they do around a SUBSCRIBE
     bool onlyReads = false; ///< the attempts are reads
-    bool hasWorked = false; ///< the connection did other work between two attempts
+    bool isObserver = false; ///< it reads the key as a monitoring tool does
+    qint64 otherCommands = 0; ///< what the connection sent between the attempts, apart from retries and renewals
     quint64 generation = 0;
     quint64 workCount = 0;
     qint64 streak = 0; ///< consecutive retries against one holder, or consecutive reads of the free key
@@ -38,6 +49,11 @@ struct TracedWait {
     [[nodiscard]] qint64 intervalUs() const { return attempts > 1 ? (lastUs - sinceUs) / (attempts - 1) : 0; }
     /// Whether the client's own rhythm makes another attempt likely.
     [[nodiscard]] bool isRetrying(qint64 nowUs) const;
+    /// Whether it has tried several times at short intervals.
+    [[nodiscard]] bool isPrompt() const;
+    [[nodiscard]] bool doesLittleElse() const { return 2 * otherCommands < attempts; }
+    /// Whether the attempts show a client that waits, rather than requests that were each refused once.
+    [[nodiscard]] bool showsWaiting() const;
 };
 
 /// The attempts of one token.
@@ -50,7 +66,13 @@ struct TokenTrail {
     qint64 expiresUs = traceNever; ///< if the last attempt succeeded
     qint64 count = 0;
     qint64 streak = 0;
+    qint64 sinceUs = 0; ///< the first attempt of the current request; some clients keep a token for several requests
+    qint64 longestGapUs = 0; ///< between two attempts of that request; 0 after only one
     bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
+    bool isAmbiguous = false; ///< each of its attempts could also be a refused renewal
+
+    /// Whether one thread has repeated the token, and is likely to do so again.
+    [[nodiscard]] bool isRetrying(qint64 nowUs) const;
 };
 
 /// Records the clients that wait for one key. Memory use is bounded. No I/O. Not thread-safe.
@@ -69,18 +91,18 @@ public:
     /// Records a read of the key while its state is known.
     void notePoll(const LockEffect& effect, bool isHeld);
     /// The client reads the TTL or the type, so its other reads are those of a monitoring tool.
-    void noteInspection(const PeerRef& peer) { m_observers.add(peer); }
-    void noteHandover() { ++m_generation; }
+    void noteInspection(const PeerRef& peer);
+    void noteHandover();
     /// Several threads use one token, so a repeated token does not identify a thread.
     void noteSharedToken() { m_hasSharedTokens = true; }
     /// Ends the wait of a client that has acquired the key. Returns the mean time between its attempts if there were at
-    /// least three; else 0.
-    qint64 endWait(const PeerRef& peer, const TokenFacts& token);
+    /// least three; else 0. `timeUs`: of the acquisition; 0 if the client did not wait until then.
+    qint64 endWait(const PeerRef& peer, const TokenFacts& token, qint64 timeUs = 0);
     /// An attempt that was counted as failed has succeeded.
-    void retractFailure() { m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0); }
+    void retractFailure();
     /// Marks the latest waiter on this peer's connection (blocking) or host (subscription). False if there is none.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
-    void unpark(const PeerRef& peer);
+    void unpark(const PeerRef& peer, qint64 nowUs);
 
     [[nodiscard]] const TokenTrail* trail(quint64 tokenId) const;
     /// Clears and returns TokenTrail::mayHaveAcquired of the token.
@@ -94,16 +116,25 @@ public:
     [[nodiscard]] const Table& attempts() const { return m_waits; }
     /// The connections that read the key.
     [[nodiscard]] const Table& polls() const { return m_polls; }
-    [[nodiscard]] bool isObserver(const PeerRef& peer) const;
+    /// For each host, the largest number of threads that were retrying with unique tokens at the same time. A thread
+    /// that gives up and starts again with a new token counts once.
+    [[nodiscard]] std::unordered_map<quint64, qint64> retryingThreads(qint64 nowUs) const;
+    /// Whether recent waiters may be missing, because there were too many or several used one token.
+    [[nodiscard]] bool mayHaveMoreWaiters(qint64 nowUs) const;
     [[nodiscard]] bool isPolling(const PeerRef& peer) const;
     [[nodiscard]] bool wasJustRefused(const PeerRef& peer, qint64 nowUs) const;
     [[nodiscard]] bool isForCurrentHold(const TracedWait& wait) const { return wait.generation == m_generation; }
+    [[nodiscard]] bool isForCurrentHold(const TokenTrail& trail) const { return trail.generation == m_generation; }
     /// A client other than `holder` that was retrying or parked at that time; null if there is none.
     [[nodiscard]] PeerRef waiterAt(qint64 timeUs, const PeerSet& holder) const;
     /// Whether the host's attempts with one-time tokens form one even rhythm, as those of one thread on a pool do.
     [[nodiscard]] bool hasOneRhythm(quint64 host) const;
     [[nodiscard]] bool hasConstantToken() const { return m_hasConstantToken; } ///< different hosts wrote one value
     [[nodiscard]] qint64 failedAttempts() const { return m_failedAttempts; }
+    [[nodiscard]] qint64 refusalsOnHold() const { return m_refusalsOnHold; } ///< since the last handover
+    /// The time that clients have waited, each up to its latest attempt or its acquisition.
+    [[nodiscard]] qint64 waitedUs() const { return m_waitedUs; }
+    [[nodiscard]] qint64 longestWaitUs() const { return m_longestWaitUs; }
     [[nodiscard]] size_t entryCount() const { return m_trails.size() + m_waits.size() + m_polls.size(); }
 
 private:
@@ -114,8 +145,11 @@ private:
         qint64 evenGaps = 0; ///< about as long as the gap before
     };
 
+    template <typename Entries> void makeRoom(Entries& table, qint64 nowUs);
     TokenTrail& trailOf(const PeerRef& peer, const TokenFacts& token, qint64 nowUs);
     void addAttempt(TracedWait& wait, const LockEffect& effect, bool isSameRequest) const;
+    void extendTrail(TokenTrail& trail, const LockEffect& effect) const;
+    void addWaitingTime(qint64 sinceUs, qint64 countedUs, qint64 nowUs);
     void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure) const;
     void measureRhythm(quint64 host, qint64 nowUs);
 
@@ -125,7 +159,12 @@ private:
     std::unordered_map<quint64, Rhythm> m_rhythms; // by host
     PeerSet m_observers;
     quint64 m_generation = 1; // counts changes of holder
+    size_t m_capacity = 2048; // of each table; it grows while the entries are in use
+    qint64 m_droppedUs = 0; // when entries were last dropped that may have been waiters
     qint64 m_failedAttempts = 0;
+    qint64 m_refusalsOnHold = 0;
+    qint64 m_waitedUs = 0;
+    qint64 m_longestWaitUs = 0;
     bool m_hasSharedTokens = false;
     bool m_hasConstantToken = false;
 };

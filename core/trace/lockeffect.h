@@ -60,6 +60,8 @@ struct LockEffect {
     bool isByDigest = false; ///< RenewIf: the command compared a digest, which may be that of another value
     bool hasNoToken = false; ///< `token` only stands in for a value that identifies no holder
     bool isAtomic = false; ///< part of a script or a transaction
+    bool isSoleKey = false; ///< the script accessed no other key
+    bool testsWholeKey = false; ///< Attempt on a member: it also failed if any other member existed
     bool wasChecked = false; ///< Grant: the client read the key first
     bool checkedOwner = false; ///< Grant: the script read the value or a member, not only the key's existence
     bool asksToAcquire = false; ///< Check, Grant: the script tested whether the key is free

@@ -95,6 +95,13 @@ bool isYoungerThanLock(const ListedClient& client, const NodeTrace& node, const 
 
 } // namespace
 
+std::vector<TracedIncident> TracedLockSummary::lapses() const
+{
+    return key->trace.mistakes().lapses([this](const TracePeer& peer, qint64 timeUs) {
+        return peer.lastSeenUs > timeUs || (node->clientsListedUs() > timeUs && node->listedClient(peer.address));
+    });
+}
+
 bool couldWaiterHold(const TracedLockSummary& wanted, const TracedLockSummary& held)
 {
     if (wanted.lock.id == held.lock.id)
@@ -129,6 +136,7 @@ NodeSummarizer::NodeSummarizer(
     , m_scope(scope)
     , m_registry(registry)
     , m_clockOffsetMs(clockOffsetMs)
+    , m_groups(node.keys().evictedGroups())
 {
     if (!node.clients())
         return;
@@ -151,7 +159,7 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         const bool mayBeGuessed = (key.wasWritten || !key.trace.holds().empty()) && !key.wasReadHeld;
         const bool isLock = key.isLock() || (mayBeGuessed && guessFamily(key).own == Verdict::Lock);
         if (isLock && !m_node.isAuxiliary(key))
-            summaries.push_back(summarize(id, key));
+            addToGroup(summaries.emplace_back(summarize(id, key)));
         else if (!isLock && key.trace.hasPlainCycle())
             ++m_doubtfulKeys;
     }
@@ -170,6 +178,16 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
     if (m_node.knowsOtherLocks())
         guessIdleHolders(summaries);
     return summaries;
+}
+
+void NodeSummarizer::addToGroup(const TracedLockSummary& summary)
+{
+    const TracedLock& lock = summary.lock;
+    if (!isInTraceScope(m_scope, lock.database, lock.key, lock.family))
+        return;
+    m_groups.add(lock.database, lock.key, summary.key->trace);
+    if (summary.sleptUs > 0)
+        m_groups.addRunningWaits(lock.database, lock.key, summary.sleptUs, lock.waitMaxMs * traceMillisecond);
 }
 
 const TracedKey* NodeSummarizer::wholeKeyOf(const TracedKey& member) const
@@ -215,9 +233,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.node = m_node.name();
     const FamilyMatch match = key.isRecognised ? FamilyMatch { key.family, {}, Verdict::Lock } : guessFamily(key);
     lock.isRecognised = match.own == Verdict::Lock;
-    lock.family = m_registry.name(match.id);
-    if (lock.family.isEmpty() && key.type == KeyType::String)
-        lock.family = QStringLiteral("plain");
+    lock.family = tracedFamilyName(m_registry, match.id, key.type);
     lock.state = key.trace.state();
     lock.idleSeconds = key.idleSeconds;
     const KeyCounts& counts = key.trace.counts();
@@ -228,35 +244,57 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.contendedExpiries = counts.contendedExpiries;
     lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
     lock.failedAttempts = key.trace.waits().failedAttempts();
-    lock.queued = key.queued;
+    lock.refusedRenewals = key.trace.mistakes().refusedRenewals();
+    // The count is that of the latest survey that found the lock held.
+    lock.queued = lock.state == TracedLock::State::Free ? std::min<qint64>(key.queued, 0) : key.queued;
     addWaiters(summary);
     addHolds(summary);
     if (lock.state == TracedLock::State::Unknown && !lock.waiters.isEmpty())
         lock.state = TracedLock::State::Held;
+    lock.refusalsOnHold = lock.state == TracedLock::State::Free ? 0 : key.trace.waits().refusalsOnHold();
     addTimes(summary);
     return summary;
 }
 
 void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
 {
-    for (const CurrentWait& current : currentWaits(m_node, summary.key->trace, summary.key->queued)) {
+    TracedLock& lock = summary.lock;
+    const KeyWaits& recorded = summary.key->trace.waits();
+    const CurrentWaits waits = currentWaits(m_node, summary.key->trace, summary.key->queued);
+    qint64 longestUs = recorded.longestWaitUs();
+    for (const CurrentWait& current : waits.clients) {
         const TracedWait& wait = *current.wait;
         // A single attempt does not show that the client has been waiting ever since.
         const bool isBrief = current.attempts == 1 && wait.parkedUntilUs == 0 && !wait.readsTtl;
         const qint64 waitingUs
             = std::clamp<qint64>(m_node.nowUs() - current.sinceUs, 0, isBrief ? 2 * traceSecond : traceNever);
         summary.waits.push_back(&wait);
-        summary.lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
-            wait.style, current.attempts, waitingUs / traceMillisecond, {} });
+        const bool isSubscribed = current.isAsleep && wait.hasAskedTwice && wait.style == TracedWaiter::Style::Polling;
+        lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
+            isSubscribed ? TracedWaiter::Style::Subscribed : wait.style, current.attempts, waitingUs / traceMillisecond,
+            {}, current.isWaiting });
+        if (current.isAsleep || (current.isWaiting && wait.onlyReads)) {
+            summary.sleptUs += std::max<qint64>(m_node.nowUs() - std::max(wait.sinceUs, wait.countedUs), 0);
+            longestUs = std::max(longestUs, waitingUs);
+        }
     }
-    summary.lock.onlyChecked = !summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads);
+    lock.onlyChecked = !summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads);
+    // The threads of a process share one subscription.
+    lock.waiterCount = std::max(waits.threads, lock.queued);
+    lock.waitingCount = std::max(waits.waitingThreads, lock.queued);
+    lock.isWaiterCountExact
+        = waits.isExact && lock.queued <= waits.threads && !m_node.keys().hasReached(TraceLimit::NotableKeys);
+    lock.waitTotalMs = (recorded.waitedUs() + summary.sleptUs) / traceMillisecond;
+    lock.waitMaxMs = longestUs / traceMillisecond;
 }
 
 void NodeSummarizer::addTimes(TracedLockSummary& summary) const
 {
     TracedLock& lock = summary.lock;
     const KeyTrace& trace = summary.key->trace;
-    qint64 leaseMs = trace.leaseUs() / traceMillisecond;
+    const TracedHold* hold = summary.soleHold();
+    lock.isLeaseFromHolder = hold && hold->isCertain && hold->leaseUs >= traceMillisecond;
+    qint64 leaseMs = (lock.isLeaseFromHolder ? hold->leaseUs : trace.leaseUs()) / traceMillisecond;
     for (const TracedWait* wait : summary.waits) {
         // A refused script does not use its TTL argument. One that is in seconds is less than the remaining TTL.
         const bool isTtl = lock.ttlMs && wait->ttlArgument >= std::max<qint64>(*lock.ttlMs, 1000)
@@ -287,7 +325,7 @@ void NodeSummarizer::addHolds(TracedLockSummary& summary) const
         return;
     const TracedHold& oldest = *std::ranges::min_element(holds, {}, &TracedHold::sinceUs);
     lock.heldMs = std::max<qint64>(m_node.nowUs() - oldest.sinceUs, 0) / traceMillisecond;
-    lock.isHeldExact = oldest.isExact;
+    lock.isHeldExact = oldest.isExact && !summary.key->trace.hasDroppedHolds();
     const qint64 expiresUs = std::ranges::max_element(holds, {}, &TracedHold::expiresUs)->expiresUs;
     if (expiresUs != traceNever)
         lock.ttlMs = (expiresUs - m_node.nowUs()) / traceMillisecond;
@@ -377,9 +415,7 @@ void NodeSummarizer::guessIdleHolders(std::vector<TracedLockSummary>& summaries)
         const auto hasRival = [&summary](const TracedLockSummary* other) { return couldWaiterHold(*other, summary); };
         if (matchedLocks[guess.second] > 1 || std::ranges::any_of(contended, hasRival))
             continue;
-        const qint64 writeUs = lastLockWriteUs(summary);
         addListedHolder(summary, *guess.second);
-        summary.lock.heldMs = std::max(*summary.lock.heldMs, (m_node.nowUs() - writeUs) / traceMillisecond);
     }
 }
 

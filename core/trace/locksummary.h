@@ -12,11 +12,16 @@ struct TracedLockSummary {
     const NodeTrace* node = nullptr;
     const TracedKey* key = nullptr;
     std::vector<const TracedWait*> waits; ///< parallel to `lock.waiters`
-    /// When the holder last set the TTL, if it uses the same TTL as the waiters; 0 if unknown.
+    /// When the holder last set the TTL, if it uses the same TTL as the waiters; 0 if unknown. This estimate helps to
+    /// find a probable holder, and must not be reported as an age.
     qint64 presumedWriteUs = 0;
     qint64 clockOffsetMs = 0; ///< added to server times in `lock`
+    qint64 sleptUs = 0; ///< the waiting time of sleeping clients that the key's trace has not counted yet
     bool isSelected = true; ///< within the scope of the report
+    bool isLossOutvoted = false; ///< only a minority of the Redlock masters shows that the lock was lost
 
+    /// See KeyMistakes::lapses().
+    [[nodiscard]] std::vector<TracedIncident> lapses() const;
     /// The hold of an exclusive lock; null if the lock is free, shared, or its state is unknown.
     [[nodiscard]] const TracedHold* soleHold() const
     {
@@ -34,12 +39,15 @@ public:
     [[nodiscard]] std::vector<TracedLockSummary> locks();
     /// How many keys locks() left out because the evidence that they are locks is weak.
     [[nodiscard]] qint64 doubtfulKeys() const { return m_doubtfulKeys; }
+    /// The totals of the locks within the scope, including evicted ones. Valid after locks().
+    [[nodiscard]] const TraceGroups& groups() const { return m_groups; }
 
 private:
     [[nodiscard]] const TracedKey* wholeKeyOf(const TracedKey& member) const;
     [[nodiscard]] FamilyMatch guessFamily(const TracedKey& key) const;
     [[nodiscard]] TracedLockSummary summarize(quint64 id, const TracedKey& key) const;
     void addWaiters(TracedLockSummary& summary) const;
+    void addToGroup(const TracedLockSummary& summary);
     void addHolds(TracedLockSummary& summary) const;
     void addTimes(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);
@@ -56,6 +64,7 @@ private:
     std::optional<ClientIndex> m_clientIndex;
     std::unordered_map<quint64, PeerRef> m_peerOfThread;
     qint64 m_doubtfulKeys = 0;
+    TraceGroups m_groups;
 };
 
 /// Whether a client that waits for `wanted` could be the unidentified holder of `held`.

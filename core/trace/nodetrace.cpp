@@ -11,7 +11,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr size_t mostQueuedReadings = 10'000;
+constexpr size_t mostQueuedReadings = 20'000;
 constexpr size_t mostTracedChannels = 10'000;
 
 /// `redisson_lock__channel:{NAME}` belongs to `NAME`, and `lock-signal:NAME` to `lock:NAME`.
@@ -91,13 +91,15 @@ void NodeTrace::noteGap()
 
 void NodeTrace::onLine(const MonitorLine& line)
 {
+    m_earlierLines += m_lines > 0 && line.timeUs < m_nowUs ? 1 : 0;
+    m_laterLines += m_lines > 0 && line.timeUs > m_nowUs ? 1 : 0;
     // The clock was set back, or two captures were concatenated.
     if (line.timeUs < m_nowUs - traceSecond)
         noteGap();
     setTime(line.timeUs);
     if (std::exchange(m_isAtGap, false) && m_lines > 0) {
         ++m_gaps;
-        onFlush();
+        onFlush({});
     }
     ++m_lines;
     m_reader.read(line);
@@ -111,10 +113,10 @@ void NodeTrace::onMalformed(const MonitorLine* line)
         return m_reader.readDamaged(*line);
     // The line may have been any command.
     m_reader.endScript();
-    onFlush();
+    onFlush({});
 }
 
-void NodeTrace::onFlush() { m_keys.forget(m_nowUs); }
+void NodeTrace::onFlush(std::optional<qint32> flushed) { m_keys.forget(m_nowUs, flushed); }
 
 void NodeTrace::onPing(std::string_view message)
 {
@@ -170,20 +172,41 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
     return apply(*key, effect, effect.token);
 }
 
+/// The other member, or else the whole key, that is known to exist; null if there is none.
+TracedKey* NodeTrace::heldPartOf(const LockEffect& effect)
+{
+    const auto isHeld = [this](quint64 id) { return stateOf(id) == TracedLock::State::Held; };
+    const std::span<const quint64> members = m_keys.membersOf(effect.keyId);
+    const auto isOccupied = [&](quint64 id) {
+        return isHeld(id) || (!isLive() && m_keys.find(id)->trace.state() == TracedLock::State::Held);
+    };
+    if (const auto held = std::ranges::find_if(members, isOccupied); held != members.end())
+        return m_keys.find(*held);
+    return isHeld(effect.keyId) ? m_keys.find(effect.keyId) : nullptr;
+}
+
 bool NodeTrace::onMemberEffect(const LockEffect& effect)
 {
     using enum LockEffect::Kind;
+    if (TracedKey* held = effect.testsWholeKey && effect.kind == Attempt ? heldPartOf(effect) : nullptr)
+        return held->member.isEmpty() ? apply(*held, effect, {}) : applyToMember(*held, effect);
     TracedKey* member = m_keys.findMember(effect.keyId, effect.member);
     if (!member && (member = m_keys.admitMember(effect)) != nullptr)
         adoptMember(*member, effect);
     if (member)
         return applyToMember(*member, effect);
     // The member is not a lock of its own, but it may be a holder of the key.
-    TracedKey* key = effect.kind == Poll ? nullptr : m_keys.find(effect.keyId);
+    TracedKey* key = m_keys.find(effect.keyId);
     if (!key)
         return false;
     LockEffect whole = effect;
     whole.token = effect.member;
+    if (effect.kind == Poll) {
+        whole.type = key->type;
+        if (looksLikeLockToken(effect.member))
+            apply(*key, whole, {});
+        return false;
+    }
     const bool isHolder = std::ranges::any_of(key->trace.holds(),
         [id = traceTokenId(traceBytes(effect.member))](const TracedHold& hold) { return hold.token.id == id; });
     whole.kind
@@ -215,6 +238,7 @@ bool NodeTrace::applyToMember(TracedKey& member, const LockEffect& effect)
     using enum LockEffect::Kind;
     LockEffect own = effect;
     own.type = KeyType::String;
+    own.isOnMember = false;
     own.hasNoToken = member.isCounter || !looksLikeLockToken(effect.token);
     if (own.hasNoToken)
         own.token = traceView(member.member);
@@ -236,11 +260,16 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     const bool isWaiting = key.trace.apply(effect);
     const qint64 failures = key.trace.waits().failedAttempts();
     key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
-    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0;
+    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0
+        || (key.isNamedLock && key.trace.mistakes().refusedRenewals() > 0);
     rememberTracedValue(key, effect, value);
     const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);
     if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != key.id)
         m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = key.id;
+    if (wasRefused)
+        effect.peer()->lastRefusedKey = key.id;
+    if (key.trace.hasDroppedHolds() && key.isLock())
+        setReached(TraceLimit::Holders);
     m_keys.noteGrowth(key.approximateBytes() - bytesBefore);
     if (isLive() && effect.kind != Inspect && key.trace.needsReading()
         && (key.isLock() || key.isNamedLock || key.isCounter || looksLikeLockToken(value)))
@@ -248,32 +277,64 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     return isWaiting;
 }
 
-bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, bool isSubscription, qint64 untilUs)
+bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, std::optional<qint32> listDatabase, qint64 untilUs)
 {
-    for (size_t age = 0; age < m_recentlyRefused.size() && age < m_refusals; ++age) {
-        TracedKey* key = m_keys.find(m_recentlyRefused[(m_refusals - age) % m_recentlyRefused.size()]);
-        if (!key || !isSignalOf(name, traceView(key->key)) || !key->trace.park(peer, isSubscription, untilUs))
-            continue;
-        if (m_keyOfChannel.size() >= mostTracedChannels)
-            m_keyOfChannel.clear();
+    const bool isSubscription = !listDatabase;
+    if (isSubscription && name.ends_with('*') && !name.starts_with("__key") && !isLockscopeClientName(peer->name)
+        && m_patternSubscribers.size() < mostTracedChannels)
+        m_patternSubscribers.insert(peer->host);
+    const auto parksOn = [&](quint64 keyId) {
+        TracedKey* key = m_keys.find(keyId);
+        if (!key || listDatabase.value_or(key->database) != key->database || !isSignalOf(name, traceView(key->key))
+            || !key->trace.park(peer, isSubscription, untilUs))
+            return false;
         if (isSubscription)
-            m_keyOfChannel[traceHash(name)] = key->id;
+            noteChannel(name, *key);
         return true;
+    };
+    if (!isSubscription && parksOn(peer->lastRefusedKey))
+        return true;
+    for (size_t age = 0; age < m_recentlyRefused.size() && age < m_refusals; ++age) {
+        if (parksOn(m_recentlyRefused[(m_refusals - age) % m_recentlyRefused.size()]))
+            return true;
     }
     return false;
 }
 
+void NodeTrace::noteChannel(std::string_view channel, const TracedKey& key)
+{
+    const auto [first, last] = m_keysOfChannel.equal_range(traceHash(channel));
+    if (std::any_of(first, last, [&key](const auto& entry) { return entry.second == key.id; }))
+        return;
+    if (m_keysOfChannel.size() >= mostTracedChannels) {
+        std::erase_if(m_keysOfChannel, [this](const auto& entry) {
+            const TracedKey* known = m_keys.find(entry.second);
+            return !known || std::ranges::none_of(known->trace.waits().attempts(), [](const auto& wait) {
+                return wait.second.parkedOn != nullptr;
+            });
+        });
+        if (m_keysOfChannel.size() > mostTracedChannels * 3 / 4) {
+            m_keysOfChannel.clear();
+            m_hasLostChannels = true;
+        }
+    }
+    m_keysOfChannel.emplace(traceHash(channel), key.id);
+}
+
 void NodeTrace::onUnsubscribe(const PeerRef& peer, std::string_view channel)
 {
-    const auto known = m_keyOfChannel.find(traceHash(channel));
-    if (TracedKey* key = known == m_keyOfChannel.end() ? nullptr : m_keys.find(known->second))
-        key->trace.unpark(peer);
+    for (auto [entry, last] = m_keysOfChannel.equal_range(traceHash(channel)); entry != last; ++entry) {
+        if (TracedKey* key = m_keys.find(entry->second))
+            key->trace.unpark(peer, m_nowUs);
+    }
 }
 
 void NodeTrace::requestReading(TracedKey& key)
 {
-    if (key.isQueuedForReading || key.isUnreadable || m_toRead.size() >= mostQueuedReadings)
+    if (key.isQueuedForReading || key.isUnreadable)
         return;
+    if (m_toRead.size() >= mostQueuedReadings)
+        return setReached(TraceLimit::Readings);
     key.isQueuedForReading = true;
     m_toRead.push_back(key.id);
 }
@@ -396,6 +457,11 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
 void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)
 {
     std::ranges::sort(clients, {}, &ListedClient::address);
+    m_patternSubscribers.clear();
+    for (const ListedClient& client : clients) {
+        if (client.hasPatterns && !isLockscopeClientName(client.name))
+            m_patternSubscribers.insert(traceHostId(traceView(client.address)));
+    }
     m_clients = std::move(clients);
     m_clientsListedUs = listedUs > 0 ? listedUs : m_nowUs;
 }
@@ -419,8 +485,10 @@ std::optional<bool> NodeTrace::isConnected(const TracePeer& peer) const
 
 void NodeTrace::setQueued(qint32 database, const QByteArray& key, qint64 count)
 {
-    if (TracedKey* found = m_keys.find(traceKeyId(database, traceView(key))))
+    if (TracedKey* found = m_keys.find(traceKeyId(database, traceView(key)))) {
         found->queued = count;
+        found->queueCountedUs = m_nowUs;
+    }
 }
 
 void NodeTrace::forgetKeys(const std::function<bool(const QByteArray&)>& matches)
@@ -461,6 +529,14 @@ Coverage NodeTrace::coverage() const
             QCoreApplication::translate("lockscope::Trace", "locks with keys longer than %1 bytes were not traced")
                 .arg(MonitorParser::longestArgument) });
     }
+    for (size_t limit = 0; limit < traceLimitCount; ++limit) {
+        if (m_keys.hasReached(TraceLimit(limit)))
+            coverage.add(traceLimitSpot(TraceLimit(limit)));
+    }
+    if (m_reader.hasSkippedKeys())
+        coverage.add(traceLimitSpot(TraceLimit::Arguments));
+    if (m_hasLostChannels)
+        coverage.add(traceLimitSpot(TraceLimit::Subscribers));
     const auto unreadable = std::ranges::count_if(m_keys.all(), [](const auto& entry) {
         return entry.second.isUnreadable && (entry.second.isPinned || entry.second.isLock());
     });

@@ -5,6 +5,7 @@
 #include "trace/tracedkeys.h"
 
 #include <deque>
+#include <unordered_set>
 
 namespace lockscope {
 
@@ -69,6 +70,7 @@ public:
     /// Makes the state of the matching keys unknown, for example because they have moved to another node.
     void forgetKeys(const std::function<bool(const QByteArray&)>& matches);
     void setQueued(qint32 database, const QByteArray& key, qint64 count);
+    void setReached(TraceLimit limit, bool isReached = true) { m_keys.setReached(limit, isReached); }
 
     /// Brings all keys up to the current time and returns them.
     [[nodiscard]] const std::unordered_map<quint64, TracedKey>& settledKeys();
@@ -87,6 +89,10 @@ public:
     [[nodiscard]] const ListedClient* listedClient(const QByteArray& address) const;
     /// Empty if CLIENT LIST is unavailable, or older than the connection.
     [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
+    /// The hosts on which an application has subscribed to a pattern of channels.
+    [[nodiscard]] const std::unordered_set<quint64>& patternSubscribers() const { return m_patternSubscribers; }
+    /// Whether most lines are older than the line before them.
+    [[nodiscard]] bool isNewestFirst() const { return m_earlierLines > 1 && m_earlierLines > m_laterLines; }
     /// What the input did not show, or what could not be followed.
     [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] qint64 clientsListedUs() const { return m_clientsListedUs; }
@@ -99,15 +105,18 @@ public:
 
 private:
     bool onEffect(const LockEffect& effect) override;
-    bool onPark(const PeerRef& peer, std::string_view name, bool isSubscription, qint64 untilUs) override;
+    bool onPark(
+        const PeerRef& peer, std::string_view name, std::optional<qint32> listDatabase, qint64 untilUs) override;
     void onUnsubscribe(const PeerRef& peer, std::string_view channel) override;
-    void onFlush() override;
+    void onFlush(std::optional<qint32> flushed) override;
     void onPing(std::string_view message) override;
     [[nodiscard]] TracedLock::State stateOf(quint64 keyId) override;
     void onLine(const MonitorLine& line);
     void onMalformed(const MonitorLine* line);
     bool onKeyEffect(const LockEffect& effect);
     [[nodiscard]] bool onMemberEffect(const LockEffect& effect);
+    [[nodiscard]] TracedKey* heldPartOf(const LockEffect& effect);
+    void noteChannel(std::string_view channel, const TracedKey& key);
     void adoptMember(TracedKey& member, const LockEffect& effect);
     bool applyToMember(TracedKey& member, const LockEffect& effect);
     bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
@@ -125,16 +134,20 @@ private:
     std::deque<quint64> m_toRead;
     std::array<quint64, 32> m_recentlyRefused {}; // a ring of keys
     size_t m_refusals = 0;
-    std::unordered_map<quint64, quint64> m_keyOfChannel;
+    std::unordered_multimap<quint64, quint64> m_keysOfChannel; // a channel is common to all databases
+    std::unordered_set<quint64> m_patternSubscribers;
     std::optional<std::vector<ListedClient>> m_clients;
     qint64 m_clientsListedUs = 0;
     qint64 m_firstUs = 0;
     qint64 m_nowUs = 0;
     qint64 m_lines = 0;
+    qint64 m_earlierLines = 0;
+    qint64 m_laterLines = 0;
     qint64 m_malformedLines = 0;
     qint64 m_bytes = 0;
     qint64 m_gaps = 0;
     bool m_isAtGap = false;
+    bool m_hasLostChannels = false;
     bool m_hasLongKeys = false;
     bool m_knowsOtherLocks = true;
 };

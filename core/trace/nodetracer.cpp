@@ -58,8 +58,9 @@ NodeTracer::~NodeTracer()
     m_control.close();
 }
 
-void NodeTracer::measure(bool leadsOn, std::function<void()> done)
+void NodeTracer::measure(bool leadsOn, std::function<quint64(const Endpoint&)> ownCommands, std::function<void()> done)
 {
+    m_ownCommands = std::move(ownCommands);
     m_onMeasured = std::move(done);
     const auto onAddress = [self = QPointer(this)](const std::optional<Error>& redirection) {
         if (!self || !self->m_onMeasured)
@@ -91,23 +92,30 @@ void NodeTracer::beginSampling()
         if (!reply)
             return finishMeasuring(reply.error());
         requestNoTouch(m_control, m_facts, [](bool /*isOn*/) {});
-        QTimer::singleShot(
-            loadSampleInterval, this, [this, info = reply->toByteArray(), at = steadyNow()] { sampleLoad(info, at); });
+        QTimer::singleShot(loadSampleInterval, this,
+            [this, info = reply->toByteArray(), at = steadyNow(), own = ownCommands()] { sampleLoad(info, at, own); });
     });
 }
 
-void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt)
+qint64 NodeTracer::ownCommands() const
 {
-    m_control.send({ "INFO" }, [this, firstInfo, firstAt, sentAt = steadyNow()](const Result<ReplyView>& reply) {
-        m_baseLatency = std::min(m_baseLatency, steadyNow() - sentAt);
-        if (!reply)
-            return finishMeasuring(reply.error());
-        TraceNodeLoad load = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt));
-        load.node = m_load.node;
-        load.bufferLimitBytes = m_load.bufferLimitBytes;
-        m_load = load;
-        finishMeasuring({});
-    });
+    return m_ownCommands ? qint64(m_ownCommands(m_control.spec().endpoint())) : 0;
+}
+
+void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, qint64 firstOwnCommands)
+{
+    m_control.send(
+        { "INFO" }, [this, firstInfo, firstAt, firstOwnCommands, sentAt = steadyNow()](const Result<ReplyView>& reply) {
+            m_baseLatency = std::min(m_baseLatency, steadyNow() - sentAt);
+            if (!reply)
+                return finishMeasuring(reply.error());
+            TraceNodeLoad load
+                = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt), ownCommands() - firstOwnCommands);
+            load.node = m_load.node;
+            load.bufferLimitBytes = m_load.bufferLimitBytes;
+            m_load = load;
+            finishMeasuring({});
+        });
 }
 
 void NodeTracer::finishMeasuring(const std::optional<Error>& error)

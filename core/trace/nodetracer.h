@@ -22,8 +22,9 @@ public:
     ~NodeTracer() override;
 
     /// Connects and measures the load. Calls `done` once; load() is then valid, possibly with an error.
-    /// `leadsOn`: see checkAddress().
-    void measure(bool leadsOn, std::function<void()> done);
+    /// `leadsOn`: see checkAddress(). `ownCommands`, if set, counts the commands that Lockscope's watch has sent to a
+    /// server, which are not part of its load.
+    void measure(bool leadsOn, std::function<quint64(const Endpoint&)> ownCommands, std::function<void()> done);
     /// Set if the address is that of a Sentinel, or of a cluster that should be traced as a whole.
     [[nodiscard]] const std::optional<Error>& redirection() const { return m_redirection; }
     /// What the server's role hides from the trace.
@@ -65,7 +66,8 @@ private:
     };
 
     void beginSampling();
-    void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt);
+    void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, qint64 firstOwnCommands);
+    [[nodiscard]] qint64 ownCommands() const;
     void finishMeasuring(const std::optional<Error>& error);
     void tick();
     void beginRound();
@@ -84,6 +86,7 @@ private:
     NodeTrace* m_trace = nullptr;
     std::vector<TraceSeed> m_seeds;
     TraceNodeLoad m_load;
+    std::function<quint64(const Endpoint&)> m_ownCommands;
     ServerFacts m_facts; // before the trace
     std::optional<Error> m_redirection;
     std::optional<std::bitset<clusterSlotCount>> m_slots; // that the node served at the latest survey

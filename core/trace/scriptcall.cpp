@@ -42,7 +42,7 @@ void addPackedStringIds(std::string_view packed, std::vector<quint64>& ids)
 void ScriptCall::begin(const MonitorLine& line)
 {
     m_callUs = line.timeUs;
-    m_hasSteps = false;
+    m_hasSteps = m_hasMoreKeys = false;
     m_numberCount = 0;
     m_argumentIds.clear();
     m_candidateCount = 0;
@@ -78,8 +78,10 @@ ScriptCall::KeyUse* ScriptCall::useOf(qint32 database, std::string_view key)
         if (m_uses[i].keyId == id)
             return &m_uses[i];
     }
-    if (m_useCount == mostScriptKeys)
+    if (m_useCount == mostScriptKeys) {
+        m_hasMoreKeys = true;
         return nullptr;
+    }
     if (m_useCount == m_uses.size())
         m_uses.emplace_back();
     // The strings keep their buffers.
@@ -196,6 +198,7 @@ void ScriptCall::addMemberWrite(KeyUse& use, MonitorVerb verb, std::span<const C
     if (use.attemptsMember)
         use.member.assign(step.member);
     use.token.assign(use.attemptsMember ? step.token : own);
+    use.testsWholeKey = use.attemptsMember && step.testsWholeKey;
     use.writes = !use.attemptsMember;
     use.removesMember = use.deletes = false;
 }
@@ -282,6 +285,8 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.isOnMember = use.attemptsMember;
     effect.isByDigest = use.isByDigest;
     effect.isAtomic = true;
+    effect.isSoleKey = m_useCount == 1;
+    effect.testsWholeKey = use.testsWholeKey;
     effect.wasChecked = use.readsValue || use.memberReads > 0 || use.testsVacancy || use.readsTtl;
     // Before a write, a field that the caller did not name, such as `mode`, tells only whether the lock is available.
     effect.checkedOwner = use.readsValue || (use.writes ? use.readsOwnMember : use.memberReads > 0);

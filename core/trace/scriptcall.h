@@ -18,6 +18,7 @@ public:
 
     [[nodiscard]] bool hasSteps() const { return m_hasSteps; }
     [[nodiscard]] size_t keyCount() const { return m_useCount; }
+    [[nodiscard]] bool hasMoreKeys() const { return m_hasMoreKeys; } ///< beyond keyCount(), which are not analyzed
     /// The effect on one of the keys, without a client; empty if the script did nothing to it that matters to a lock.
     /// The views are valid until the next begin().
     [[nodiscard]] std::optional<LockEffect> effect(size_t index) const;
@@ -39,6 +40,7 @@ private:
         bool readsTtl = false;
         bool attempts = false;
         bool attemptsMember = false;
+        bool testsWholeKey = false;
         bool isJoint = false;
         bool isByDigest = false;
         bool writes = false;
@@ -70,6 +72,7 @@ private:
 
     qint64 m_callUs = 0;
     bool m_hasSteps = false;
+    bool m_hasMoreKeys = false;
     int m_numberCount = 0;
     qint64 m_number = 0; // the last numeric argument
     std::vector<quint64> m_argumentIds;

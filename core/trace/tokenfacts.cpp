@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tokenfacts.h"
 
-#include "base/text/letters.h"
+#include "assessment/holdidentity.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/keysample.h"
 
-#include <algorithm>
 #include <charconv>
 
 namespace lockscope {
@@ -28,15 +27,6 @@ bool isGeneratedToken(std::string_view value, TokenShape shape)
         return false;
     const ValueSense sense = valueSenseOf(traceBytes(value));
     return sense.kind == ValueKind::Random || sense.kind == ValueKind::Holder || sense.namesHolder;
-}
-
-/// A flag, a small number or a plain word: every client may write the same one.
-bool isConstantToken(std::string_view token)
-{
-    const ValueKind kind = valueSenseOf(traceBytes(token)).kind;
-    if (kind == ValueKind::Word)
-        return token.size() <= 10 && (std::ranges::all_of(token, isSmall) || std::ranges::all_of(token, isCapital));
-    return kind <= ValueKind::Mark || kind == ValueKind::State || (kind == ValueKind::Number && token.size() < 7);
 }
 
 void readTokenProcess(TokenFacts& facts, std::string_view token, TokenShape shape)
@@ -69,7 +59,9 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type)
     const TokenShape shape = facts.owner != 0 ? TokenShape::Uuid : tracedShapeOf(token);
     readTokenProcess(facts, token, shape);
     facts.isGenerated = isGeneratedToken(token, shape);
-    facts.isDistinct = facts.isGenerated || !isConstantToken(token);
+    const TokenScope scope = tokenScopeOf(traceBytes(token), type);
+    facts.isDistinct = scope != TokenScope::Shared;
+    facts.isUnique = identifiesHold(scope);
     return facts;
 }
 

@@ -9,7 +9,8 @@ namespace lockscope {
 /// A token, reduced to what the analysis compares.
 struct TokenFacts {
     quint64 id = 0; ///< traceTokenId(); 0 if unknown
-    bool isDistinct = false; ///< it identifies one holder; a constant such as `1` does not
+    bool isDistinct = false; ///< by tokenScopeOf(), it identifies one holder; a constant such as `1` does not
+    bool isUnique = false; ///< by tokenScopeOf(), it identifies one hold, and therefore one request for the lock
     bool isGenerated = false; ///< it looks like the token of a lock library
     /// Identifies the thread of a member of the form `UUID:THREAD`, which a thread uses for all of its locks; else 0.
     quint64 owner = 0;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceanalysis.h"
 
-#include "base/text/globpattern.h"
+#include "families/model/releasescripts.h"
 #include "trace/tracefindings.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 #include <algorithm>
 
@@ -13,6 +14,7 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostReportedLocks = 5000;
+constexpr qsizetype mostReportedContendedLocks = 25'000;
 
 using TracedLocks = std::vector<TracedLockSummary>;
 
@@ -31,7 +33,11 @@ TracedLockSummary mergedTracedLock(std::span<TracedLockSummary> group, int quoru
             summary.lock.state != TracedLock::State::Unknown);
     });
     const bool lacksQuorum = best->lock.state == TracedLock::State::Held && votesOf(*best) < quorum;
+    const auto losses = std::ranges::count_if(group, [](const TracedLockSummary& summary) {
+        return summary.key->trace.mistakes().has(TraceFinding::Kind::LostLock) || !summary.lapses().empty();
+    });
     TracedLockSummary merged = std::move(*best);
+    merged.isLossOutvoted = losses < quorum;
     for (auto other = group.begin(); other != group.end() && quorum <= 1; ++other) {
         for (const auto count :
             { &TracedLock::acquisitions, &TracedLock::renewals, &TracedLock::releases, &TracedLock::failedAttempts })
@@ -62,10 +68,7 @@ void selectTracedLocks(TracedLocks& locks, const std::vector<WaitEdge>& edges, c
 {
     for (TracedLockSummary& summary : locks) {
         const TracedLock& lock = summary.lock;
-        summary.isSelected = (!scope.key || *scope.key == lock.key)
-            && (scope.databases.isEmpty() || scope.databases.contains(lock.database))
-            && (scope.matches.isEmpty() || globsMatch(scope.matches, lock.key))
-            && (scope.families.isEmpty() || scope.families.contains(lock.family));
+        summary.isSelected = isInTraceScope(scope, lock.database, lock.key, lock.family);
     }
     for (bool hasGrown = scope.key.has_value(); std::exchange(hasGrown, false);) {
         for (const WaitEdge& edge : edges) {
@@ -97,17 +100,24 @@ void addTracedLocks(
     }
     const auto rank = [&](size_t i) {
         const TracedLock& lock = locks[i].lock;
-        return std::tuple<bool, bool, bool, qsizetype, bool, bool, qint64, const QByteArray&>(!isDeadlocked[i],
-            lock.waiters.isEmpty(), isBlocked[i], -lock.waiters.size(), locks[i].key->trace.mistakes().isEmpty(),
-            !lock.hasActivity(), -lock.heldMs.value_or(-1000) / 1000, lock.key);
+        return std::tuple<bool, bool, bool, qint64, bool, bool, qint64, const QByteArray&, qint32>(!isDeadlocked[i],
+            lock.waiterCount == 0, isBlocked[i], -lock.waiterCount, locks[i].key->trace.mistakes().isEmpty(),
+            !lock.hasActivity(), -lock.heldMs.value_or(-1000) / 1000, lock.key, lock.database);
     };
     std::ranges::sort(order, {}, rank);
+    bool omitsContended = false;
     for (const size_t i : order) {
-        if (report.locks.size() < mostReportedLocks)
+        const bool isContended = locks[i].lock.waiterCount > 0;
+        if (report.locks.size() < (isContended ? mostReportedContendedLocks : mostReportedLocks)) {
             report.locks.append(std::move(locks[i].lock));
-        else
+        } else {
             ++report.omittedLocks;
+            omitsContended = omitsContended || isContended;
+        }
     }
+    if (report.locks.size() < std::ssize(order))
+        report.coverage.add(
+            traceLimitSpot(omitsContended ? TraceLimit::ReportedContendedLocks : TraceLimit::ReportedLocks));
 }
 
 void addTracedNode(TraceReport& report, const NodeTrace& node, qint64 clockOffsetMs)
@@ -151,6 +161,9 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
         report.notes += QCoreApplication::translate("lockscope::Trace",
             "All clients on a Unix socket share one address, so they can be distinguished only by their tokens.");
     }
+    if (report.omittedFindings > 0)
+        report.notes
+            += QCoreApplication::translate("lockscope::Trace", "Findings omitted: %1.").arg(report.omittedFindings);
     if (report.omittedLocks > 0) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
             "Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.")
@@ -170,6 +183,64 @@ bool mayHaveBlockedWaiters(const TracedLockSummary& summary)
         return client.isBlocked && client.lastCommand == "blpop" && client.database == lock.database
             && !node.peers().find(traceView(client.address));
     });
+}
+
+/// The databases in which a client of a pattern subscriber's host has been silent since it ran a script.
+QSet<qint32> databasesWithSleepers(const NodeTrace& node)
+{
+    QSet<qint32> databases;
+    if (!node.clients())
+        return databases;
+    for (const ListedClient& client : *node.clients()) {
+        if (monitorVerbOf(traceView(client.lastCommand)) == MonitorVerb::Script
+            && client.idleSeconds * traceSecond <= longestPatternSleepUs
+            && !node.peers().find(traceView(client.address))
+            && node.patternSubscribers().contains(traceHostId(traceView(client.address))))
+            databases.insert(client.database);
+    }
+    return databases;
+}
+
+/// The server does not say which channels a pattern subscriber receives, and such a waiter can sleep through a whole
+/// trace. Other applications use patterns too, so a lock of an unknown library also needs a client that may be asleep.
+bool mayHavePatternWaiters(const TracedLocks& locks)
+{
+    std::unordered_map<const NodeTrace*, QSet<qint32>> sleepers;
+    return std::ranges::any_of(locks, [&sleepers](const TracedLockSummary& summary) {
+        const TracedLock& lock = summary.lock;
+        const NodeTrace& node = *summary.node;
+        if (!summary.isSelected || node.patternSubscribers().empty() || !summary.soleHold() || lock.waiterCount > 0
+            || lock.acquisitions + lock.releases > 0 || summary.key->family == FamilyId::None)
+            return false;
+        const LockFamily& family = node.registry().family(summary.key->family);
+        const std::optional<ReleaseTransaction> release = family.releaseTransaction(lock.key);
+        if (!release || family.waiters(lock.key).kind != WaiterSource::Kind::None)
+            return false;
+        if (!release->isSharedForm)
+            return std::ranges::any_of(release->wakeUps, [](const auto& words) { return words.value(0) == "PUBLISH"; });
+        if (!sleepers.contains(&node))
+            sleepers[&node] = databasesWithSleepers(node);
+        return sleepers[&node].contains(lock.database)
+            && !sharedFormWakeUps(lock.key, summary.key->token, false).isEmpty();
+    });
+}
+
+void addHiddenWaiterSpots(Coverage& coverage, const TracedLocks& locks, const std::vector<WaitCycle>& cycles)
+{
+    const auto add = [&coverage](const QString& message) { coverage.add({ BlindSpot::Kind::NotChecked, message }); };
+    if (std::ranges::any_of(locks, mayHaveBlockedWaiters)) {
+        add(QCoreApplication::translate(
+            "lockscope::Trace", "clients that were already blocked in BLPOP may be waiting for a lock"));
+    }
+    if (mayHavePatternWaiters(locks)) {
+        add(QCoreApplication::translate(
+            "lockscope::Trace", "clients that had already subscribed to a channel pattern may be waiting for a lock"));
+    }
+    if (maySharedAddressHideCycle(locks, cycles)) {
+        add(QCoreApplication::translate("lockscope::Trace",
+            "the holders and waiters of several locks share one address, as they do behind a proxy or sidecar, so a "
+            "deadlock between them cannot be detected"));
+    }
 }
 
 } // namespace
@@ -192,6 +263,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     report.isFinal = isFinal;
     report.coverage = Coverage::complete();
     TracedLocks locks;
+    TraceGroups groups;
     qint64 blockedClients = 0;
     qint64 doubtfulKeys = 0;
     for (const std::unique_ptr<NodeTrace>& node : m_nodes) {
@@ -199,6 +271,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         NodeSummarizer summarizer(*node, m_scope, m_registry, offsetMs);
         TracedLocks found = summarizer.locks();
         // Redlock masters have the same keys.
+        groups.merge(summarizer.groups(), m_quorum > 1);
         doubtfulKeys = m_quorum > 1 ? std::max(doubtfulKeys, summarizer.doubtfulKeys())
                                     : doubtfulKeys + summarizer.doubtfulKeys();
         if (locks.empty())
@@ -210,23 +283,22 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     }
     if (m_nodes.size() > 1)
         locks = mergeTracedNodes(std::move(locks), m_quorum);
-    const std::vector<WaitEdge> edges = findWaitEdges(locks);
-    selectTracedLocks(locks, edges, m_scope);
+    report.groups = groups.list();
+    WaitGraph graph = findWaitEdges(locks);
+    selectTracedLocks(locks, graph.edges, m_scope);
     // A short trace can still show a deadlock that lasts for most of it.
     const qint64 leastStallUs = isFinal
         ? std::clamp(report.durationMs * traceMillisecond / 2, traceSecond, 3 * traceSecond)
         : 3 * traceSecond;
-    const std::vector<WaitCycle> cycles = findWaitCycles(locks, edges, leastStallUs);
-    report.findings = traceFindings(locks, cycles, m_scope.names);
+    const std::vector<WaitCycle> cycles = findWaitCycles(locks, graph, leastStallUs);
+    if (!graph.isComplete)
+        report.coverage.add(traceLimitSpot(TraceLimit::WaitGraph));
+    addTraceFindings(report, locks, cycles, m_scope.names);
     const bool hasAnonymousClients = std::ranges::any_of(locks, [](const TracedLockSummary& summary) {
         return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
     });
-    if (std::ranges::any_of(locks, mayHaveBlockedWaiters)) {
-        report.coverage.add({ BlindSpot::Kind::NotChecked,
-            QCoreApplication::translate(
-                "lockscope::Trace", "clients that were already blocked in BLPOP may be waiting for a lock") });
-    }
-    addTracedLocks(report, locks, edges, cycles);
+    addHiddenWaiterSpots(report.coverage, locks, cycles);
+    addTracedLocks(report, locks, graph.edges, cycles);
     addTraceNotes(report, blockedClients, m_scope.key ? 0 : doubtfulKeys, hasAnonymousClients);
     return report;
 }

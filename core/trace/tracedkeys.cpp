@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracedkeys.h"
 
+#include "base/text/globpattern.h"
 #include "locks/names/namewords.h"
 
 #include <algorithm>
@@ -10,6 +11,9 @@ namespace lockscope {
 namespace {
 
 constexpr qint64 traceMemoryBudget = qint64(32) * 1024 * 1024;
+/// Held locks that refuse clients are what a trace looks for, so they may use this much beyond the budget.
+constexpr qint64 contendedMemoryBudget = qint64(64) * 1024 * 1024;
+constexpr int contendedImportance = 50;
 /// A command for the whole key is applied to each of these.
 constexpr size_t mostTracedMembers = 64;
 
@@ -18,7 +22,36 @@ bool isLockFieldName(QByteArrayView field)
     return lockWordIn(field) == LockWord::Lock && !nameSenseOf(field).ofMeasure;
 }
 
+bool isRefusingClients(const TracedKey& key)
+{
+    return key.trace.state() != TracedLock::State::Free && key.trace.waits().refusalsOnHold() > 0;
+}
+
+int tracedKeyImportance(const TracedKey& key)
+{
+    if (key.isPinned || !key.isLock())
+        return key.isPinned ? 2 * contendedImportance : 0;
+    // A client that was refused once has usually moved on.
+    if (isRefusingClients(key) && key.trace.waits().refusalsOnHold() > 1)
+        return contendedImportance;
+    const int interest = (key.trace.mistakes().isEmpty() ? 0 : 2) + (key.trace.waits().failedAttempts() > 0 ? 1 : 0);
+    return 1 + 2 * interest + (key.trace.state() == TracedLock::State::Free ? 0 : 1);
+}
+
 } // namespace
+
+bool isInTraceScope(const TraceScope& scope, qint32 database, const QByteArray& key, const QString& family)
+{
+    return (!scope.key || *scope.key == key) && (scope.databases.isEmpty() || scope.databases.contains(database))
+        && (scope.matches.isEmpty() || globsMatch(scope.matches, key))
+        && (scope.families.isEmpty() || scope.families.contains(family));
+}
+
+QString tracedFamilyName(const FamilyRegistry& registry, FamilyId family, KeyType type)
+{
+    const QString name = registry.name(family);
+    return name.isEmpty() && type == KeyType::String ? QStringLiteral("plain") : name;
+}
 
 qint64 TracedKey::approximateBytes() const
 {
@@ -34,7 +67,12 @@ TracedKeys::TracedKeys(const TraceScope& scope, const FamilyRegistry& registry)
 
 void TracedKeys::catchUp(TracedKey& key) const
 {
-    if (std::exchange(key.epoch, m_epoch) != m_epoch)
+    const quint64 epoch = std::exchange(key.epoch, m_epoch);
+    if (epoch == m_epoch)
+        return;
+    if (key.database == m_flushedDatabase && epoch >= m_flushedEpoch)
+        key.trace.flush(m_epochUs);
+    else
         key.trace.forget(m_epochUs);
 }
 
@@ -97,8 +135,25 @@ bool TracedKeys::isCandidate(const LockEffect& effect) const
     return isBareWrite ? mayBeLockValue(effect.token) : looksLikeLockToken(effect.token);
 }
 
+/// Whether the effect changes a lock that counts its readers with INCR and DECR. Other counters are too common to ask
+/// the registry about each.
+bool TracedKeys::isCountingLock(const LockEffect& effect) const
+{
+    if (effect.verb != MonitorVerb::Change || effect.key.find("lock") == std::string_view::npos)
+        return false;
+    const KeySample sample { traceBytes(effect.key).toByteArray(), "2", -1 };
+    const FamilyMatch match = m_registry.recognise(sample);
+    return match.own == Verdict::Lock && m_registry.read(match.id, sample).mode == LockMode::Read;
+}
+
 TracedKey* TracedKeys::admit(const LockEffect& effect)
 {
+    if (isCountingLock(effect)) {
+        TracedKey& added = insert(effect.keyId, effect.database, traceBytes(effect.key), KeyType::String);
+        added.token = "1";
+        added.wasWritten = true;
+        return &added;
+    }
     if (!isCandidate(effect))
         return nullptr;
     return &insert(effect.keyId, effect.database, traceBytes(effect.key),
@@ -113,10 +168,13 @@ bool TracedKeys::makeRoomForMember(std::vector<quint64>& members)
     std::rotate(members.begin(), members.begin() + 1, members.end());
     const TracedKey& oldest = m_keys.at(members.back());
     const bool isIdle = oldest.trace.state() == TracedLock::State::Free && oldest.trace.mistakes().isEmpty();
-    if (!isIdle && (oldest.isLock() || oldest.trace.waits().failedAttempts() > 0))
+    if (!isIdle && (oldest.isLock() || oldest.trace.waits().failedAttempts() > 0)) {
+        if (oldest.isLock())
+            setReached(TraceLimit::Members);
         return false;
+    }
     m_bytes -= oldest.approximateBytes();
-    m_keys.erase(members.back());
+    evict(members.back());
     members.pop_back();
     return true;
 }
@@ -145,8 +203,25 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
     return &added;
 }
 
-void TracedKeys::forget(qint64 nowUs)
+void TracedKeys::evict(quint64 id)
 {
+    const auto found = m_keys.find(id);
+    if (const TracedKey& key = found->second; key.isLock() || key.guess.own == Verdict::Lock) {
+        ++m_evictedLocks;
+        setReached(
+            isRefusingClients(key) || !key.trace.mistakes().isEmpty() ? TraceLimit::NotableKeys : TraceLimit::Keys);
+        const FamilyId family = key.isRecognised ? key.family : key.guess.id;
+        const QString name = m_scope.families.isEmpty() ? QString() : tracedFamilyName(m_registry, family, key.type);
+        if (isInTraceScope(m_scope, key.database, key.key, name) && !m_registry.isAuxiliary(key.key, key.type))
+            m_evictedGroups.add(key.database, key.key, key.trace);
+    }
+    m_keys.erase(found);
+}
+
+void TracedKeys::forget(qint64 nowUs, std::optional<qint32> flushed)
+{
+    if (std::exchange(m_flushedDatabase, flushed) != flushed)
+        m_flushedEpoch = m_epoch;
     ++m_epoch;
     m_epochUs = nowUs;
 }
@@ -159,10 +234,11 @@ void TracedKeys::settle(qint64 nowUs)
     }
 }
 
-/// Keeps the keys with findings, then the locks, then the other candidates; within each class the recently used.
+/// Keeps the contended locks, then those with findings, then other locks, then the other candidates; within each class
+/// the recently used.
 void TracedKeys::limitMemory(qint64 nowUs)
 {
-    if (m_bytes <= traceMemoryBudget)
+    if (m_bytes <= traceMemoryBudget + m_reservedBytes)
         return;
     struct Rank {
         int importance;
@@ -173,21 +249,20 @@ void TracedKeys::limitMemory(qint64 nowUs)
     std::vector<Rank> ranks;
     ranks.reserve(m_keys.size());
     m_bytes = 0;
+    qint64 contendedBytes = 0;
+    settle(nowUs);
     for (const auto& [id, key] : m_keys) {
-        const int interest
-            = (key.trace.mistakes().isEmpty() ? 0 : 2) + (key.trace.waits().failedAttempts() > 0 ? 1 : 0);
-        const int held = key.trace.state() == TracedLock::State::Free ? 0 : 1;
-        const int importance = key.isPinned ? 100 : (key.isLock() ? 1 + 2 * interest + held : 0);
-        ranks.push_back({ importance, key.touchedUs, id, key.approximateBytes() });
+        ranks.push_back({ tracedKeyImportance(key), key.touchedUs, id, key.approximateBytes() });
         m_bytes += ranks.back().bytes;
+        contendedBytes += ranks.back().importance >= contendedImportance ? ranks.back().bytes : 0;
     }
-    if (m_bytes <= traceMemoryBudget * 3 / 4)
+    m_reservedBytes = std::min(contendedBytes, contendedMemoryBudget);
+    if (m_bytes <= traceMemoryBudget * 3 / 4 + m_reservedBytes)
         return;
     std::ranges::sort(ranks, {}, [](const Rank& rank) { return std::pair(rank.importance, rank.touchedUs); });
-    for (auto rank = ranks.begin(); m_bytes > traceMemoryBudget / 2; ++rank) {
+    for (auto rank = ranks.begin(); m_bytes > traceMemoryBudget / 2 + m_reservedBytes; ++rank) {
         m_bytes -= rank->bytes;
-        m_evictedLocks += rank->importance > 0 ? 1 : 0;
-        m_keys.erase(rank->id);
+        evict(rank->id);
     }
     for (auto& [keyId, members] : m_members)
         std::erase_if(members, [this](quint64 id) { return !m_keys.contains(id); });

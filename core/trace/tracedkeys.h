@@ -4,6 +4,10 @@
 #include "families/familyregistry.h"
 #include "locks/evidence/tracerequest.h"
 #include "trace/keytrace.h"
+#include "trace/tracegroups.h"
+#include "trace/tracelimits.h"
+
+#include <bitset>
 
 namespace lockscope {
 
@@ -30,6 +34,7 @@ struct TracedKey {
     qint64 idleSeconds = -1; ///< at the first reading
     qint64 idleSinceUs = 0; ///< the last access before that reading; 0 if unknown
     qint64 queued = -1;
+    qint64 queueCountedUs = 0;
     QByteArray token {}; ///< the latest holder's if one is known, else the first that a client used
     KeyElement companion {}; ///< see LockEffect
     qint64 leaseMs = -1; ///< of that token
@@ -62,8 +67,8 @@ public:
     /// Whether admit() would follow the effect's key.
     [[nodiscard]] bool isCandidate(const LockEffect& effect) const;
 
-    /// Makes the state of every key unknown.
-    void forget(qint64 nowUs);
+    /// Makes the state of every key unknown. `flushed`: a database whose keys a client has removed, if any.
+    void forget(qint64 nowUs, std::optional<qint32> flushed = {});
     /// Brings all keys up to that time.
     void settle(qint64 nowUs);
     void noteGrowth(qint64 bytes) { m_bytes += bytes; }
@@ -71,12 +76,18 @@ public:
 
     [[nodiscard]] qint64 forgottenUs() const { return m_epochUs; }
     [[nodiscard]] qint64 evictedLocks() const { return m_evictedLocks; }
+    /// The totals of the evicted locks that are within the scope.
+    [[nodiscard]] const TraceGroups& evictedGroups() const { return m_evictedGroups; }
+    [[nodiscard]] bool hasReached(TraceLimit limit) const { return m_limits[size_t(limit)]; }
+    void setReached(TraceLimit limit, bool isReached = true) { m_limits[size_t(limit)] = isReached; }
 
 private:
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     TracedKey& insert(quint64 id, qint32 database, QByteArrayView key, KeyType type);
     void catchUp(TracedKey& key) const;
+    [[nodiscard]] bool isCountingLock(const LockEffect& effect) const;
     [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
+    void evict(quint64 id);
 
     const TraceScope& m_scope;
     const FamilyRegistry& m_registry;
@@ -84,10 +95,21 @@ private:
     std::unordered_map<quint64, std::vector<quint64>> m_members; // by the id of their key, oldest first
     quint64 m_epoch = 0; // advances whenever the state of every key becomes unknown
     qint64 m_epochUs = 0;
+    std::optional<qint32> m_flushedDatabase; // the cause of the latest epochs
+    quint64 m_flushedEpoch = 0; // the epoch before those
     qint64 m_bytes = 0; // an estimate, recomputed at each eviction
+    qint64 m_reservedBytes = 0; // beyond the budget, for held locks that refuse clients
+    TraceGroups m_evictedGroups;
+    std::bitset<traceLimitCount> m_limits;
     qint64 m_evictedLocks = 0;
     qint64 m_evictedUs = 0; // when keys were last dropped
 };
+
+/// Whether a report with this scope includes the lock for its own sake.
+[[nodiscard]] bool isInTraceScope(
+    const TraceScope& scope, qint32 database, const QByteArray& key, const QString& family);
+/// The name that a report shows for the family.
+[[nodiscard]] QString tracedFamilyName(const FamilyRegistry& registry, FamilyId family, KeyType type);
 
 /// Identifies a member of a key within one server.
 [[nodiscard]] inline quint64 traceMemberId(quint64 keyId, std::string_view member)

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracefindings.h"
 
+#include "locks/names/keypattern.h"
 #include "trace/blockingfindings.h"
 #include "trace/findingtext.h"
 
 #include <algorithm>
 #include <map>
+#include <numeric>
+#include <set>
 
 namespace lockscope {
 
@@ -13,11 +16,47 @@ namespace {
 
 using FindingKind = TraceFinding::Kind;
 
-QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
+/// An incident, or a series of overruns, with its lock.
+struct LockMistake {
+    const TracedLockSummary* summary = nullptr;
+    TracedIncident incident {};
+    const TracedOverruns* overruns = nullptr; ///< no holder was seen to use this lock late
+};
+
+QString lossEvidence(const TracedIncident& incident, const QString& client, const QString& key)
 {
+    switch (incident.loss) {
+    case LockLoss::Flush:
+        return TraceFindingText::tr("A flush removed %2 while %1 held it. The holder then tried to renew or release "
+                                    "the lock.")
+            .arg(client, key);
+    case LockLoss::Lapse:
+        return TraceFindingText::tr("%1 renewed %2 every %3 and then stopped, so the lock expired. The holder's "
+                                    "connection stayed open, so the holder may still be working.")
+            .arg(client, key, tracedSpanText(incident.measureUs));
+    case LockLoss::Unknown:
+        break;
+    }
+    return TraceFindingText::tr("%1 tried to renew %2, but had already lost the lock. The client may still be working "
+                                "as if it held the lock.")
+        .arg(client, key);
+}
+
+/// Describes the first client and key of the finding, which are those of `first`.
+QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
+{
+    const qint64 measureUs = first.incident.measureUs;
     const QString client = tracedClientText(finding.clients.first());
-    const QString key = tracedKeyText(finding.keys.first());
-    const QString victim = finding.victims.isEmpty() ? QString() : tracedClientText(finding.victims.first());
+    const QString key = tracedKeyText(first.summary->lock);
+    const QString victim = first.incident.victims.latest() ? tracedClientText(finding.victims.first()) : QString();
+    const QString takeover
+        = victim.isEmpty() ? victim : u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
+    if (first.overruns) {
+        return TraceFindingText::tr(
+            "%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, "
+            "so they were probably still working when the next client acquired it.")
+            .arg(key, tracedSpanText(first.overruns->leaseUs));
+    }
     switch (finding.kind) {
     case FindingKind::ForeignRelease:
         if (finding.severity == TraceSeverity::Info) {
@@ -27,14 +66,12 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
         }
         return TraceFindingText::tr("%1 deleted the lock %2 while %3 held it. The token was not checked atomically.")
             .arg(client, key, victim);
-    case FindingKind::WorkOutlastsTtl: {
-        const QString late
-            = TraceFindingText::tr("%1 tried to renew or release %2 up to %3 after the lock had expired.")
-                  .arg(client, key, tracedSpanText(measureUs));
-        return victim.isEmpty()
-            ? late
-            : late + u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
-    }
+    case FindingKind::WorkOutlastsTtl:
+        return TraceFindingText::tr("%1 tried to use %2 up to %3 after the lock had expired.")
+                   .arg(client, key, tracedSpanText(measureUs))
+            + takeover;
+    case FindingKind::LostLock:
+        return lossEvidence(first.incident, client, key) + takeover;
     case FindingKind::NonAtomicRelease:
         return TraceFindingText::tr("%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock "
                                     "expires between the two commands, the DEL removes the next holder's lock.")
@@ -47,7 +84,6 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
         return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
     case FindingKind::Deadlock:
-    case FindingKind::LostLock:
     case FindingKind::SilentHolder:
     case FindingKind::Blocking:
     case FindingKind::Abandoned:
@@ -57,92 +93,141 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
     return {};
 }
 
-/// One finding for each mistake and host, however many keys and connections it involves.
-void addIncidentFindings(
-    QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
+/// The most severe and best proven come first.
+std::vector<LockMistake> lockMistakesOf(const std::vector<TracedLockSummary>& locks)
 {
-    struct Group {
-        TraceFinding finding;
-        qint64 measureUs = 0;
-    };
-    std::map<std::tuple<FindingKind, TraceSeverity, quint64>, Group> groups;
+    std::vector<LockMistake> all;
     for (const TracedLockSummary& summary : locks) {
         if (!summary.isSelected)
             continue;
-        for (const TracedIncident& incident : summary.key->trace.mistakes().incidents()) {
-            const auto [entry, isNew]
-                = groups.try_emplace({ incident.kind, incident.severity, incident.culprit->host });
-            auto& [finding, measureUs] = entry->second;
-            finding.kind = incident.kind;
-            finding.severity = incident.severity;
-            finding.certainty = isNew ? incident.certainty : std::min(finding.certainty, incident.certainty);
-            finding.count = (isNew ? 0 : finding.count) + incident.count;
-            // The evidence describes the first client and key.
-            measureUs = isNew ? incident.measureUs : measureUs;
-            addFindingName(finding.keys, summary.lock.key);
-            addFindingName(finding.clients, describeTracedPeer(*summary.node, *incident.culprit, names));
-            for (const PeerRef& victim : incident.victims.all())
-                addFindingName(finding.victims, describeTracedPeer(*summary.node, *victim, names));
+        const KeyMistakes& mistakes = summary.key->trace.mistakes();
+        const auto add = [&](const TracedIncident& incident) {
+            if (incident.kind != FindingKind::LostLock || !summary.isLossOutvoted)
+                all.push_back({ &summary, incident });
+        };
+        std::ranges::for_each(mistakes.incidents(), add);
+        std::ranges::for_each(summary.lapses(), add);
+        if (const TracedOverruns* overruns = mistakes.overruns();
+            overruns && !mistakes.has(FindingKind::WorkOutlastsTtl)) {
+            all.push_back({ &summary,
+                { FindingKind::WorkOutlastsTtl, TraceSeverity::Warning, TraceCertainty::Probable,
+                    overruns->holders.latest(), overruns->waiters, overruns->count },
+                overruns });
         }
     }
-    for (auto& [key, group] : groups) {
-        group.finding.evidence = incidentEvidence(group.finding, group.measureUs);
-        findings.append(group.finding);
-    }
+    std::ranges::stable_sort(all, {}, [](const LockMistake& mistake) {
+        return std::tuple(-int(mistake.incident.severity), mistake.overruns != nullptr, mistake.incident.certainty);
+    });
+    return all;
 }
 
-/// For leases that keep expiring although no holder has been seen to use its lock late.
-void addOverrunFindings(
+/// For each mistake, the index of the first one with the same cause. Mistakes of one kind in one database have the same
+/// cause if they concern one lock group or come from one connection. A common host proves nothing.
+std::vector<size_t> causesOfMistakes(const std::vector<LockMistake>& mistakes)
+{
+    std::vector<size_t> causes(mistakes.size());
+    std::iota(causes.begin(), causes.end(), 0);
+    const auto rootOf = [&causes](size_t i) {
+        while (causes[i] != i)
+            i = causes[i] = causes[causes[i]];
+        return i;
+    };
+    std::map<std::tuple<FindingKind, bool, LockLoss, qint32, quint64>, size_t> firstWith;
+    for (size_t i = 0; i < mistakes.size(); ++i) {
+        const TracedIncident& incident = mistakes[i].incident;
+        const TracedLock& lock = mistakes[i].summary->lock;
+        const auto link = [&](quint64 trait) {
+            const std::tuple place(
+                incident.kind, incident.severity == TraceSeverity::Info, incident.loss, lock.database, trait);
+            const size_t one = rootOf(firstWith.try_emplace(place, i).first->second);
+            const size_t other = rootOf(i);
+            causes[std::max(one, other)] = std::min(one, other);
+        };
+        // The evidence of a busy retry is the rate of one client.
+        const quint64 host = incident.kind == FindingKind::BusyRetry ? incident.culprit->host : 0;
+        link(incident.loss == LockLoss::Flush ? 0 : traceHash(traceView(keyPatternOf(lock.key))) + host);
+        if (!incident.culprit->isAnonymous)
+            link(traceHash(traceView(incident.culprit->address)));
+    }
+    for (size_t i = 0; i < causes.size(); ++i)
+        causes[i] = rootOf(i);
+    return causes;
+}
+
+void addMistakeToFinding(TraceFinding& finding, const LockMistake& mistake, const HostNames& names)
+{
+    const TracedIncident& incident = mistake.incident;
+    const NodeTrace& node = *mistake.summary->node;
+    const bool isComplete = mistake.summary->key->trace.mistakes().isComplete();
+    finding.count += incident.count;
+    finding.isKeyCountExact = finding.isKeyCountExact && isComplete && node.evictedLocks() == 0;
+    addFindingName(finding.keys, mistake.summary->lock.key);
+    addFindingClient(finding, describeTracedPeer(node, *incident.culprit, names));
+    if (mistake.overruns) {
+        for (const PeerRef& holder : mistake.overruns->holders.all())
+            addFindingClient(finding, describeTracedPeer(node, *holder, names));
+        finding.hasMoreClients = finding.hasMoreClients || mistake.overruns->holders.isSample();
+    }
+    for (const PeerRef& victim : incident.victims.all())
+        addFindingVictim(finding, describeTracedPeer(node, *victim, names));
+    finding.hasMoreVictims = finding.hasMoreVictims || incident.victims.isSample();
+}
+
+/// One finding for each cause, however many keys and clients it involves.
+void addMistakeFindings(
     QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
 {
-    for (const TracedLockSummary& summary : locks) {
-        const KeyMistakes& mistakes = summary.key->trace.mistakes();
-        const TracedOverruns* overruns = mistakes.overruns();
-        if (!overruns || !summary.isSelected
-            || std::ranges::count(mistakes.incidents(), FindingKind::WorkOutlastsTtl, &TracedIncident::kind) > 0)
-            continue;
-        TraceFinding& finding = findings.emplace_back();
-        finding.kind = FindingKind::WorkOutlastsTtl;
-        finding.severity = TraceSeverity::Warning;
-        finding.certainty = TraceCertainty::Probable;
-        finding.keys = { summary.lock.key };
-        finding.count = overruns->count;
-        for (const PeerRef& holder : overruns->holders.all())
-            addFindingName(finding.clients, describeTracedPeer(*summary.node, *holder, names));
-        for (const PeerRef& waiter : overruns->waiters.all())
-            addFindingName(finding.victims, describeTracedPeer(*summary.node, *waiter, names));
-        finding.evidence = TraceFindingText::tr(
-            "%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, "
-            "so they were probably still working when the next client acquired it.")
-                               .arg(tracedKeyText(summary.lock.key), tracedSpanText(overruns->leaseUs));
+    const std::vector<LockMistake> mistakes = lockMistakesOf(locks);
+    const std::vector<size_t> causes = causesOfMistakes(mistakes);
+    std::map<size_t, TraceFinding> byCause;
+    std::set<std::pair<size_t, const TracedLockSummary*>> counted;
+    for (size_t i = 0; i < mistakes.size(); ++i) {
+        const LockMistake& mistake = mistakes[i];
+        TraceFinding& finding = byCause[causes[i]];
+        if (causes[i] == i) {
+            finding.kind = mistake.incident.kind;
+            finding.severity = mistake.incident.severity;
+            finding.certainty = mistake.incident.certainty;
+            finding.database = mistake.summary->lock.database;
+            finding.count = 0;
+        }
+        finding.keyCount += counted.emplace(causes[i], mistake.summary).second ? 1 : 0;
+        addMistakeToFinding(finding, mistake, names);
+    }
+    for (auto& [first, finding] : byCause) {
+        finding.evidence = incidentEvidence(finding, mistakes[first]);
+        findings.append(finding);
     }
 }
 
+/// Without keys and database, because a cycle can span databases.
 TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const WaitCycle& cycle)
 {
     TraceFinding finding;
     QStringList sentences;
+    bool hasRetried = true;
     for (const WaitEdge& edge : cycle.edges) {
-        const DeadlockStep step { locks[edge.wanted].lock.waiters[qsizetype(edge.waiter)].client,
-            locks[edge.held].lock.key, locks[edge.wanted].lock.key };
-        finding.cycle.append(step);
-        finding.keys.append(step.holds);
-        finding.clients.append(step.client);
+        const TracedLock& held = locks[edge.held].lock;
+        const TracedLock& wanted = locks[edge.wanted].lock;
+        const TracedWaiter& waiter = wanted.waiters[qsizetype(edge.waiter)];
+        hasRetried = hasRetried && (waiter.attempts > 1 || waiter.style != TracedWaiter::Style::Polling);
+        finding.cycle.append({ waiter.client, held.key, wanted.key, held.database, wanted.database });
+        finding.clients.append(waiter.client);
         sentences += TraceFindingText::tr("%1 holds %2 and is waiting for %3.")
-                         .arg(tracedClientText(step.client), tracedKeyText(step.holds), tracedKeyText(step.waitsFor));
+                         .arg(tracedClientText(waiter.client), tracedKeyText(held), tracedKeyText(wanted));
     }
     for (const WaitEdge& edge : cycle.edges) {
         for (const TracedWaiter& waiter : locks[edge.held].lock.waiters) {
             if (!finding.clients.contains(waiter.client))
-                addFindingName(finding.victims, waiter.client);
+                addFindingVictim(finding, waiter.client);
         }
     }
     sentences += TraceFindingText::tr("The wait cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
-    finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
+    finding.certainty
+        = cycle.link == WaitEdge::Link::Thread && hasRetried ? TraceCertainty::Observed : TraceCertainty::Probable;
     if (cycle.link == WaitEdge::Link::Address) {
         sentences += TraceFindingText::tr("Several threads may share these addresses, so the cycle does not prove a "
                                           "deadlock. To confirm a deadlock, take thread dumps of the clients.");
-        finding.cycle.clear();
     } else {
         if (cycle.link == WaitEdge::Link::Connection) {
             sentences
@@ -159,34 +244,54 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
     return finding;
 }
 
+void addCycleFindings(
+    QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const WaitCycle& cycle)
+{
+    const TraceFinding whole = cycleFinding(locks, cycle);
+    std::map<qint32, TraceFinding> byDatabase;
+    for (const DeadlockStep& step : whole.cycle) {
+        TraceFinding& finding = byDatabase.try_emplace(step.holdsDatabase, whole).first->second;
+        finding.database = step.holdsDatabase;
+        finding.keys.append(step.holds);
+        ++finding.keyCount;
+    }
+    for (const auto& [database, finding] : byDatabase)
+        findings.append(finding);
+}
+
 } // namespace
 
-QList<TraceFinding> traceFindings(
-    const std::vector<TracedLockSummary>& locks, const std::vector<WaitCycle>& cycles, const HostNames& names)
+void addTraceFindings(TraceReport& report, const std::vector<TracedLockSummary>& locks,
+    const std::vector<WaitCycle>& cycles, const HostNames& names)
 {
     QList<TraceFinding> findings;
     std::vector<bool> isExplained(locks.size());
     for (const WaitCycle& cycle : cycles) {
         if (std::ranges::none_of(cycle.edges, [&](const WaitEdge& edge) { return locks[edge.held].isSelected; }))
             continue;
-        findings.append(cycleFinding(locks, cycle));
+        addCycleFindings(findings, locks, cycle);
         for (const WaitEdge& edge : cycle.edges)
             isExplained[edge.held] = cycle.link != WaitEdge::Link::Address;
     }
-    addIncidentFindings(findings, locks, names);
-    addOverrunFindings(findings, locks, names);
+    addMistakeFindings(findings, locks, names);
     findings += blockingFindings(locks, isExplained);
     std::stable_sort(findings.begin(), findings.end(), [](const TraceFinding& a, const TraceFinding& b) {
         return std::tuple(b.severity, a.kind, b.count) < std::tuple(a.severity, b.kind, a.count);
     });
     std::map<FindingKind, qsizetype> counts;
-    QList<TraceFinding> kept;
     for (TraceFinding& finding : findings) {
-        finding.fix = traceKindFix(finding.kind);
-        if (++counts[finding.kind] <= mostFindingsOfKind)
-            kept.append(finding);
+        const bool isWarning = finding.severity != TraceSeverity::Info;
+        if (++counts[finding.kind] <= mostFindingsOfKind) {
+            finding.fix = traceKindFix(finding.kind);
+            report.findings.append(finding);
+            continue;
+        }
+        ++report.omittedFindings;
+        report.omittedWarnings += isWarning ? 1 : 0;
+        const bool isMistake = isWarning && finding.kind < FindingKind::SilentHolder;
+        if (counts[finding.kind] == mostFindingsOfKind + 1 && finding.kind != FindingKind::Contention)
+            report.coverage.add(traceLimitSpot(isMistake ? TraceLimit::Mistakes : TraceLimit::Findings));
     }
-    return kept;
 }
 
 } // namespace lockscope

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracekeyreader.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
-constexpr int mostQueueCounts = 500;
+constexpr size_t mostQueueCounts = 500;
 
 Command tracedContentCommand(const TraceReadRequest& request)
 {
@@ -140,6 +142,33 @@ private:
     std::shared_ptr<bool> m_isSelected = std::make_shared<bool>(true);
 };
 
+struct QueuedLock {
+    const TracedKey* key = nullptr;
+    WaiterSource source {};
+
+    [[nodiscard]] const QByteArray& channel() const
+    {
+        return source.kind == WaiterSource::Kind::Channel ? source.name : source.channel;
+    }
+};
+
+/// The held locks whose library shows its waiters. Those with waiters come first, and the others take turns.
+std::vector<QueuedLock> queuedLocksOf(NodeTrace& node, const FamilyRegistry& registry)
+{
+    std::vector<QueuedLock> locks;
+    for (const auto& [id, key] : node.settledKeys()) {
+        if (key.family == FamilyId::None || key.trace.state() != TracedLock::State::Held)
+            continue;
+        if (WaiterSource source = registry.family(key.family).waiters(key.key); source.kind != WaiterSource::Kind::None)
+            locks.push_back({ &key, std::move(source) });
+    }
+    std::ranges::sort(locks, {}, [](const QueuedLock& lock) {
+        const TracedKey& key = *lock.key;
+        return std::tuple(key.queueCountedUs != 0 && key.queued <= 0, key.queueCountedUs, key.trace.changedUs());
+    });
+    return locks;
+}
+
 } // namespace
 
 void readTracedKeys(Connection& connection, qint32 database, const std::vector<TraceReadRequest>& requests,
@@ -152,26 +181,37 @@ void readTracedKeys(Connection& connection, qint32 database, const std::vector<T
 
 void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry)
 {
+    std::vector<QueuedLock> locks = queuedLocksOf(node, registry);
+    QHash<QByteArray, int> locksOfChannel;
+    for (const QueuedLock& lock : locks)
+        ++locksOfChannel[lock.channel()];
+    const auto skipped = std::span(locks).subspan(std::min(locks.size(), mostQueueCounts));
+    // The stream shows the waiters of a hold that began during the trace.
+    node.setReached(TraceLimit::Subscribers, std::ranges::any_of(skipped, [](const QueuedLock& lock) {
+        return lock.key->queueCountedUs == 0 && lock.key->trace.counts().acquisitions == 0;
+    }));
+    locks.resize(locks.size() - skipped.size());
+    std::ranges::stable_sort(locks, {}, [](const QueuedLock& lock) { return lock.key->database; });
     TracedDatabase selection(connection, database);
-    int counted = 0;
-    for (const auto& [id, key] : node.settledKeys()) {
-        if (key.family == FamilyId::None || key.trace.state() != TracedLock::State::Held)
-            continue;
-        const WaiterSource source = registry.family(key.family).waiters(key.key);
-        if (source.kind == WaiterSource::Kind::None || ++counted > mostQueueCounts)
-            continue;
-        const auto total = std::make_shared<qint64>(0);
-        const auto add = [&node, total, isSelected = selection.select(key.database), db = key.database, name = key.key](
-                             const Result<ReplyView>& reply) {
+    for (const QueuedLock& lock : locks) {
+        const WaiterSource& source = lock.source;
+        // Channels are common to all databases, so a subscriber can be waiting for a lock of this name in another.
+        const bool isAmbiguous = locksOfChannel.value(lock.channel()) > 1;
+        const auto add = [&node, total = std::make_shared<qint64>(0), isAmbiguous,
+                             isSelected = selection.select(lock.key->database), db = lock.key->database,
+                             name = lock.key->key](const Result<ReplyView>& reply) {
             if (!reply || !*isSelected)
                 return;
-            *total = std::max(*total, (reply->isArray() ? reply->at(1) : *reply).toInteger());
+            const qint64 count = (reply->isArray() ? reply->at(1) : *reply).toInteger();
+            if (reply->isArray() && isAmbiguous && count > 0)
+                node.setReached(TraceLimit::Subscribers);
+            else
+                *total = std::max(*total, count);
             node.setQueued(db, name, *total);
         };
-        const bool isChannel = source.kind == WaiterSource::Kind::Channel;
-        if (!isChannel)
+        if (source.kind != WaiterSource::Kind::Channel)
             connection.send({ source.kind == WaiterSource::Kind::List ? "LLEN" : "ZCARD", source.name }, add);
-        if (const QByteArray channel = isChannel ? source.name : source.channel; !channel.isEmpty()) {
+        if (const QByteArray& channel = lock.channel(); !channel.isEmpty()) {
             connection.send({ "PUBSUB", "NUMSUB", channel }, add);
             connection.send({ "PUBSUB", "SHARDNUMSUB", channel }, add);
         }

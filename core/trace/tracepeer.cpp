@@ -22,8 +22,10 @@ void PeerSet::add(const PeerRef& peer)
     if (!peer || latest() == peer)
         return;
     std::erase(m_peers, peer);
-    if (m_peers.size() == mostPeers)
+    if (m_peers.size() == mostPeers) {
         m_peers.erase(m_peers.begin());
+        m_isSample = true;
+    }
     m_peers.push_back(peer);
 }
 
@@ -51,7 +53,7 @@ const PeerRef& PeerTable::peer(std::string_view address)
     peer->address = traceBytes(address).toByteArray();
     // Upstash hides client addresses.
     peer->isAnonymous = address.starts_with("unix:") || address == "0.0.0.0:0";
-    peer->host = traceHash(peer->isAnonymous ? address : address.substr(0, address.rfind(':')));
+    peer->host = peer->isAnonymous ? id : traceHostId(address);
     return m_peers.emplace(id, std::move(peer)).first->second;
 }
 
@@ -59,6 +61,12 @@ const TracePeer* PeerTable::find(std::string_view address) const
 {
     const auto found = m_peers.find(traceHash(address));
     return found == m_peers.end() ? nullptr : found->second.get();
+}
+
+bool isLockscopeClientName(const QByteArray& name)
+{
+    return (name == "lockscope" || name.startsWith("lockscope-")) && name != "lockscope-lab"
+        && name != "lockscope-demo";
 }
 
 std::vector<ListedClient> parseListedClients(QByteArrayView list)
@@ -87,6 +95,8 @@ std::vector<ListedClient> parseListedClients(QByteArrayView list)
                 client.idleSeconds = field.mid(equals + 1).toInt();
             else if (name == "omem")
                 client.outputBytes = field.mid(equals + 1).toLongLong();
+            else if (name == "psub")
+                client.hasPatterns = field.mid(equals + 1).toInt() > 0;
             else if (name == "flags")
                 client.isBlocked = field.indexOf('b', equals) >= 0;
         }

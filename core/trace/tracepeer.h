@@ -43,12 +43,20 @@ struct TracePeer {
     std::vector<quint64> watchedKeys;
     quint64 lastPolledKey = 0; ///< of its last GET, EXISTS or similar read
     quint64 lastReadKey = 0; ///< of its last GET outside a script
+    quint64 lastRefusedKey = 0;
     quint64 keyWithoutTtl = 0; ///< of its last command, if that was a conditional SET without a TTL
 
     void noteWork(qint64 timeUs);
 };
 using PeerRef = std::shared_ptr<TracePeer>;
 
+/// The TracePeer::host of `IP:PORT`.
+[[nodiscard]] inline quint64 traceHostId(std::string_view address)
+{
+    return traceHash(address.substr(0, address.rfind(':')));
+}
+/// Several processes can share a host, and a proxy or sidecar gives all clients the same one. A common host therefore
+/// only fails to tell two clients apart.
 [[nodiscard]] inline bool isSameHost(const PeerRef& a, const PeerRef& b) { return a && b && a->host == b->host; }
 [[nodiscard]] inline bool isSameConnection(const PeerRef& a, const PeerRef& b)
 {
@@ -62,9 +70,11 @@ public:
     [[nodiscard]] bool contains(const PeerRef& peer) const;
     [[nodiscard]] const PeerRef& latest() const; ///< null if the set is empty
     [[nodiscard]] const std::vector<PeerRef>& all() const { return m_peers; }
+    [[nodiscard]] bool isSample() const { return m_isSample; } ///< earlier connections were dropped
 
 private:
     std::vector<PeerRef> m_peers;
+    bool m_isSample = false;
 };
 
 /// The connections of one server. Drops those that nothing refers to when there are too many.
@@ -93,7 +103,10 @@ struct ListedClient {
     qint64 idleSeconds = 0;
     qint64 outputBytes = 0; ///< `omem`
     bool isBlocked = false;
+    bool hasPatterns = false; ///< it has subscribed with PSUBSCRIBE
 };
 [[nodiscard]] std::vector<ListedClient> parseListedClients(QByteArrayView list);
+/// Whether a connection with this name only observes. The stress lab and the demo act as applications.
+[[nodiscard]] bool isLockscopeClientName(const QByteArray& name);
 
 } // namespace lockscope

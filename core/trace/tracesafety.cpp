@@ -55,7 +55,8 @@ qint64 traceFreeBytesOf(QByteArrayView info)
     return std::max<qint64>(total - counted, 0);
 }
 
-TraceNodeLoad traceLoadOf(QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval)
+TraceNodeLoad traceLoadOf(
+    QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval, qint64 ownCommands)
 {
     const double seconds = double(std::max<qint64>(interval.count(), 1)) / 1000;
     const auto rate = [&](QByteArrayView counter) -> qint64 {
@@ -65,6 +66,8 @@ TraceNodeLoad traceLoadOf(QByteArrayView infoBefore, QByteArrayView infoAfter, M
     };
     TraceNodeLoad load;
     load.commandsPerSecond = rate("total_commands_processed");
+    if (load.commandsPerSecond > 0 && ownCommands > 0)
+        load.commandsPerSecond = std::max<qint64>(load.commandsPerSecond - qint64(double(ownCommands) / seconds), 0);
     load.inputBytesPerSecond = rate("total_net_input_bytes");
     if (const double used = infoCpuSeconds(infoAfter); used > 0)
         load.cpuPercent = int(std::clamp((used - infoCpuSeconds(infoBefore)) / seconds * 100, 0.0, 100.0));

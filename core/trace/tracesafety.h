@@ -7,8 +7,10 @@ namespace lockscope {
 
 // The limits that protect a server from MONITOR. No I/O.
 
-/// Derives the load from two INFO replies taken `interval` apart.
-[[nodiscard]] TraceNodeLoad traceLoadOf(QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval);
+/// Derives the load from two INFO replies taken `interval` apart. The command rate leaves out `ownCommands`, which
+/// Lockscope sent in between.
+[[nodiscard]] TraceNodeLoad traceLoadOf(
+    QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval, qint64 ownCommands = 0);
 /// Bytes left below maxmemory, or below the machine's memory without one; -1 if INFO does not say.
 [[nodiscard]] qint64 traceFreeBytesOf(QByteArrayView info);
 /// The hard limit for normal clients in a value of client-output-buffer-limit; 0 if unlimited, -1 if not found.

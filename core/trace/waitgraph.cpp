@@ -12,6 +12,8 @@ using WaitLink = WaitEdge::Link;
 constexpr size_t mostEdgesPerIdentity = 16;
 constexpr size_t longestWaitCycle = 64;
 constexpr qint64 leastProcessStallUs = 10 * traceSecond;
+/// A shorter wait is ordinary contention, so it does not matter if a cycle through it is missed.
+constexpr qint64 leastSuspectStallUs = 5 * traceSecond;
 /// A blocked thread retries at least this often. A standby for a leader's lock usually does not.
 constexpr qint64 slowestBlockedRetryUs = 1500 * traceMillisecond;
 
@@ -136,6 +138,51 @@ std::vector<quint64> waitIdentities(const TokenFacts& token, const PeerSet& peer
     return identities;
 }
 
+/// Whether the waiter has been kept out by the current hold for much longer than holds usually last.
+bool isSuspectStall(const TracedLockSummary& summary, size_t waiter)
+{
+    const TracedWait& wait = *summary.waits[waiter];
+    const qint64 stallUs = summary.node->nowUs() - std::max(summary.soleHold()->sinceUs, wait.sinceUs);
+    return !wait.onlyReads && (summary.lock.waiters[qsizetype(waiter)].isWaiting || wait.isPrompt())
+        && stallUs >= leastSuspectStallUs && stallUs > 2 * summary.key->trace.longestReleasedHoldUs();
+}
+
+bool hasSuspectStall(const TracedLockSummary& summary)
+{
+    for (size_t waiter = 0; waiter < summary.waits.size(); ++waiter) {
+        if (isSuspectStall(summary, waiter))
+            return true;
+    }
+    return false;
+}
+
+/// The contended locks that one identity holds, oldest hold first.
+struct HeldLocks {
+    std::vector<size_t> locks;
+    bool omitsStalled = false;
+};
+
+std::unordered_map<quint64, HeldLocks> heldLocksByIdentity(const std::vector<TracedLockSummary>& locks)
+{
+    std::vector<std::tuple<bool, qint64, size_t>> order;
+    for (size_t i = 0; i < locks.size(); ++i) {
+        if (const TracedHold* hold = locks[i].soleHold(); hold && !locks[i].waits.empty())
+            order.emplace_back(!hasSuspectStall(locks[i]), hold->sinceUs, i);
+    }
+    std::ranges::sort(order);
+    std::unordered_map<quint64, HeldLocks> heldBy;
+    for (const auto& [isMoving, sinceUs, i] : order) {
+        for (const quint64 identity : waitIdentities(locks[i].soleHold()->token, locks[i].soleHold()->peers)) {
+            HeldLocks& held = heldBy[identity];
+            if (held.locks.size() < mostEdgesPerIdentity)
+                held.locks.push_back(i);
+            else
+                held.omitsStalled = held.omitsStalled || !isMoving;
+        }
+    }
+    return heldBy;
+}
+
 class WaitCycleFinder {
 public:
     WaitCycleFinder(
@@ -161,12 +208,19 @@ public:
         return m_cycles;
     }
 
+    [[nodiscard]] bool hasFollowedAllChains() const { return m_hasFollowedAllChains; }
+
 private:
     [[nodiscard]] bool isStalled(const WaitEdge& edge, qint64 leastStallUs) const
     {
         const TracedWait& wait = *m_locks[edge.wanted].waits[edge.waiter];
+        const bool isWaiting = m_locks[edge.wanted].lock.waiters[qsizetype(edge.waiter)].isWaiting;
+        // Beside a subscriber, one retry of a thread shows that it waits. The next may be a whole TTL later.
         if (edge.link == WaitLink::Thread)
-            return wait.parkedUntilUs > 0 || (wait.attempts > 1 && edge.stallUs >= traceSecond);
+            return wait.parkedUntilUs > 0 || ((wait.attempts > 1 || isWaiting) && edge.stallUs >= traceSecond);
+        // Two hosts that occasionally run into each other's throttles do not wait.
+        if (edge.link == WaitLink::Address && !isWaiting && !wait.isPrompt())
+            return false;
         // A wait is unremarkable while it is not much longer than the holds that ended normally.
         return (wait.attempts > 1 || wait.parkedUntilUs > 0) && edge.stallUs >= leastStallUs
             && edge.stallUs > 2 * m_locks[edge.held].key->trace.longestReleasedHoldUs();
@@ -215,8 +269,12 @@ private:
     void visit(size_t lock)
     {
         const auto from = m_edgesFrom.find(lock);
-        if (from == m_edgesFrom.end() || m_wasVisited[lock] || m_path.size() == longestWaitCycle)
+        if (from == m_edgesFrom.end() || m_wasVisited[lock])
             return;
+        if (m_path.size() == longestWaitCycle) {
+            m_hasFollowedAllChains = false;
+            return;
+        }
         m_wasVisited[lock] = true;
         for (const WaitEdge& edge : from->second) {
             if (edge.link > m_weakest)
@@ -237,46 +295,73 @@ private:
     std::vector<WaitEdge> m_path;
     std::vector<WaitCycle> m_cycles;
     WaitLink m_weakest = WaitLink::Thread;
+    bool m_hasFollowedAllChains = true;
 };
 
 } // namespace
 
-std::vector<WaitEdge> findWaitEdges(const std::vector<TracedLockSummary>& locks)
+WaitGraph findWaitEdges(const std::vector<TracedLockSummary>& locks)
 {
-    std::unordered_map<quint64, std::vector<size_t>> heldBy;
-    for (size_t i = 0; i < locks.size(); ++i) {
-        const TracedHold* hold = locks[i].soleHold();
-        if (!hold || locks[i].waits.empty())
-            continue;
-        for (const quint64 identity : waitIdentities(hold->token, hold->peers)) {
-            if (std::vector<size_t>& held = heldBy[identity]; held.size() < mostEdgesPerIdentity)
-                held.push_back(i);
-        }
-    }
+    std::unordered_map<quint64, HeldLocks> heldBy = heldLocksByIdentity(locks);
     const LockUsages usages = lockUsagesOf(locks);
-    std::vector<WaitEdge> edges;
+    WaitGraph graph;
     for (size_t wanted = 0; wanted < locks.size(); ++wanted) {
         for (size_t waiter = 0; waiter < locks[wanted].waits.size(); ++waiter) {
             const TracedWait& wait = *locks[wanted].waits[waiter];
             std::vector<size_t> seen { wanted };
             for (const quint64 identity : waitIdentities(wait.token, wait.peers)) {
-                for (const size_t held : heldBy[identity]) {
+                graph.isComplete = graph.isComplete && !heldBy[identity].omitsStalled;
+                for (const size_t held : heldBy[identity].locks) {
                     if (std::ranges::find(seen, held) != seen.end())
                         continue;
                     seen.push_back(held);
                     if (const std::optional<WaitEdge> edge = waitEdgeOf(locks, usages, held, wanted, waiter))
-                        edges.push_back(*edge);
+                        graph.edges.push_back(*edge);
                 }
             }
         }
     }
-    return edges;
+    return graph;
 }
 
 std::vector<WaitCycle> findWaitCycles(
-    const std::vector<TracedLockSummary>& locks, const std::vector<WaitEdge>& edges, qint64 leastStallUs)
+    const std::vector<TracedLockSummary>& locks, WaitGraph& graph, qint64 leastStallUs)
 {
-    return WaitCycleFinder(locks, edges, leastStallUs).find();
+    WaitCycleFinder finder(locks, graph.edges, leastStallUs);
+    std::vector<WaitCycle> cycles = finder.find();
+    graph.isComplete = graph.isComplete && finder.hasFollowedAllChains();
+    return cycles;
+}
+
+bool maySharedAddressHideCycle(const std::vector<TracedLockSummary>& locks, const std::vector<WaitCycle>& cycles)
+{
+    std::vector<bool> isInCycle(locks.size());
+    for (const WaitCycle& cycle : cycles) {
+        for (const WaitEdge& edge : cycle.edges)
+            isInCycle[edge.held] = true;
+    }
+    struct Stalled {
+        int locks = 0;
+        bool isSelected = false;
+    };
+    std::unordered_map<quint64, Stalled> byHost;
+    for (size_t i = 0; i < locks.size(); ++i) {
+        const TracedHold* hold = locks[i].soleHold();
+        // Tokens that name threads make the address unnecessary.
+        if (!hold || isInCycle[i] || hold->token.owner != 0)
+            continue;
+        for (size_t waiter = 0; waiter < locks[i].waits.size(); ++waiter) {
+            const PeerRef& peer = locks[i].waits[waiter]->peers.latest();
+            if (!isSameHost(hold->peers.latest(), peer) || !isSuspectStall(locks[i], waiter))
+                continue;
+            Stalled& stalled = byHost[peer->host];
+            stalled.isSelected = stalled.isSelected || locks[i].isSelected;
+            if (++stalled.locks > 1 && stalled.isSelected)
+                return true;
+            break;
+        }
+    }
+    return false;
 }
 
 } // namespace lockscope

@@ -30,10 +30,20 @@ struct WaitCycle {
     qint64 stallUs = 0; ///< the shortest
 };
 
+struct WaitGraph {
+    std::vector<WaitEdge> edges;
+    bool isComplete = true; ///< false: a limit was reached, so a cycle may be missing
+};
+
 /// Links waiters to the contended locks that they hold.
-[[nodiscard]] std::vector<WaitEdge> findWaitEdges(const std::vector<TracedLockSummary>& locks);
-/// The cycles in which no client has made progress for `leastStallUs`. No two of them share a lock.
+[[nodiscard]] WaitGraph findWaitEdges(const std::vector<TracedLockSummary>& locks);
+/// The cycles in which no client has made progress for `leastStallUs`. No two of them share a lock. Marks the graph as
+/// incomplete if a chain is too long to follow.
 [[nodiscard]] std::vector<WaitCycle> findWaitCycles(
-    const std::vector<TracedLockSummary>& locks, const std::vector<WaitEdge>& edges, qint64 leastStallUs);
+    const std::vector<TracedLockSummary>& locks, WaitGraph& graph, qint64 leastStallUs);
+/// Whether several selected locks outside `cycles` are stalled with a holder and a waiter at one and the same address.
+/// Behind a sidecar, a proxy or a Unix socket, those can be different processes that wait for each other.
+[[nodiscard]] bool maySharedAddressHideCycle(
+    const std::vector<TracedLockSummary>& locks, const std::vector<WaitCycle>& cycles);
 
 } // namespace lockscope

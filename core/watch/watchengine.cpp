@@ -374,6 +374,16 @@ const WatchStatus& WatchEngine::status()
     return d->status;
 }
 
+quint64 WatchEngine::commandsSentTo(const Endpoint& master) const
+{
+    quint64 commands = 0;
+    d->places.forEach([&](const WatchedDatabase& place) {
+        if (place.watcher && d->places.nodes()[place.node]->master.spec.endpoint() == master)
+            commands += place.watcher->traffic().commands;
+    });
+    return commands;
+}
+
 void WatchEngine::setVisibleLocks(const std::vector<LockId>& ids)
 {
     d->places.forEach([&](WatchedDatabase& place) {

@@ -40,6 +40,8 @@ public:
     /// status tells.
     [[nodiscard]] bool isSettled() const;
     [[nodiscard]] const WatchStatus& status();
+    /// How many commands the watch has sent to this master. The count restarts if the master is replaced.
+    [[nodiscard]] quint64 commandsSentTo(const Endpoint& master) const;
     /// Deployment::lookFor()
     void lookFor(const QByteArray& glob);
     /// What the consumer has on screen: verified first.

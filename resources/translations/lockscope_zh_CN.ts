@@ -3602,10 +3602,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>所示时间以追踪结束时刻为基准。</translation>
     </message>
     <message>
-        <source>%1 (db %2)</source>
-        <translation>%1（数据库 %2）</translation>
-    </message>
-    <message>
         <source>Holder of %1</source>
         <translation>%1 的持有者</translation>
     </message>
@@ -3668,6 +3664,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>waiting ≥ %1 (%2)</source>
         <translation>已等待 ≥ %1，%2</translation>
+    </message>
+    <message>
+        <source>refused (%1)</source>
+        <translation>被拒绝（%1）</translation>
     </message>
 </context>
 <context>
@@ -20966,10 +20966,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在两条命令之间崩溃，锁将永不过期。</translation>
     </message>
     <message>
-        <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
-        <translation>多个客户端争用 %1。尝试失败次数：%2。获取次数：%3。仍在等待的客户端数：%4。</translation>
-    </message>
-    <message>
         <source>the file contains a Redis error, which indicates that the server refused MONITOR</source>
         <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
     </message>
@@ -21180,10 +21176,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>另有 %1 个锁未显示。JSON 输出会列出所有锁。</translation>
     </message>
     <message>
-        <source>If the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.</source>
-        <translation>假设持有者与等待者使用相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
-    </message>
-    <message>
         <source>Keys omitted: %1. These keys were created and deleted without any contention, renewal or token check, so they may be one-time tokens rather than locks. To include a key, trace it by name.</source>
         <translation>已省略 %1 个键。这些键从创建到删除，没有发生任何争用、续期或令牌校验，因此可能是一次性令牌而不是锁。如需包含其中某个键，请按键名追踪。</translation>
     </message>
@@ -21196,16 +21188,128 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 删除了 %3 正持有的锁 %2，且未以原子方式校验令牌。</translation>
     </message>
     <message>
-        <source>%1 tried to renew or release %2 up to %3 after the lock had expired.</source>
-        <translation>%1 在 %2 过期后才尝试续期或释放该锁（最多晚了 %3）。</translation>
-    </message>
-    <message>
         <source>The wait cycle has lasted for at least %1.</source>
         <translation>等待环路已持续至少 %1。</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but may need to buffer %3 of output if the trace stalls. The server would then reject writes or evict keys, including locks.</source>
         <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
+    </message>
+    <message>
+        <source>The capture is sorted with the newest command first. Reverse its lines, for example with tac.</source>
+        <translation>该捕获按最新命令在前的顺序排列。请反转其行序，例如使用 tac。</translation>
+    </message>
+    <message>
+        <source>of the locks that no client accessed, the trace read only the oldest %1</source>
+        <translation>在没有客户端访问的锁中，追踪只读取了最早的 %1 个</translation>
+    </message>
+    <message>
+        <source>Lost lock</source>
+        <translation>锁丢失</translation>
+    </message>
+    <message>
+        <source>Check whether the work ran twice. Make the holder stop its work when a renewal fails.</source>
+        <translation>请检查工作是否执行了两次，并让持有者在续期失败时停止工作。</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>%1 (db %2)</source>
+        <translation>%1（数据库 %2）</translation>
+    </message>
+    <message>
+        <source>waiter %1 was refused, and may have moved on (%2)</source>
+        <translation>等待者 %1 被拒绝，可能已不再等待（%2）</translation>
+    </message>
+    <message>
+        <source>%1, and others (total: %2)</source>
+        <translation>%1 等（共 %2 个）</translation>
+    </message>
+    <message>
+        <source>%1, and others</source>
+        <translation>%1 等</translation>
+    </message>
+    <message>
+        <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Current waiters: %4.</source>
+        <translation>多个客户端争用 %1。失败的尝试：%2。获取次数：%3。当前等待者：%4。</translation>
+    </message>
+    <message>
+        <source>Findings omitted: %1.</source>
+        <translation>已省略的发现：%1。</translation>
+    </message>
+    <message>
+        <source>clients that had already subscribed to a channel pattern may be waiting for a lock</source>
+        <translation>此前已订阅频道模式的客户端可能正在等待某个锁</translation>
+    </message>
+    <message>
+        <source>the holders and waiters of several locks share one address, as they do behind a proxy or sidecar, so a deadlock between them cannot be detected</source>
+        <translation>多个锁的持有者和等待者使用同一地址（例如位于代理或 sidecar 之后），因此无法检测它们之间的死锁</translation>
+    </message>
+    <message>
+        <source>A flush removed %2 while %1 held it. The holder then tried to renew or release the lock.</source>
+        <translation>%1 持有 %2 期间，清空数据库的操作删除了该锁。持有者随后尝试续期或释放该锁。</translation>
+    </message>
+    <message>
+        <source>%1 renewed %2 every %3 and then stopped, so the lock expired. The holder&apos;s connection stayed open, so the holder may still be working.</source>
+        <translation>%1 每隔 %3 为 %2 续期，随后停止续期，导致锁过期。持有者的连接仍未关闭，因此持有者可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>%1 tried to renew %2, but had already lost the lock. The client may still be working as if it held the lock.</source>
+        <translation>%1 尝试为 %2 续期，但已丢失该锁。该客户端可能仍在以持有者的身份工作。</translation>
+    </message>
+    <message>
+        <source>%1 tried to use %2 up to %3 after the lock had expired.</source>
+        <translation>%1 在锁过期后最多 %3 仍尝试使用 %2。</translation>
+    </message>
+    <message>
+        <source>the trace dropped locks without waiters to limit its memory use, so the counts of each lock are lower bounds</source>
+        <translation>追踪为限制内存用量丢弃了没有等待者的锁，因此各个锁的计数只是下限</translation>
+    </message>
+    <message>
+        <source>the trace dropped locks with waiters or findings to limit its memory use</source>
+        <translation>追踪为限制内存用量丢弃了有等待者或有发现的锁</translation>
+    </message>
+    <message>
+        <source>commands with hundreds of keys were analyzed only in part</source>
+        <translation>包含数百个键的命令只得到了部分分析</translation>
+    </message>
+    <message>
+        <source>a key has more locked fields or members than the trace can follow</source>
+        <translation>某个键中被锁定的字段或成员超出了追踪能够跟踪的数量</translation>
+    </message>
+    <message>
+        <source>a shared lock has more holders than the trace can list</source>
+        <translation>某个共享锁的持有者超出了追踪能够列出的数量</translation>
+    </message>
+    <message>
+        <source>new locks appeared faster than the trace could read them</source>
+        <translation>新锁出现的速度超过了追踪读取它们的速度</translation>
+    </message>
+    <message>
+        <source>subscribed or queued waiters could not be counted for every lock</source>
+        <translation>无法统计每个锁的已订阅或已排队的等待者</translation>
+    </message>
+    <message>
+        <source>too many locks were contended to check all of them for deadlocks</source>
+        <translation>发生争用的锁过多，无法全部检查是否存在死锁</translation>
+    </message>
+    <message>
+        <source>the trace report omits some locks without waiters</source>
+        <translation>追踪报告省略了部分没有等待者的锁</translation>
+    </message>
+    <message>
+        <source>the trace report omits some locks with waiters</source>
+        <translation>追踪报告省略了部分有等待者的锁</translation>
+    </message>
+    <message>
+        <source>the trace report lists only the first findings of each kind</source>
+        <translation>追踪报告只列出每类发现中靠前的部分</translation>
+    </message>
+    <message>
+        <source>the trace report omits some deadlocks or locking bugs</source>
+        <translation>追踪报告省略了部分死锁或加锁缺陷</translation>
     </message>
 </context>
 <context>

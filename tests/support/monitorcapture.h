@@ -16,12 +16,15 @@ public:
     [[nodiscard]] QByteArray take() { return std::exchange(m_text, {}); }
     [[nodiscard]] qint64 nowMs() const { return m_nowUs / 1000; }
     void wait(double ms) { m_nowUs += qint64(ms * 1000); }
+    /// The database of the following commands.
+    void select(int database) { m_database = database; }
 
     void command(const QByteArray& client, const Words& words)
     {
         m_nowUs += 2;
         m_text += QByteArray::number(m_nowUs / 1'000'000) + '.'
-            + QByteArray::number(m_nowUs % 1'000'000).rightJustified(6, '0') + " [0 " + client + ']';
+            + QByteArray::number(m_nowUs % 1'000'000).rightJustified(6, '0') + " [" + QByteArray::number(m_database)
+            + ' ' + client + ']';
         for (const QByteArray& word : words)
             m_text += ' ' + redisCliQuoted(word).toUtf8();
         m_text += '\n';
@@ -78,6 +81,7 @@ public:
 
 private:
     QByteArray m_text = "OK\n";
+    int m_database = 0;
     qint64 m_nowUs = 1'790'000'000'000'000;
 };
 

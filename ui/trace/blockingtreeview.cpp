@@ -60,6 +60,7 @@ QString blockingRowIdentity(const QTreeWidgetItem* item)
 {
     return item->text(BlockingTreeView::Role) + u'\n' + item->text(BlockingTreeView::Client) + u'\n'
         + item->text(BlockingTreeView::Name) + u'\n'
+        + item->data(BlockingTreeView::Role, blockingDatabaseRole).toString() + u'\n'
         + QString::fromLatin1(item->data(BlockingTreeView::Role, blockingKeyRole).toByteArray());
 }
 
@@ -126,13 +127,14 @@ void BlockingTreeView::fill(const TraceReport& report)
         const TracedLock& lock = report.locks[row.lock];
         parents.resize(row.depth + 1);
         QTreeWidgetItem* above = parents.constLast();
-        if (row.waiter >= mostBlockingWaiters && lock.waiters[row.waiter].heldLocks.isEmpty()) {
-            if (row.waiter == lock.waiters.size() - 1)
-                addRemark(above, tr("Total waiters: %1").arg(lock.waiters.size()));
-            continue;
+        const bool isListed = row.waiter < mostBlockingWaiters || !lock.waiters[row.waiter].heldLocks.isEmpty();
+        if (isListed) {
+            parents += row.waiter < 0 ? addLock(above, report, row) : addWaiter(above, lock, lock.waiters[row.waiter]);
+            ++shown;
         }
-        parents += row.waiter < 0 ? addLock(above, report, row) : addWaiter(above, lock, lock.waiters[row.waiter]);
-        ++shown;
+        const bool hasMore = !isListed || lock.waiterTotal() > lock.waiters.size() || !lock.isWaiterCountExact;
+        if (row.waiter >= 0 && row.waiter == lock.waiters.size() - 1 && hasMore)
+            addRemark(above, tr("Total waiters: %1").arg(tracedCountText(lock.waiterTotal(), lock.isWaiterCountExact)));
     }
     if (rows.isEmpty() && report.isFinal)
         addRemark(invisibleRootItem(), tr("The trace found no locks."));
@@ -141,9 +143,7 @@ void BlockingTreeView::fill(const TraceReport& report)
 QTreeWidgetItem* BlockingTreeView::addLock(QTreeWidgetItem* above, const TraceReport& report, const BlockingRow& row)
 {
     const TracedLock& lock = report.locks[row.lock];
-    QString key = displayText(lock.key, longestBlockingKey);
-    if (lock.database != 0)
-        key = tr("%1 (db %2)").arg(key, QString::number(lock.database));
+    const QString key = tracedKeyText(lock.database, lock.key);
     QFont strong = font();
     strong.setWeight(QFont::DemiBold);
     const auto add = [&](const QString& role, const TracedClient* client) {
@@ -183,7 +183,9 @@ QTreeWidgetItem* BlockingTreeView::addWaiter(QTreeWidgetItem* above, const Trace
     if (waiter.style != TracedWaiter::Style::Polling)
         style = waiter.style == TracedWaiter::Style::Blocked ? tr("blocked") : tr("subscribed");
     item->setIcon(Role, themedIcon(QStringLiteral("state-due")));
-    item->setText(Activity, tr("waiting ≥ %1 (%2)").arg(durationText(Milliseconds(waiter.waitingMs)), style));
+    item->setText(Activity,
+        waiter.isWaiting ? tr("waiting ≥ %1 (%2)").arg(durationText(Milliseconds(waiter.waitingMs)), style)
+                         : tr("refused (%1)").arg(style));
     return item;
 }
 

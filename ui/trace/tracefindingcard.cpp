@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracefindingcard.h"
 
-#include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/labels.h"
@@ -18,15 +17,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int longestFindingKey = 120;
 constexpr int charactersBesideGraph = 125;
-
-QString findingClientsText(const QList<TracedClient>& clients)
-{
-    QStringList texts;
-    std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
-    return texts.join(QStringLiteral(", "));
-}
 
 } // namespace
 
@@ -80,21 +71,19 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
         m_tone = Tone::Danger;
     m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
     setAccessibleName(m_heading->text());
-    QStringList keys;
-    for (const QByteArray& key : finding.keys)
-        keys += displayText(key, longestFindingKey);
     const bool isRepeatedMistake = finding.count > 1 && finding.kind > TraceFinding::Kind::Deadlock
         && finding.kind < TraceFinding::Kind::SilentHolder;
     setField(m_evidence,
-        isRepeatedMistake ? tr("%1 Occurrences: %2.").arg(finding.evidence, QString::number(finding.count))
-                          : finding.evidence);
-    setField(m_keys, keys.join(QStringLiteral(", ")));
-    setField(m_culprits, findingClientsText(finding.clients));
-    setField(m_victims, findingClientsText(finding.victims));
+        isRepeatedMistake
+            ? tr("%1 Occurrences: %2.").arg(finding.evidence, tracedCountText(finding.count, finding.isKeyCountExact))
+            : finding.evidence);
+    setField(m_keys, traceFindingKeysText(finding));
+    setField(m_culprits, traceFindingClientsText(finding.clients, finding.hasMoreClients));
+    setField(m_victims, traceFindingClientsText(finding.victims, finding.hasMoreVictims));
     setField(m_fix, finding.fix);
     LockSubject subject;
     for (const TracedLock& lock : report.locks) {
-        if (finding.keys.contains(lock.key))
+        if (finding.names(lock.database, lock.key))
             subject.locks.append({ lock.key, lock.database, {}, lock.tokenIds });
     }
     // As in the problem panel, a finding about the application's code is not fixed by a release.
@@ -103,8 +92,10 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
     if (finding.kind == TraceFinding::Kind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
     m_actions->setSubject(subject);
-    m_graph->setCycle(finding.cycle);
-    m_graph->setHidden(finding.cycle.isEmpty());
+    // The graph would present an unconfirmed cycle as a deadlock.
+    const bool hasGraph = finding.kind == TraceFinding::Kind::Deadlock && !finding.cycle.isEmpty();
+    m_graph->setCycle(hasGraph ? finding.cycle : QList<DeadlockStep>());
+    m_graph->setHidden(!hasGraph);
     update();
 }
 

@@ -271,7 +271,7 @@ void TracePage::showSummary(const TraceReport& report)
         details.prepend(coverage);
     const auto isMissing = [&report](const Problem& problem) {
         return std::ranges::none_of(report.findings, [&problem](const TraceFinding& finding) {
-            return finding.severity != TraceSeverity::Info && finding.keys.contains(problem.keys.first());
+            return finding.severity != TraceSeverity::Info && finding.names(problem.database, problem.keys.value(0));
         });
     };
     if (const auto others = std::ranges::count_if(m_trace.problems().diagnosis().problems, isMissing); others > 0)
@@ -290,7 +290,7 @@ void TracePage::showFindings(const TraceReport& report)
     QList<const TraceFinding*> findings;
     for (const TraceFinding& finding : report.findings) {
         // The tree shows plain contention, which must not bury the problems.
-        if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || finding.keys.size() > 1)
+        if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
             findings += &finding;
     }
     const qsizetype count = std::min(findings.size(), mostTraceCards);

@@ -71,13 +71,14 @@ private:
         QString text = QStringLiteral("\r\x1b[K");
         for (const TraceFinding& finding : report.findings) {
             const QString line
-                = QStringLiteral("%1: %2\n").arg(traceFindingHeading(finding), displayText(finding.keys.value(0), 60));
+                = QStringLiteral("%1: %2\n")
+                      .arg(traceFindingHeading(finding), tracedKeyText(finding.database, finding.keys.value(0)));
             if (finding.severity != TraceSeverity::Info && !m_shown.contains(line))
                 text += *m_shown.insert(line);
         }
         text += Cli::tr("Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.")
                     .arg(durationText(Milliseconds(report.durationMs)), durationText(duration),
-                        QString::number(report.locks.size()));
+                        tracedCountText(report.locks.size(), report.omittedLocks == 0));
         m_session.streams().err->write(text.toUtf8());
     }
 

@@ -195,6 +195,20 @@ QString traceKindFix(TraceFinding::Kind kind)
     return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].fix);
 }
 
+QString tracedCountText(qint64 count, bool isExact)
+{
+    return isExact ? QString::number(count) : QCoreApplication::translate("lockscope::Trace", "at least %1").arg(count);
+}
+
+QString tracedKeyText(qint32 database, const QByteArray& key)
+{
+    constexpr int widest = 120;
+    const QString text = displayText(key, widest);
+    return database == 0
+        ? text
+        : QCoreApplication::translate("lockscope::Trace", "%1 (db %2)").arg(text, QString::number(database));
+}
+
 QString tracedClientText(const TracedClient& client)
 {
     constexpr int widest = 64;

@@ -50,6 +50,9 @@ struct TracedWaiter {
     qint64 attempts = 0;
     qint64 waitingMs = 0; ///< a lower bound: the wait may have begun before the trace
     QList<quint64> heldLocks; ///< TracedLock::id of the locks that this client holds while it waits
+    /// It repeats a unique token, subscribes, blocks, or retries promptly. False: it was refused, and may have moved
+    /// on.
+    bool isWaiting = true;
 };
 
 struct TracedLock {
@@ -83,6 +86,7 @@ struct TracedLock {
     qint64 refusalsOnHold = 0; ///< refused attempts since the current hold began or was first seen
     qint64 waitTotalMs = 0; ///< finished and running waits during the whole trace
     qint64 waitMaxMs = 0;
+    qint64 refusedRenewals = 0; ///< attempts to renew the lock while it did not exist
     qint64 releases = 0;
     qint64 expiries = 0; ///< holds that ended by expiry during the trace
     qint64 contendedExpiries = 0; ///< of `expiries`, those that ended while other clients waited
@@ -90,6 +94,7 @@ struct TracedLock {
     qint64 observedMs = 0; ///< how long the trace has seen the current hold continuously, without a handover
     bool onlyChecked = false; ///< all waiters only read the key; none tried to acquire it
 
+    [[nodiscard]] qint64 waiterTotal() const { return waiterCount < 0 ? waiters.size() : waiterCount; }
     /// Whether the trace saw any client use the lock.
     [[nodiscard]] bool hasActivity() const
     {
@@ -114,6 +119,9 @@ struct DeadlockStep {
     TracedClient client;
     QByteArray holds;
     QByteArray waitsFor;
+    // A cycle that spans databases has one finding in each. -1: the database of the finding.
+    qint32 holdsDatabase = -1;
+    qint32 waitsForDatabase = -1;
 };
 
 struct TraceFinding {
@@ -138,13 +146,22 @@ struct TraceFinding {
     QList<QByteArray> keys; ///< a sample if one client repeats a mistake on many keys
     qint32 database = 0; ///< of all keys
     qint64 keyCount = 0; ///< distinct keys, including those beyond the sample; 0: keys.size()
-    bool isKeyCountExact = true; ///< false: there may be more
+    bool isKeyCountExact = true; ///< false: there may be more keys, and more occurrences than `count`
     QList<TracedClient> clients; ///< the culprits
     QList<TracedClient> victims;
+    bool hasMoreClients = false; ///< `clients` is a sample
+    bool hasMoreVictims = false;
     qint64 count = 1; ///< occurrences
     QString evidence; ///< translated plain text
     QString fix; ///< translated plain text
-    QList<DeadlockStep> cycle; ///< deadlocks only
+    QList<DeadlockStep> cycle; ///< of a deadlock, or of a Contention finding about an unconfirmed wait cycle
+
+    [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
+    /// Whether the finding lists this lock.
+    [[nodiscard]] bool names(qint32 lockDatabase, const QByteArray& key) const
+    {
+        return lockDatabase == database && keys.contains(key);
+    }
     /// When the trace that made this finding ended, if the finding is carried over from an earlier trace; else 0.
     qint64 seenAtMs = 0;
 };
@@ -178,6 +195,8 @@ struct TraceReport {
     qint64 bytes = 0;
     qint64 skippedLines = 0; ///< lines that are not MONITOR output
     qint64 omittedLocks = 0; ///< dropped to stay within the memory and report limits
+    qint64 omittedFindings = 0; ///< beyond the limit for each kind
+    qint64 omittedWarnings = 0; ///< of `omittedFindings`, those with severity warning or critical
     qint64 auditId = 0; ///< 0 for a saved capture
     QList<TracedLock> locks; ///< root blockers first
     QList<TraceFinding> findings; ///< most severe first
@@ -216,6 +235,10 @@ struct BlockingRow {
 // Translated plain text.
 [[nodiscard]] QString traceKindTitle(TraceFinding::Kind kind);
 [[nodiscard]] QString traceKindFix(TraceFinding::Kind kind);
+/// `12`, or `at least 12`.
+[[nodiscard]] QString tracedCountText(qint64 count, bool isExact);
+/// `lock:a`, or `lock:a (db 3)` outside database 0. Long keys are shortened.
+[[nodiscard]] QString tracedKeyText(qint32 database, const QByteArray& key);
 /// `billing-7d9f/worker-3 (10.0.3.7:51234, ioredis)`, with control characters escaped.
 [[nodiscard]] QString tracedClientText(const TracedClient& client);
 

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/observation.h"
+#include "deployment/tracecapture.h"
+#include "reports/tracetext.h"
+#include "support/tracedcapture.h"
+
+#include <QTemporaryFile>
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+using Losing = TracedCapture;
+using LossKind = TraceFinding::Kind;
+
+constexpr char lostKey[] = "lock:scheduler";
+
+QByteArray losingThread(int process) { return Losing::uuid(process) + ":61"; }
+
+} // namespace
+
+class TraceLossesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void oneShortLeaseIsOneFinding();
+    void unrelatedMistakesBehindOneAddressStayApart();
+    void anOwnershipCheckIsTheHoldersReturn();
+    void aClientRenewsALockThatIsGone();
+    void refusedScriptsOfHealthyClientsAreNoLoss();
+    void renewalsStopWhileTheHolderLives();
+    void aFlushRemovesAHeldLock();
+    void aReadingConfirmsAnEviction();
+    void aMinorityOfRedlockMastersLosesNothing();
+    void losersDeleteANamelessLock();
+    void aReversedCaptureIsRefused();
+};
+
+void TraceLossesTest::oneShortLeaseIsOneFinding()
+{
+    Losing capture;
+    for (int job = 0; job < 300; ++job) {
+        const QByteArray key = "lock:invoice:" + QByteArray::number(job);
+        capture.setNx(Losing::client(job % 3, job), key, Losing::token(job), 1000);
+        capture.wait(1500);
+        if (job == 200)
+            capture.setNx(Losing::client(9), key, Losing::token(-job), 600'000);
+        capture.release(Losing::client(job % 3, job), key, Losing::token(job), false);
+    }
+    const QList<TraceFinding> findings = capture.findings(LossKind::WorkOutlastsTtl);
+    QCOMPARE(findings.size(), 1);
+    const TraceFinding& finding = findings.first();
+    QCOMPARE(finding.keyCount, 300);
+    QVERIFY(finding.isKeyCountExact && finding.hasMoreClients);
+    // The evidence is that of the worst case.
+    QCOMPARE(finding.severity, TraceSeverity::Critical);
+    QVERIFY(finding.evidence.contains(u"lock:invoice:200") && finding.evidence.contains(u"10.0.0.9"));
+    QVERIFY(traceToText(capture.report()).simplified().contains(u"and others (total: 300)"));
+}
+
+void TraceLossesTest::unrelatedMistakesBehindOneAddressStayApart()
+{
+    Losing capture;
+    for (const int port : { 1, 2 }) {
+        const QByteArray key = port == 1 ? "lock:invoice:7" : "lock:mail:7";
+        capture.setNx(Losing::client(1, port), key, Losing::token(port), 1000);
+        capture.wait(1500);
+        capture.release(Losing::client(1, port), key, Losing::token(port), false);
+    }
+    QCOMPARE(capture.findings(LossKind::WorkOutlastsTtl).size(), 2);
+}
+
+void TraceLossesTest::anOwnershipCheckIsTheHoldersReturn()
+{
+    Losing capture;
+    const auto check = [&capture](const QByteArray& from) {
+        capture.command(from, { "HEXISTS", lostKey, losingThread(1) });
+    };
+    capture.redissonLock(Losing::client(1), lostKey, losingThread(1), true, 3000);
+    capture.wait(2000);
+    check(Losing::client(1, 2));
+    QCOMPARE(capture.lock(lostKey).holders.value(0).lastActiveMs, capture.nowMs());
+    capture.wait(3000);
+    check(Losing::client(2));
+    QVERIFY(!capture.report().hasWarnings());
+    check(Losing::client(1, 2));
+    QCOMPARE(capture.findings(LossKind::WorkOutlastsTtl).size(), 1);
+}
+
+void TraceLossesTest::aClientRenewsALockThatIsGone()
+{
+    Losing capture(QStringLiteral("server"));
+    capture.read(lostKey, {});
+    capture.wait(9000);
+    capture.extend(Losing::client(1), lostKey, Losing::token(1), false);
+    QVERIFY(!capture.report().hasWarnings());
+    QVERIFY(needsMoreObservation(capture.report(), 45s));
+    capture.wait(5000);
+    capture.extend(Losing::client(1), lostKey, Losing::token(1), false);
+    QCOMPARE(capture.report().findings.size(), 1);
+    QCOMPARE(capture.findings(LossKind::LostLock).value(0).clients.value(0).address, Losing::client(1));
+    capture.setNx(Losing::client(2), lostKey, Losing::token(2), 600'000);
+    for (int step = 0; step < 3; ++step, capture.wait(1000))
+        capture.extend(Losing::client(1), lostKey, Losing::token(1), false);
+    QCOMPARE(capture.lock(lostKey).waiterCount, 0);
+}
+
+void TraceLossesTest::refusedScriptsOfHealthyClientsAreNoLoss()
+{
+    Losing capture;
+    const auto thrice = [&capture](const std::function<void()>& send) {
+        for (int step = 0; step < 3; ++step, capture.wait(1000))
+            send();
+    };
+    // A watchdog that outlives the release.
+    capture.acquire(Losing::client(1), lostKey, Losing::token(1));
+    capture.release(Losing::client(1), lostKey, Losing::token(1));
+    thrice([&] { capture.extend(Losing::client(1), lostKey, Losing::token(1), false); });
+    // A worker that passes its identifier to a script that also looks at the lock.
+    thrice([&] {
+        capture.script(Losing::client(2), { lostKey, "jobs" }, { Losing::token(2), "30000" },
+            { { "GET", lostKey }, { "RPOP", "jobs" } });
+    });
+    // A release after a failed attempt.
+    capture.setNx(Losing::client(1), lostKey, Losing::token(3));
+    capture.setNx(Losing::client(3), lostKey, Losing::token(4));
+    capture.release(Losing::client(1), lostKey, Losing::token(3));
+    thrice([&] { capture.extend(Losing::client(3), lostKey, Losing::token(4), false); });
+    QVERIFY2(!capture.report().hasWarnings(), qPrintable(traceToText(capture.report())));
+}
+
+void TraceLossesTest::renewalsStopWhileTheHolderLives()
+{
+    for (const int renewals : { 0, 2 }) {
+        Losing capture;
+        capture.redissonLock(Losing::client(1), lostKey, losingThread(1), true);
+        for (int beat = 0; beat < renewals; ++beat) {
+            capture.wait(10'000);
+            capture.redissonRenew(Losing::client(1), lostKey, losingThread(1));
+        }
+        capture.wait(31'000);
+        capture.redissonLock(Losing::client(2), lostKey, losingThread(2), true);
+        // So far, the holder may have crashed.
+        QVERIFY(!capture.report().hasWarnings());
+        capture.node().setClients(parseListedClients(QByteArray("addr=" + Losing::client(1))));
+        const QList<TraceFinding> losses = capture.findings(LossKind::LostLock);
+        QCOMPARE(losses.size(), renewals > 0 ? 1 : 0);
+        QVERIFY(losses.isEmpty() || losses.first().victims.value(0).address == Losing::client(2));
+        capture.redissonUnlock(Losing::client(1), lostKey, losingThread(1), false);
+        QVERIFY(capture.findings(LossKind::LostLock).isEmpty());
+        QCOMPARE(capture.findings(LossKind::WorkOutlastsTtl).size(), 1);
+    }
+}
+
+void TraceLossesTest::aFlushRemovesAHeldLock()
+{
+    Losing capture;
+    const QByteArrayList keys { lostKey, "lock:mail" };
+    for (const int database : { 0, 1 }) {
+        capture.select(database);
+        for (const int i : { 0, 1 })
+            capture.extend(Losing::client(i), keys[i], Losing::token(i));
+    }
+    capture.command(Losing::client(9), { "FLUSHDB" });
+    capture.setNx(Losing::client(3), lostKey, Losing::token(3));
+    QVERIFY(!capture.report().hasWarnings());
+    for (const int database : { 0, 1 }) {
+        capture.select(database);
+        for (const int i : { 0, 1 })
+            capture.extend(Losing::client(i), keys[i], Losing::token(i), database == 0);
+    }
+    const QList<TraceFinding> losses = capture.findings(LossKind::LostLock);
+    QCOMPARE(losses.size(), 1);
+    QCOMPARE(QList<qint64>({ losses[0].database, losses[0].keyCount }), QList<qint64>({ 1, 2 }));
+    QVERIFY(losses[0].evidence.contains(u"flush"));
+}
+
+void TraceLossesTest::aReadingConfirmsAnEviction()
+{
+    for (const bool isEvicted : { false, true }) {
+        Losing capture(QStringLiteral("server"));
+        capture.acquire(Losing::client(1), lostKey, Losing::token(1));
+        (void)capture.node().takeReadRequests(10);
+        capture.extend(Losing::client(1), lostKey, Losing::token(1), false);
+        QCOMPARE(capture.node().takeReadRequests(10).size(), 1U);
+        capture.read(lostKey, isEvicted ? QByteArray() : Losing::token(1), 600'000);
+        QCOMPARE(capture.findings(LossKind::LostLock).size(), isEvicted ? 1 : 0);
+    }
+}
+
+void TraceLossesTest::aMinorityOfRedlockMastersLosesNothing()
+{
+    for (const int losingMasters : { 1, 3 }) {
+        TraceAnalysis analysis({}, 2);
+        for (int master = 0; master < 3; ++master) {
+            MonitorCapture capture;
+            capture.release(Losing::client(9), lostKey, Losing::token(9));
+            for (int step = 0; step < 3; ++step, capture.wait(1000))
+                capture.extend(Losing::client(1), lostKey, Losing::token(1), master >= losingMasters);
+            capture.release(Losing::client(1), lostKey, Losing::token(1), master >= losingMasters);
+            NodeTrace& node = analysis.addNode(QString::number(master));
+            node.feed(capture.text());
+            node.finish();
+        }
+        QCOMPARE(analysis.report().hasWarnings(), losingMasters == 3);
+    }
+}
+
+void TraceLossesTest::losersDeleteANamelessLock()
+{
+    for (const bool isCache : { false, true }) {
+        Losing capture;
+        const QByteArray key = Losing::token(1);
+        for (int run = 0; run < 2; ++run, capture.wait(4000)) {
+            for (const int host : { 1, 2 }) {
+                if (isCache)
+                    capture.command(Losing::client(host), { "GET", key });
+                capture.setNx(
+                    Losing::client(host), key, "2026-12-27 10:00:0" + QByteArray::number(host) + " +0000 UTC");
+            }
+            for (const int host : { 2, 1 })
+                capture.command(Losing::client(host), { "DEL", key });
+        }
+        QCOMPARE(capture.findings(LossKind::ForeignRelease).isEmpty(), isCache);
+    }
+}
+
+void TraceLossesTest::aReversedCaptureIsRefused()
+{
+    MonitorCapture capture;
+    for (int step = 0; step < 5; ++step, capture.wait(100))
+        capture.extend(Losing::client(1), lostKey, Losing::token(1));
+    QByteArrayList lines = capture.text().trimmed().split('\n');
+    std::ranges::reverse(lines);
+    QTemporaryFile file;
+    QVERIFY(file.open() && file.write(lines.join('\n') + '\n') > 0 && file.flush());
+    const Result<TraceReport> report = analyseCapture(file.fileName(), {}, {});
+    QVERIFY(!report && report.error().detail.contains(u"newest command first"));
+}
+
+QTEST_GUILESS_MAIN(TraceLossesTest)
+#include "tst_tracelosses.moc"
