@@ -39,7 +39,7 @@ endforeach()
 # CI runs these under ASan and UBSan too: parsers, recordings and operations.
 set(sanitized_tests
     "/tests/(fuzz|core/(recording|operations|base|families|table))/"
-    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|monitor[a-z]*|traceanalysis)\\.cpp$")
+    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]*|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 
 set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")

@@ -2,7 +2,7 @@
 #include "alerts/lockincidents.h"
 
 #include "alerts/alerttext.h"
-#include "base/durationtext.h"
+#include "assessment/assessmenttext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "locks/holdend.h"
@@ -13,28 +13,6 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostFences = 100'000;
-
-QString lostEvidence(LossCause cause)
-{
-    return AlertText::tr("The lock was %1. Another client may acquire it while the original holder is still working.")
-        .arg(lossText(cause));
-}
-
-QString expiryEvidence(const ExpiryStreaks::Streak& streak, FamilyId family)
-{
-    QString why = AlertText::tr("Similar locks were released before their TTL elapsed.");
-    if (streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
-        why = AlertText::tr("The key looks like a %1 lock, so its holder is expected to release it explicitly.")
-                  .arg(FamilyRegistry::instance().name(family));
-    else if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
-        why = AlertText::tr("The holder then acquired the lock again with the same token.");
-    else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
-        why = AlertText::tr("Another client acquired the lock immediately.");
-    return AlertText::tr("The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was "
-                         "still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that "
-                         "is meant to expire, exclude it with a filter in this rule.")
-        .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
-}
 
 /// The lock as an event tells of it, where nothing more is known of this holder.
 LockRecord recordOf(const LockEvent& event, const AlertMoment& moment)
@@ -90,10 +68,11 @@ std::vector<LockIncident> LockIncidents::take(
     if (isLoss(event)) {
         const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
         addIncident(
-            incidents, { .condition = AlertCondition::Lost, .evidence = lostEvidence(cause) }, event, locks, moment);
+            incidents, { .condition = AlertCondition::Lost, .evidence = lostLockText(cause) }, event, locks, moment);
     }
     const SharedLock* known = event.kind == LockEventKind::Expired ? locks.find(event.id) : nullptr;
-    if (const auto streak = m_expiries.take(event, known ? &**known : nullptr, moment.now)) {
+    if (const auto streak
+        = m_expiries.take(event, known ? HoldSummary::of(**known, moment.now) : HoldSummary(), moment.now)) {
         LockEvent expired = event;
         if (streak->evidence == ExpiryStreaks::Evidence::Contended) { // the event is about the next holder
             expired.id = {};
@@ -102,7 +81,10 @@ std::vector<LockIncident> LockIncidents::take(
         }
         addIncident(incidents,
             { .condition = AlertCondition::LeaseExpired,
-                .evidence = expiryEvidence(*streak, event.family),
+                .evidence = expiryStreakText(*streak, event.family) + u' '
+                    + AlertText::tr(
+                        "If the holder was still working, increase the TTL or renew the lock earlier. If the key is a "
+                        "rate limiter that is meant to expire, exclude it with a filter in this rule."),
                 .occurrences = streak->expiries },
             expired, locks, moment);
     }

@@ -3,7 +3,7 @@
 
 #include "alerts/alertrules.h"
 #include "alerts/alertsetting.h"
-#include "alerts/expirystreaks.h"
+#include "assessment/expirystreaks.h"
 #include "locks/changes/lockmirror.h"
 
 namespace lockscope {

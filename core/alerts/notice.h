@@ -53,6 +53,7 @@ struct NoticedLock {
     qint64 heldMs = 0; ///< as of the notice; -1: unknown
     HeldBound heldBound = HeldBound::AtLeast; ///< qualifies `heldMs`
     qint32 waiters = -1; ///< -1: not known
+    bool isWaiterCountExact = true; ///< false: there may be more
     LockId id; ///< invalid where it does not live any more
     QString evidence; ///< one or two sentences, translated
 };

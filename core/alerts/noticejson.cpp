@@ -23,6 +23,8 @@ void writeLock(JsonWriter& json, const NoticedLock& lock)
     json.bytes("key", lock.key);
     json.field("node", lock.node);
     json.field("waiters", lock.waiters < 0 ? std::nullopt : std::optional<qint64>(lock.waiters));
+    const QLatin1StringView bound = heldBoundName(lock.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast);
+    json.field("waiters_bound", lock.waiters < 0 ? std::nullopt : std::optional(bound));
     json.endObject();
 }
 
@@ -40,6 +42,7 @@ NoticedLock lockFromJson(const QJsonObject& json)
             lock.heldBound = bound;
     }
     lock.waiters = json.value(QStringLiteral("waiters")).toInt(-1);
+    lock.isWaiterCountExact = json.value(u"waiters_bound").toString() != heldBoundName(HeldBound::AtLeast);
     lock.evidence = text(json, "evidence");
     return lock;
 }

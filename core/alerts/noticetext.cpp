@@ -213,6 +213,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, record.heldFor(m_moment.now).count()));
     lock.heldBound = record.heldBound(m_moment.now);
     lock.waiters = record.extras->waiters;
+    lock.isWaiterCountExact = isWaiterCountExact(record);
     if (isStillHeld(trouble))
         lock.id = trouble.subject->lock->id;
     lock.evidence = evidenceOf(*trouble.finding);

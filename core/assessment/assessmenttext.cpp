@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 
+#include "assessment/rules/rules.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "locks/holdend.h"
 #include "locks/suspicion.h"
 
 #include <QCoreApplication>
@@ -21,8 +25,6 @@ struct AssessmentText {
 
 constexpr int widestClientName = 64;
 constexpr qsizetype mostNamedWaiters = 5;
-/// A trace reports twice a second, so an older report belongs to a trace that has ended.
-constexpr std::chrono::seconds currentTrace { 3 };
 
 QString evidenceAgo(SteadyTime then, SteadyTime now)
 {
@@ -47,6 +49,10 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     const LockDoubts* doubts = record.extras->doubts.get();
     if (record.state == LockState::Stale)
         return AssessmentText::tr("Unknown: this lock's state could not be confirmed with the server.");
+    if (verdict.isLastSignEstimated) {
+        return AssessmentText::tr("The holder's status is unknown: the lock was renewed within the last %1.")
+            .arg(evidenceAgeText(verdict.quietFor));
+    }
     if (verdict.lastSign != unknownTime)
         return AssessmentText::tr("The holder's status is unknown: it was last active %1 ago.")
             .arg(evidenceAgeText(verdict.quietFor));
@@ -57,23 +63,64 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     return AssessmentText::tr("The holder's status is unknown: no renewal was observed.");
 }
 
-QString abandonedPhrase(const Assessment& verdict)
+QString waiterCountText(const Assessment& verdict)
+{
+    if (verdict.waiters <= 0)
+        return AssessmentText::tr("clients are probably waiting");
+    if (verdict.isOnlyRefused())
+        return AssessmentText::tr(
+            "at least %n attempts refused", nullptr, pluralCount(std::max<qint64>(verdict.refusals, 1)));
+    return verdict.isWaiterCountExact ? AssessmentText::tr("%n clients waiting", nullptr, verdict.waiters)
+                                      : AssessmentText::tr("at least %n clients waiting", nullptr, verdict.waiters);
+}
+
+QString rulePhrase(const Assessment& verdict)
 {
     const QString quiet = evidenceAgeText(verdict.quietFor);
-    switch (verdict.cause) {
-    case Assessment::Cause::HolderGone:
-        return verdict.waiters > 0
-            ? AssessmentText::tr("the holder is gone, and %n clients are waiting", nullptr, verdict.waiters)
-            : AssessmentText::tr("the holder is gone");
-    case Assessment::Cause::RenewalsStopped:
-        return AssessmentText::tr("renewals stopped at least %1 ago").arg(quiet);
-    case Assessment::Cause::LongerThanPeers:
+    const QString held = evidenceAgeText(verdict.heldFor);
+    const auto withWaiters = [&verdict](const QString& cause) {
+        return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict))
+                                   : cause;
+    };
+    switch (verdict.rule) {
+    case Rule::WaitCycle:
+        return AssessmentText::tr("the holders are waiting for each other");
+    case Rule::WorkOutlastsTtl:
+        return AssessmentText::tr("the lock expires while its holder is still working");
+    case Rule::RepeatedExpiry:
+        return AssessmentText::tr("holds repeatedly expire instead of being released");
+    case Rule::DroppedByServer:
+        return AssessmentText::tr("the server dropped the lock while it was held");
+    case Rule::LostLock:
+        return AssessmentText::tr("the hold ended while its holder still relied on it");
+    case Rule::HolderGone:
+        return withWaiters(AssessmentText::tr("the holder is gone"));
+    case Rule::RenewalsStopped:
+        return withWaiters(AssessmentText::tr("renewals stopped at least %1 ago").arg(quiet));
+    case Rule::NoTtl:
+        return AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(held);
+    case Rule::LongerThanPeers:
         return AssessmentText::tr("held much longer than similar locks, no renewal for at least %1").arg(quiet);
-    case Assessment::Cause::NoTtl:
-    case Assessment::Cause::None:
+    case Rule::NoHandover:
+        return AssessmentText::tr("%1, same holder for at least %2").arg(waiterCountText(verdict), held);
+    case Rule::WritesRefused:
+        return AssessmentText::tr("the server refuses writes, so no lock can be acquired");
+    case Rule::CommandErrors:
+        return AssessmentText::tr("commands keep failing");
+    case Rule::LongWaits:
+        return AssessmentText::tr("the lock changes hands, but clients wait long");
+    case Rule::Misuse:
         break;
     }
-    return AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(evidenceAgeText(verdict.heldFor));
+    return verdict.finding ? traceKindTitle(verdict.finding->kind) : QString();
+}
+
+/// 0 if the verdict rests on the current observation.
+Milliseconds ageOfVerdict(const Assessment& verdict)
+{
+    if (verdict.finding)
+        return verdict.findingAge > threshold::currentEvidence ? verdict.findingAge : Milliseconds(0);
+    return verdict.isContended ? verdict.evidenceAge : Milliseconds(0);
 }
 
 } // namespace
@@ -83,7 +130,9 @@ QString problemKindTitle(ProblemKind kind)
     static constexpr std::array titles { QT_TRANSLATE_NOOP("lockscope::Assessment", "Deadlock"),
         QT_TRANSLATE_NOOP("lockscope::Assessment", "Blocking"),
         QT_TRANSLATE_NOOP("lockscope::Assessment", "Lease too short"),
-        QT_TRANSLATE_NOOP("lockscope::Assessment", "Abandoned"), QT_TRANSLATE_NOOP("lockscope::Assessment", "Misuse") };
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "Abandoned"), QT_TRANSLATE_NOOP("lockscope::Assessment", "Misuse"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "Lost"), QT_TRANSLATE_NOOP("lockscope::Assessment", "Contended"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "Failing") };
     static_assert(titles.size() == problemKindCount);
     return AssessmentText::tr(titles[size_t(kind)]);
 }
@@ -139,10 +188,12 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
     const QString quiet = evidenceAgeText(verdict.quietFor);
     switch (verdict.liveness) {
     case Liveness::Alive:
+        if (verdict.isLastSignEstimated)
+            return AssessmentText::tr("The holder is alive: it renewed the lock within the last %1.").arg(quiet);
         return verdict.wasRenewed ? AssessmentText::tr("The holder is alive: it renewed the lock %1 ago.").arg(quiet)
                                   : AssessmentText::tr("The holder is alive: it checked its lock %1 ago.").arg(quiet);
     case Liveness::Silent:
-        if (verdict.lastSign != unknownTime && verdict.renewalInterval.count() > 0) {
+        if (verdict.haveRenewalsStopped && verdict.renewalInterval.count() > 0) {
             return AssessmentText::tr("The holder is silent: it renewed the lock every %1, but stopped %2 ago.")
                 .arg(durationText(verdict.renewalInterval), quiet);
         }
@@ -164,42 +215,100 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
     if (verdict.waiters <= 0)
         return verdict.waiters < 0 ? QString() : AssessmentText::tr("No waiters detected.");
     const HoldEvidence* evidence = record.extras->evidence.get();
+    const QString count = waiterCountNumber(verdict.waiters, verdict.isWaiterCountExact);
     if (!evidence || evidence->waiters.isEmpty())
-        return AssessmentText::tr("%1 waiting").arg(verdict.waiters);
+        return AssessmentText::tr("%1 waiting").arg(count);
     QStringList names;
     for (const TracedClient& waiter : evidence->waiters.mid(0, mostNamedWaiters))
         names += clientNameText(waiter);
     if (verdict.waiters > names.size())
         names += QStringLiteral("\u2026");
     const QString list = names.join(QStringLiteral(", "));
-    if (now - evidence->waitersSeenAt <= currentTrace)
-        return AssessmentText::tr("%1 waiting: %2").arg(QString::number(verdict.waiters), list);
+    if (verdict.isOnlyRefused())
+        return AssessmentText::tr("%1 refused, and none of them retried promptly: %2").arg(count, list);
+    if (now - evidence->waitersSeenAt <= threshold::currentEvidence)
+        return AssessmentText::tr("%1 waiting: %2").arg(count, list);
     return AssessmentText::tr("%1 waiting (last seen %2 ago): %3")
-        .arg(QString::number(verdict.waiters), evidenceAgo(evidence->waitersSeenAt, now), list);
+        .arg(count, evidenceAgo(evidence->waitersSeenAt, now), list);
+}
+
+QString waiterCountNumber(qint64 waiters, bool isExact)
+{
+    return (isExact ? QString() : QStringLiteral("\u2265")) + QString::number(waiters);
 }
 
 QString problemPhrase(const Assessment& verdict)
 {
-    if (!verdict.problem)
-        return {};
-    const QString held = evidenceAgeText(verdict.heldFor);
-    switch (*verdict.problem) {
-    case ProblemKind::Deadlock:
-        return AssessmentText::tr("the holders are waiting for each other");
-    case ProblemKind::Blocking:
-        if (verdict.waiters < 0)
-            return AssessmentText::tr("clients are probably waiting, same holder for at least %1").arg(held);
-        return verdict.isAgeInferred
-            ? AssessmentText::tr("%n clients waiting, same holder for about %1", nullptr, verdict.waiters).arg(held)
-            : AssessmentText::tr("%n clients waiting, same holder for at least %1", nullptr, verdict.waiters).arg(held);
-    case ProblemKind::LeaseTooShort:
-        return AssessmentText::tr("the lock expires while its holder is still working");
-    case ProblemKind::Abandoned:
-        return abandonedPhrase(verdict);
-    case ProblemKind::Misuse:
-        break;
+    return verdict.problem ? withEvidenceAge(rulePhrase(verdict), verdict) : QString();
+}
+
+QString withEvidenceAge(const QString& phrase, const Assessment& verdict)
+{
+    // A finding about earlier holds does not depend on which hold this is.
+    if (verdict.isPresumed && (!verdict.finding || verdict.rule == Rule::WaitCycle))
+        return AssessmentText::tr("%1 (presumed from an earlier observation)").arg(phrase);
+    const Milliseconds age = ageOfVerdict(verdict);
+    return age.count() > 0 ? AssessmentText::tr("%1 (observed %2 earlier)").arg(phrase, evidenceAgeText(age)) : phrase;
+}
+
+QString presumptionText()
+{
+    return AssessmentText::tr("Some of this evidence is from an earlier observation. The lock has the same token as "
+                              "then, but it may have been released and acquired again.");
+}
+
+QString lostLockText(LossCause cause)
+{
+    return AssessmentText::tr(
+        "The lock was %1. Another client may acquire it while the original holder is still working.")
+        .arg(lossText(cause));
+}
+
+QString expiryStreakText(const ExpiryStreaks::Streak& streak, FamilyId family)
+{
+    QString why = AssessmentText::tr("Similar locks were released before their TTL elapsed.");
+    if (streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
+        why = AssessmentText::tr("The key looks like a %1 lock, so its holder is expected to release it explicitly.")
+                  .arg(FamilyRegistry::instance().name(family));
+    else if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
+        why = AssessmentText::tr("The holder then acquired the lock again with the same token.");
+    else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
+        why = AssessmentText::tr("Another client acquired the lock immediately.");
+    return AssessmentText::tr("The lock expired before it was released (TTL: %1; occurrences: %2). %3")
+        .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
+}
+
+QString waitCycleText(const QList<DeadlockStep>& cycle)
+{
+    QStringList sentences;
+    for (const DeadlockStep& step : cycle) {
+        sentences += AssessmentText::tr("%1 holds %2 and waits for %3.")
+                         .arg(clientNameText(step.client), displayText(step.holds, widestClientName),
+                             displayText(step.waitsFor, widestClientName));
     }
-    return verdict.finding ? traceKindTitle(verdict.finding->kind) : QString();
+    return sentences.join(u' ');
+}
+
+QString storedFindingText(const TraceFinding& finding)
+{
+    if (!finding.cycle.isEmpty())
+        return waitCycleText(finding.cycle);
+    QStringList sentences;
+    sentences += AssessmentText::tr("%1 (occurrences: %2).").arg(traceKindTitle(finding.kind)).arg(finding.count);
+    QStringList names;
+    for (const TracedClient& client : finding.clients.mid(0, mostNamedWaiters))
+        names += clientNameText(client);
+    if (!names.isEmpty())
+        sentences += AssessmentText::tr("The clients include %1.").arg(names.join(QStringLiteral(", ")));
+    return sentences.join(u' ');
+}
+
+QString findingText(const TraceFinding& finding, SteadyTime now)
+{
+    if (finding.seenAt == unknownTime || now - finding.seenAt <= threshold::currentEvidence)
+        return finding.evidence;
+    return finding.evidence + u' '
+        + AssessmentText::tr("An earlier trace observed this %1 ago.").arg(evidenceAgo(finding.seenAt, now));
 }
 
 QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, SteadyTime now)
@@ -207,15 +316,19 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     QStringList texts;
     const HoldEvidence* evidence = record.extras->evidence.get();
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
-        texts += finding.evidence;
+        texts += findingText(finding, now);
+    if (rules::isTakenOver(record))
+        texts += AssessmentText::tr("An operator has taken this lock over with Lockscope.");
     for (const Suspicion& suspicion : suspicionsOf(record))
         texts += suspicionEvidence(record, suspicion.kind, now);
     if (!evidence)
         return texts;
-    if (verdict.isAgeInferred && verdict.problem) {
-        texts += AssessmentText::tr("The lock's age is an estimate. It assumes that the holder requested the same TTL "
-                                    "(%1) as the other clients.")
-                     .arg(durationText(evidence->lease));
+    if (verdict.isPresumed)
+        texts += presumptionText();
+    if (verdict.estimatedAge.count() > 0 && verdict.problem) {
+        texts += AssessmentText::tr("If the holder requested the same TTL as the other clients (%1), the lock was last "
+                                    "acquired or renewed about %2 ago. This is an estimate.")
+                     .arg(durationText(evidence->lease), evidenceAgeText(verdict.estimatedAge));
     }
     if (evidence->isExtendedByOthers)
         texts += AssessmentText::tr(
@@ -226,7 +339,7 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
         && verdict.liveness != Liveness::Gone && verdict.liveness != Liveness::Alive)
         texts += AssessmentText::tr(
             "The holder's connection has closed, but the holder may be using a different connection.");
-    if (evidence->isTraced() && now - evidence->tracedUntil > currentTrace) {
+    if (evidence->isTraced() && now - evidence->tracedUntil > threshold::currentEvidence) {
         texts += AssessmentText::tr("The last trace of this lock ended %1 ago.")
                      .arg(evidenceAgo(evidence->tracedUntil, now));
     }

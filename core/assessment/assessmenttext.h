@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/assessment.h"
+#include "assessment/expirystreaks.h"
 
 // Translated plain text for a verdict. Keys and client names have their control characters escaped. `verdict` is the
 // result of assess(record, now).
@@ -31,5 +32,19 @@ namespace lockscope {
 /// The evidence about the lock other than its liveness and waiters, each item as complete sentences: findings,
 /// suspicions, assumptions, and the age of the trace.
 [[nodiscard]] QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, SteadyTime now);
+
+/// `5`, or `≥5` for a lower bound.
+[[nodiscard]] QString waiterCountNumber(qint64 waiters, bool isExact);
+/// `phrase`, followed by the age of the verdict's evidence if an earlier observation supplied it.
+[[nodiscard]] QString withEvidenceAge(const QString& phrase, const Assessment& verdict);
+[[nodiscard]] QString waitCycleText(const QList<DeadlockStep>& cycle);
+/// Explains HoldFacts::isPresumed.
+[[nodiscard]] QString presumptionText();
+[[nodiscard]] QString lostLockText(LossCause cause);
+[[nodiscard]] QString expiryStreakText(const ExpiryStreaks::Streak& streak, FamilyId family);
+/// Describes a finding from its values, because a stored finding has no text.
+[[nodiscard]] QString storedFindingText(const TraceFinding& finding);
+/// The finding's evidence, followed by its age if the trace has ended.
+[[nodiscard]] QString findingText(const TraceFinding& finding, SteadyTime now);
 
 } // namespace lockscope

@@ -1,17 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/evidencejson.h"
 
+#include "assessment/assessmenttext.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
+#include <array>
 
 namespace lockscope {
 
 namespace {
 
 constexpr Milliseconds storedEvidenceLifetime = std::chrono::hours(7 * 24);
+
+/// The texts name no more, and the file must stay small enough to be read by every command.
+constexpr qsizetype mostStoredWaiters = 5;
+
+QLatin1StringView tokenScopeName(TokenScope scope)
+{
+    static constexpr std::array names { "shared", "holder", "random", "timed" };
+    return QLatin1StringView(names[size_t(scope)]);
+}
+
+/// Sentences are not stored, because the reader may use another language.
+void completeFindings(QList<TraceFinding>& findings, qint32 database, SteadyTime seenAt)
+{
+    for (TraceFinding& finding : findings) {
+        finding.database = database;
+        finding.seenAt = finding.seenAt == unknownTime ? seenAt : finding.seenAt;
+        finding.evidence = storedFindingText(finding);
+        finding.fix = traceKindFix(finding.kind);
+    }
+}
 
 // Each type lists its stored fields once. The list serves both EvidenceWriter and EvidenceReader.
 
@@ -50,9 +73,16 @@ template <typename Archive> void storedFields(Archive& field, TraceFinding& find
     field("clients", finding.clients);
     field("victims", finding.victims);
     field("count", finding.count);
-    field("evidence", finding.evidence);
-    field("fix", finding.fix);
+    field("key_count", finding.keyCount);
+    field("key_count_exact", finding.isKeyCountExact);
+    field("seen_at", finding.seenAt);
     field("cycle", finding.cycle);
+}
+
+template <typename Archive> void storedFields(Archive& field, ServerIdentity& server)
+{
+    field("run_id", server.runId);
+    field("replication_id", server.replicationId);
 }
 
 using PlacedEntry = std::pair<LockPlace, LedgerEntry>;
@@ -65,12 +95,17 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("key", placed.first.second);
     field("changed_at", entry.changedAt);
     field("token_ids", entry.tokenIds);
+    field("token_scope", entry.scope);
+    field("servers", entry.servers);
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
     field("holders", hold.holders);
     field("holder_gone", hold.isHolderGone);
     field("waiters", hold.waiters);
     field("waiter_count", hold.waiterCount);
+    field("waiter_count_exact", hold.isWaiterCountExact);
+    field("waiting_count", hold.waitingCount);
+    field("refusals", hold.refusals);
     field("waiters_only_read", hold.doWaitersOnlyRead);
     field("waiters_poll", hold.doWaitersPoll);
     field("polled", hold.wasPolled);
@@ -80,11 +115,16 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("start_known", hold.isStartKnown);
     field("quiet_since", hold.quietSince);
     field("last_sign", hold.lastSign);
+    field("last_sign_estimated", hold.isLastSignEstimated);
     field("renewed", hold.wasRenewed);
     field("extended_by_others", hold.isExtendedByOthers);
     field("renewal_interval_ms", hold.renewalInterval);
     field("lease_ms", hold.lease);
+    field("lease_from_holder", hold.isLeaseFromHolder);
     field("longest_hold_ms", hold.longestHold);
+    field("longest_hold_of_group_ms", hold.longestHoldOfGroup);
+    field("throttle", hold.isOfThrottle);
+    field("presumed_from", hold.presumedFrom);
     field("observed_until", hold.observedUntil);
     field("deadline", hold.deadline);
     field("traced_until", hold.tracedUntil);
@@ -127,6 +167,8 @@ public:
             return traceSeverityName(value);
         } else if constexpr (std::is_same_v<T, TraceCertainty>) {
             return traceCertaintyName(value);
+        } else if constexpr (std::is_same_v<T, TokenScope>) {
+            return tokenScopeName(value);
         } else if constexpr (std::is_arithmetic_v<T> || std::is_same_v<T, QString>) {
             return value;
         } else {
@@ -190,6 +232,8 @@ private:
             readName(json, value, TraceSeverity::Critical, traceSeverityName);
         } else if constexpr (std::is_same_v<T, TraceCertainty>) {
             readName(json, value, TraceCertainty::Probable, traceCertaintyName);
+        } else if constexpr (std::is_same_v<T, TokenScope>) {
+            readName(json, value, TokenScope::Timed, tokenScopeName);
         } else if constexpr (std::is_same_v<T, qint32>) {
             value = json.toInt();
         } else if constexpr (std::is_same_v<T, qint64>) {
@@ -215,6 +259,8 @@ QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& no
     }
     std::ranges::sort(recent, std::greater(), [](const PlacedEntry& placed) { return placed.second.changedAt; });
     recent.resize(std::min(recent.size(), EvidenceLedger::mostEntries));
+    for (PlacedEntry& placed : recent)
+        placed.second.hold.waiters = placed.second.hold.waiters.mid(0, mostStoredWaiters);
     const QJsonObject document { { QStringLiteral("version"), evidenceFileVersion },
         { QStringLiteral("locks"), EvidenceWriter(now).valueOf(recent) } };
     return QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n';
@@ -241,6 +287,8 @@ Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMom
             entry.hold.tracedUntil = unknownTime;
         if (entry.hold.waitersSeenAt == unknownTime)
             entry.hold.waiters.clear();
+        completeFindings(entry.mistakes, place.first, entry.mistakesSeenAt);
+        completeFindings(entry.hold.findings, place.first, entry.hold.observedUntil);
         entries.insert(place, entry);
     }
     return entries;

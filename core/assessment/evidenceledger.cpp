@@ -2,7 +2,7 @@
 #include "assessment/evidenceledger.h"
 
 #include "assessment/assessmenttext.h"
-#include "families/model/tokenshape.h"
+#include "assessment/thresholds.h"
 
 #include <algorithm>
 
@@ -12,14 +12,11 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Milliseconds ledgerSlack = 1s;
-/// A lease that is too short, or a misuse, concerns every hold of the key for this long after it was seen.
-constexpr Milliseconds mistakeLifetime = 15min;
-/// A blocked hold whose token does not identify it is presumed to continue across a gap of this length.
-constexpr Milliseconds longestPresumedGap = 60s;
-constexpr Milliseconds shortestPresumedHold = 15s;
-/// A deadlock ends with any of its holds. Without a watch, the other holds cannot be checked.
-constexpr Milliseconds uncheckedDeadlockLifetime = 5min;
+constexpr Milliseconds ledgerSlack = threshold::slack;
+/// Old locks without waiters may use only this many entries, so that they cannot displace contended ones.
+constexpr qsizetype mostIdleEntries = 2000;
+/// A cluster is recognized as long as one of these masters or its successor remains.
+constexpr qsizetype mostStampedServers = 3;
 
 bool endsLedgerHold(LockEventKind kind)
 {
@@ -27,43 +24,58 @@ bool endsLedgerHold(LockEventKind kind)
         || kind == LockEventKind::Forgotten;
 }
 
-/// Whether the token is random, so that no other hold has it. A constant, a host name or a thread id can recur.
-bool identifiesHold(const QByteArray& token)
-{
-    const TokenShape shape = tokenShape(token);
-    if (shape == TokenShape::TimeUuid || shape == TokenShape::Hex || shape == TokenShape::Base64 || isDashedUuid(token))
-        return true;
-    const auto has = [&token](char first, char last) {
-        return std::ranges::any_of(token, [=](char c) { return c >= first && c <= last; });
-    };
-    const bool isOneWord = std::ranges::none_of(token, [](char c) { return QByteArrayView(":|@. ").contains(c); });
-    const bool isNumber = !has('a', 'z') && !has('A', 'Z');
-    return shape == TokenShape::None && token.size() >= 10 && isOneWord
-        && (isNumber || (has('a', 'z') && has('A', 'Z')) || !token.contains('-')) && (has('0', '9') || has('A', 'Z'));
-}
-
-QList<quint64> tokenIdsOf(const LockRecord& record)
-{
-    QList<quint64> ids { traceTokenId(record.token) };
-    for (size_t i = 0; record.extras->holders && i < record.extras->holders->size(); ++i)
-        ids.append(traceTokenId((*record.extras->holders)[i].token));
-    return ids;
-}
-
 bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 {
     return std::ranges::any_of(one, [&other](quint64 id) { return other.contains(id); });
 }
 
-bool isSameDeadline(SteadyTime one, SteadyTime other)
+/// Whether the evidence is worth showing, marked as presumed, for a hold that compareHolds() cannot tell from its own.
+bool mayPresume(const HoldEvidence& hold, const HoldIdentity& observed)
 {
-    return one != noDeadline && other != noDeadline && std::chrono::abs(one - other) <= ledgerSlack;
+    const bool hasNoTtl = hold.deadline == noDeadline && observed.deadline == noDeadline;
+    // Idle times have a resolution of one second, so they cannot prove that Lockscope's own read was the last access.
+    if (hasNoTtl && observed.heldSince != unknownTime && observed.heldSince <= hold.observedUntil + 3 * ledgerSlack)
+        return true;
+    // If the holder did not renew, a new deadline under a token that everybody writes is most probably a new hold.
+    const bool mayContinue = hasNoTtl || hold.wasRenewed || hold.isExtendedByOthers
+        || (observed.scope != TokenScope::Shared && hold.deadline != noDeadline && observed.deadline != noDeadline);
+    const bool isLong
+        = identifiesHold(observed.scope) || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
+    return mayContinue && isLong && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
 }
 
-bool wasLongHeldRecently(const HoldEvidence& hold, SteadyTime now)
+/// What remains true of a client that may have released the lock and acquired it again.
+HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
 {
-    return now - hold.observedUntil <= longestPresumedGap
-        && hold.observedUntil - hold.heldSince >= shortestPresumedHold;
+    HoldEvidence holder;
+    holder.holders = hold.holders;
+    holder.lease = hold.lease;
+    holder.isLeaseFromHolder = hold.isLeaseFromHolder;
+    holder.renewalInterval = hold.renewalInterval;
+    holder.observedUntil = hold.observedUntil;
+    holder.heldSince = heldSince;
+    holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
+    return holder;
+}
+
+/// Keeps what an earlier process has learned about the group, because a short command sees few endings.
+void addGroupFacts(HoldEvidence& evidence, const LockAccount::Totals* group)
+{
+    if (!group)
+        return;
+    evidence.longestHoldOfGroup = std::max(evidence.longestHoldOfGroup, Milliseconds(group->longestReleasedMs));
+    if (group->releases > 0 || group->expiries >= threshold::conclusiveExpiries)
+        evidence.isOfThrottle = group->isThrottle();
+}
+
+HoldIdentity tracedIdentity(const TracedLock& lock, const HoldEvidence& traced)
+{
+    return { .database = lock.database,
+        .key = lock.key,
+        .tokenIds = lock.tokenIds,
+        .observedAt = traced.observedUntil,
+        .deadline = traced.deadline,
+        .heldSince = traced.heldSince };
 }
 
 bool isWaitedFor(const LockRecord& record)
@@ -89,17 +101,46 @@ EvidenceLedger::Tracked* EvidenceLedger::entryFor(const LockPlace& place)
     if (m_entries.size() >= mostEntries && !m_entries.contains(place)) {
         // Searching a full ledger for every record of a large watch would cost too much.
         const SteadyTime now = m_clock.now();
+        const SteadyTime before = std::exchange(m_fullUntil, now + threshold::freshWaiters);
         if (now < m_nextPruning)
             return nullptr;
         m_nextPruning = now + ledgerSlack;
         const auto isObsolete = [now](const auto& entry) {
             const Tracked& old = entry.value();
-            return !old.id.isValid() && (old.tokenIds.isEmpty() || old.changedAt < now - longestPresumedGap);
+            return !old.id.isValid() && (old.tokenIds.isEmpty() || old.changedAt < now - threshold::longestPresumedGap);
         };
         if (m_entries.removeIf(isObsolete) == 0)
             return nullptr;
+        m_fullUntil = before;
     }
     return &m_entries[place];
+}
+
+void EvidenceLedger::setServers(const QList<ServerIdentity>& servers)
+{
+    QList<ServerIdentity> known = servers;
+    known.removeIf([](const ServerIdentity& server) { return server.runId.isEmpty(); });
+    if (!known.isEmpty())
+        m_servers = known;
+}
+
+void EvidenceLedger::stampServers(Tracked& entry) const
+{
+    if (!isSameDeployment(entry.servers, m_servers)) {
+        entry.mistakes.clear();
+        entry.mistakesSeenAt = unknownTime;
+    }
+    if (!m_servers.isEmpty())
+        entry.servers = m_servers.mid(0, mostStampedServers);
+}
+
+void EvidenceLedger::takeStatus(WatchStatus& status)
+{
+    QList<ServerIdentity> servers;
+    for (const NodeStatus& node : std::as_const(status.nodes))
+        servers.append(node.identity);
+    setServers(servers);
+    status.isEvidenceCapped = m_clock.now() < m_fullUntil;
 }
 
 void EvidenceLedger::touch(const LockPlace& place, Tracked& entry)
@@ -138,6 +179,9 @@ void EvidenceLedger::add(const TraceReport& report)
     const EvidenceMoment end { EvidenceMoment::of(m_clock).steadyOf(endMs), endMs };
     if (end.steady == unknownTime)
         return;
+    // A trace of one key may run on only one of the masters that the watch knows.
+    if (m_servers.isEmpty() || !isSameDeployment(report.servers, m_servers))
+        setServers(report.servers);
     for (const TracedLock& lock : report.locks) {
         if (lock.state == TracedLock::State::Free)
             endHold({ lock.database, lock.key });
@@ -156,19 +200,27 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         return;
     HoldEvidence traced = tracedEvidence(lock, end, report.stop != TraceStop::MonitorRefused);
     for (const TraceFinding& finding : report.findings) {
-        if (problemKindOf(finding) == ProblemKind::Deadlock && finding.keys.contains(lock.key))
-            traced.findings.append(finding);
+        if (ruleOf(finding) == Rule::WaitCycle && finding.names(lock.database, lock.key))
+            traced.findings.emplace_back(finding).seenAt = end.steady;
     }
     if (!entry->tokenIds.isEmpty()) {
-        const HoldEvidence& known = entry->hold;
-        const bool wasAcquiredSince = traced.isStartKnown && traced.heldSince > known.heldSince + ledgerSlack;
-        const bool isContinuous = entry->id.isValid() || entry->traceStartedMs == report.startedMs
-            || isSameDeadline(known.deadline, traced.deadline) || wasLongHeldRecently(known, traced.heldSince);
-        if (wasAcquiredSince || !isContinuous || !shareToken(entry->tokenIds, lock.tokenIds))
+        HoldIdentity observed = tracedIdentity(lock, traced);
+        observed.servers = m_servers;
+        observed.scope = entry->scope;
+        observed.watched = entry->id;
+        const bool isSameTrace = entry->traceStartedMs == report.startedMs;
+        const bool wasAcquiredSince = traced.isStartKnown && traced.heldSince > entry->hold.heldSince + ledgerSlack;
+        std::optional<HoldEvidence> before = isSameTrace ? std::nullopt : evidenceFor(*entry, observed);
+        if (wasAcquiredSince || (isSameTrace ? !shareToken(entry->tokenIds, lock.tokenIds) : !before))
             endHold(place);
-        else if (entry->traceStartedMs != report.startedMs)
-            entry->beforeTrace = known;
+        else if (!isSameTrace)
+            entry->beforeTrace = std::move(before);
     }
+    // A trace that has lasted long enough to see every waiter needs no presumption.
+    if (entry->beforeTrace && entry->beforeTrace->isPresumed() && traced.isTraced() && traced.waiterCount > 0
+        && end.steady - traced.quietSince >= 2 * threshold::slowestRetry)
+        entry->beforeTrace.reset();
+    stampServers(*entry);
     if (entry->tokenIds.isEmpty() || entry->traceStartedMs != report.startedMs)
         entry->firstTracedDeadline = traced.deadline;
     const bool hasHandovers = lock.acquisitions + lock.releases > 0;
@@ -187,19 +239,23 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
 void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
 {
     constexpr qint64 conclusiveReleases = 3;
-    QHash<QByteArray, QList<TraceFinding>> mistakes;
+    QHash<LockPlace, QList<TraceFinding>> mistakes;
     for (const TraceFinding& finding : report.findings) {
-        const std::optional<ProblemKind> kind = problemKindOf(finding);
-        for (const QByteArray& key : kind&& kind != ProblemKind::Deadlock ? finding.keys : QList<QByteArray>())
-            mistakes[key].append(finding);
+        const std::optional<Rule> rule = ruleOf(finding);
+        for (const QByteArray& key : rule&& rule != Rule::WaitCycle ? finding.keys : QList<QByteArray>())
+            mistakes[{ finding.database, key }].emplace_back(finding).seenAt = end;
     }
     for (const TracedLock& lock : report.locks) {
         const LockPlace place(lock.database, lock.key);
         const bool isCorrected = lock.releases >= conclusiveReleases && lock.expiries == 0 && m_entries.contains(place);
-        Tracked* entry = isCorrected || mistakes.contains(lock.key) ? entryFor(place) : nullptr;
+        Tracked* entry = isCorrected || mistakes.contains(place) ? entryFor(place) : nullptr;
         if (!entry)
             continue;
-        entry->mistakes = mistakes.value(lock.key);
+        // The stamp must not move another server's hold to this one.
+        if (!isSameDeployment(entry->servers, m_servers))
+            endHold(place);
+        stampServers(*entry);
+        entry->mistakes = mistakes.value(place);
         entry->mistakesSeenAt = end;
         touch(place, *entry);
     }
@@ -233,9 +289,8 @@ void EvidenceLedger::correct(TraceReport& report) const
     for (TraceFinding& finding : report.findings) {
         if (finding.kind != TraceFinding::Kind::SilentHolder)
             continue;
-        const auto lock = std::ranges::find(std::as_const(report.locks), finding.keys.value(0), &TracedLock::key);
-        const auto entry
-            = lock == report.locks.cend() ? m_entries.cend() : m_entries.constFind({ lock->database, lock->key });
+        const TracedLock* lock = report.find(finding.database, finding.keys.value(0));
+        const auto entry = lock ? m_entries.constFind({ lock->database, lock->key }) : m_entries.cend();
         if (entry == m_entries.cend() || !entry->beforeTrace || entry->traceStartedMs != report.startedMs)
             continue;
         const LockRecord record = tracedRecord(*lock, entry->hold);
@@ -244,22 +299,26 @@ void EvidenceLedger::correct(TraceReport& report) const
             continue;
         if (verdict.finding) {
             finding = *verdict.finding;
+            finding.evidence = findingText(finding, record.verifiedAt);
             continue;
         }
         finding.kind = verdict.problem ? TraceFinding::Kind::Blocking : TraceFinding::Kind::Contention;
         finding.severity = verdict.severity;
         finding.evidence = livenessText(record, verdict, record.verifiedAt);
+        if (verdict.isPresumed)
+            finding.evidence += u' ' + presumptionText();
         finding.fix = traceKindFix(finding.kind);
         finding.clients.clear();
         for (const TracedHolder& holder : entry->hold.holders)
             finding.clients.append(holder.client);
     }
     // Each lock of a deadlock has brought the same finding.
-    QSet<QList<QByteArray>> cycles;
+    QSet<std::pair<qint32, QList<QByteArray>>> cycles;
     report.findings.removeIf([&cycles](const TraceFinding& finding) {
-        const bool isRepeated = finding.kind == TraceFinding::Kind::Deadlock && cycles.contains(finding.keys);
+        const std::pair cycle(finding.database, finding.keys);
+        const bool isRepeated = finding.kind == TraceFinding::Kind::Deadlock && cycles.contains(cycle);
         if (finding.kind == TraceFinding::Kind::Deadlock)
-            cycles.insert(finding.keys);
+            cycles.insert(cycle);
         return isRepeated;
     });
     std::ranges::stable_sort(report.findings, std::greater(), &TraceFinding::severity);
@@ -267,16 +326,25 @@ void EvidenceLedger::correct(TraceReport& report) const
 
 void EvidenceLedger::merge(const LedgerEntries& stored)
 {
+    // A file that is full of recent holds has had no room for others.
+    const auto isRecentHold = [now = m_clock.now()](const LedgerEntry& entry) {
+        return !entry.tokenIds.isEmpty() && now - entry.changedAt <= threshold::oldestWaiters;
+    };
+    if (stored.size() >= mostEntries && std::ranges::all_of(stored, isRecentHold))
+        m_fullUntil = m_clock.now() + threshold::freshWaiters;
     for (auto it = stored.begin(); it != stored.end(); ++it) {
         Tracked* entry = entryFor(it.key());
         // Stored times have a resolution of one millisecond, and the wall clock drifts.
         if (!entry || (entry->changedAt != unknownTime && it->changedAt <= entry->changedAt + 100ms))
             continue;
         LedgerEntry merged = *it;
-        if (entry->id.isValid() && shareToken(entry->tokenIds, merged.tokenIds))
+        if (entry->id.isValid()
+            && compareHolds(identityOf(it.key(), *entry), identityOf(it.key(), { merged })) == Sameness::Same) {
             merged.hold = accumulated(merged.hold, entry->hold);
-        else
+            merged.hold.refusals = std::max(it->hold.refusals, entry->hold.refusals); // both may have the same ones
+        } else {
             m_listed.remove(std::exchange(entry->id, {}));
+        }
         static_cast<LedgerEntry&>(*entry) = merged;
         entry->beforeTrace.reset();
         entry->traceStartedMs = 0;
@@ -292,43 +360,49 @@ LedgerEntries EvidenceLedger::entries() const
     for (auto it = m_entries.begin(); it != m_entries.end(); ++it) {
         const HoldEvidence& hold = it->hold;
         const bool isWorthStoring = !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
-            || hold.lastSign != unknownTime || it->mistakesSeenAt != unknownTime;
+            || hold.lastSign != unknownTime || it->mistakesSeenAt != unknownTime
+            || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
-            result.insert(it.key(), *it);
+            addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }
     return result;
 }
 
-bool EvidenceLedger::isSameHold(const Tracked& entry, const LockRecord& record) const
+HoldIdentity EvidenceLedger::identityOf(const LockPlace& place, const Tracked& entry)
 {
-    if (!shareToken(entry.tokenIds, tokenIdsOf(record)))
-        return false;
     const HoldEvidence& hold = entry.hold;
-    const SteadyTime now = m_clock.now();
-    const bool isYounger = record.heldBound(now) == HeldBound::Exact && record.acquiredAt > hold.observedUntil;
-    if (isYounger && !identifiesHold(record.token))
-        return false;
-    return (record.id.isValid() && record.id == entry.id) || now - hold.observedUntil <= 2 * ledgerSlack
-        || identifiesHold(record.token) || isSameDeadline(record.deadline, hold.deadline)
-        || wasLongHeldRecently(hold, now);
+    return { .servers = entry.servers,
+        .database = place.first,
+        .key = place.second,
+        .tokenIds = entry.tokenIds,
+        .scope = entry.scope,
+        .observedAt = hold.observedUntil,
+        .deadline = hold.deadline,
+        .acquiredAt = hold.isStartKnown ? hold.heldSince - ledgerSlack : unknownTime,
+        .heldSince = hold.isPresumed() ? hold.presumedFrom : hold.heldSince,
+        .isRenewed = hold.wasRenewed || hold.isExtendedByOthers,
+        .watched = entry.id };
 }
 
-/// Some clients use one random token for all their holds. After a long gap, such a token still identifies the holder,
-/// but only an unchanged deadline shows that the hold has continued.
-HoldEvidence EvidenceLedger::applicableEvidence(const Tracked& entry, const LockRecord& record) const
+std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, const HoldIdentity& observed) const
 {
-    const HoldEvidence& hold = entry.hold;
-    if ((record.id.isValid() && record.id == entry.id) || m_clock.now() - hold.observedUntil <= longestPresumedGap
-        || isSameDeadline(record.deadline, hold.deadline) || tokenShape(record.token) == TokenShape::TimeUuid)
+    const Sameness sameness = compareHolds(identityOf({ observed.database, observed.key }, entry), observed);
+    // The clients of another server's evidence are not connected to this one.
+    if (sameness == Sameness::Different || !isSameDeployment(entry.servers, m_servers))
+        return {};
+    HoldEvidence hold = entry.hold;
+    const SteadyTime now = m_clock.now();
+    const bool hasLapsed = hold.isPresumed() && now - hold.presumedFrom > threshold::longestPresumption
+        && (hold.waiterCount > 0 || hold.wasPolled);
+    if (!hasLapsed && sameness == Sameness::Same)
         return hold;
-    HoldEvidence holder;
-    holder.holders = hold.holders;
-    holder.lease = hold.lease;
-    holder.renewalInterval = hold.renewalInterval;
-    holder.observedUntil = hold.observedUntil;
-    holder.heldSince = record.firstSeen;
-    holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
-    return holder;
+    if (!hasLapsed && mayPresume(hold, observed)) {
+        hold.presumedFrom = hold.isPresumed() ? hold.presumedFrom : std::max(observed.observedAt, hold.observedUntil);
+        return hold;
+    }
+    if (!identifiesHold(observed.scope))
+        return {};
+    return holderEvidenceOf(hold, observed.heldSince == unknownTime ? now : observed.heldSince);
 }
 
 SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
@@ -337,16 +411,20 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
     if (entry == m_entries.cend())
         return lock;
     const SteadyTime now = m_clock.now();
-    const bool isHeld = isSameHold(*entry, *lock);
-    const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= mistakeLifetime;
-    if (!isHeld && !hasMistakes)
+    const HoldIdentity observed = holdIdentityOf(*lock, m_servers);
+    const std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
+    const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= threshold::mistakeLifetime
+        && isSameDeployment(entry->servers, m_servers);
+    if (!own && !hasMistakes)
         return lock;
-    HoldEvidence evidence = isHeld ? applicableEvidence(*entry, *lock) : HoldEvidence();
-    if (!entry->id.isValid() && isHeld && now - evidence.observedUntil > uncheckedDeadlockLifetime)
+    HoldEvidence evidence = own.value_or(HoldEvidence());
+    // A deadlock ends with any of its holds. Without a watch, the other holds cannot be checked.
+    if (!entry->id.isValid() && own && now - evidence.observedUntil > threshold::longestPresumption)
         evidence.findings.clear();
     if (hasMistakes)
         evidence.findings += entry->mistakes;
-    const QList<quint64> current = tokenIdsOf(*lock);
+    addGroupFacts(evidence, m_account.totalsOf(lock->database, lock->key));
+    const QList<quint64>& current = observed.tokenIds;
     // A holder whose token is unknown could be any of those that have left.
     const bool areAllHolding
         = std::ranges::all_of(entry->tokenIds, [&current](quint64 id) { return current.contains(id); });
@@ -364,23 +442,38 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
     return record;
 }
 
+/// Reading a key resets its idle time on some servers, so the age of an old lock without a TTL is kept too.
+bool EvidenceLedger::isNotable(const LockRecord& record) const
+{
+    return isWaitedFor(record)
+        || (!record.hasDeadline() && std::chrono::seconds(record.idleSeconds()) >= threshold::oldWithoutTtl
+            && m_listed.size() < mostIdleEntries && record.hasToken && !isPossible(record));
+}
+
 /// Keeps what the watch knows about a hold, because the next process would not know it.
 void EvidenceLedger::observe(const LockRecord& record)
 {
+    if (record.state == LockState::Stale)
+        return;
     const LockPlace place(record.database, record.key);
-    auto known = m_entries.find(place);
-    if (known != m_entries.end() && !known->tokenIds.isEmpty() && !isSameHold(*known, record)) {
+    const HoldIdentity observed = holdIdentityOf(record, m_servers);
+    const auto known = m_entries.find(place);
+    if (known != m_entries.end() && !known->tokenIds.isEmpty()) {
+        const std::optional<HoldEvidence> own = evidenceFor(*known, observed);
         // A record that was read before the latest report can still show the previous holder.
-        if (record.verifiedAt <= known->hold.observedUntil + ledgerSlack)
+        if (!own && record.verifiedAt <= known->hold.observedUntil + ledgerSlack)
             return;
-        endHold(place);
+        if (own)
+            known->hold = *own;
+        else
+            endHold(place);
     }
     const bool isKnown = known != m_entries.end() && !known->tokenIds.isEmpty();
-    Tracked* entry = isKnown ? &*known : isWaitedFor(record) ? entryFor(place) : nullptr;
-    if (!entry || record.state == LockState::Stale)
+    Tracked* entry = isKnown ? &*known : isNotable(record) ? entryFor(place) : nullptr;
+    if (!entry)
         return;
-    if (isKnown && entry->id != record.id)
-        entry->hold = applicableEvidence(*entry, record);
+    entry->scope = observed.scope;
+    stampServers(*entry);
     if (entry->id != record.id)
         m_listed.remove(std::exchange(entry->id, record.id));
     m_listed.insert(record.id, place);
@@ -390,13 +483,15 @@ void EvidenceLedger::observe(const LockRecord& record)
     watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince()
         : isKnown                                          ? entry->hold.heldSince
                                                            : record.firstSeen;
+    if (!record.hasDeadline() && record.renewals == 0 && !isWaitedFor(record))
+        watched.quietSince = record.idleSince();
     if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
         watched.lastSign = rhythm->lastBeat;
         watched.wasRenewed = true;
         watched.renewalInterval = Milliseconds(rhythm->periodMs);
     }
     if (!isKnown) {
-        entry->tokenIds = tokenIdsOf(record);
+        entry->tokenIds = observed.tokenIds;
         entry->hold = watched;
     } else if (watched.observedUntil > entry->hold.observedUntil + ledgerSlack) {
         entry->hold = accumulated(watched, entry->hold);
@@ -470,12 +565,15 @@ void EvidenceLedger::checkStoredDeadlocks(const Finder& find)
 
 void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
 {
+    takeStatus(delta.status);
+    for (const LockEvent& event : delta.events)
+        m_account.take(event);
     if (!m_entries.isEmpty())
         noteEndings(delta);
     QHash<LockPlace, size_t> positions;
     for (size_t i = 0; i < delta.changed.size(); ++i) {
         SharedLock& lock = delta.changed[i];
-        if (!isWaitedFor(*lock) && (m_entries.isEmpty() || !m_entries.contains({ lock->database, lock->key })))
+        if (!isNotable(*lock) && (m_entries.isEmpty() || !m_entries.contains({ lock->database, lock->key })))
             continue;
         positions.insert({ lock->database, lock->key }, i);
         lock = publish(lock);
@@ -498,9 +596,10 @@ void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
 
 void EvidenceLedger::apply(LockSnapshot& snapshot, const Finder& find)
 {
+    takeStatus(snapshot.status);
     std::vector<SharedLock*> known;
     for (SharedLock& lock : snapshot.locks) {
-        if (isWaitedFor(*lock) || (!m_entries.isEmpty() && m_entries.contains({ lock->database, lock->key }))) {
+        if (isNotable(*lock) || (!m_entries.isEmpty() && m_entries.contains({ lock->database, lock->key }))) {
             observe(*lock);
             known.push_back(&lock);
         }

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "assessment/assessment.h"
+#include "assessment/holdidentity.h"
+#include "assessment/lockaccount.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 #include "locks/evidence/tracerequest.h"
@@ -12,13 +14,13 @@
 
 namespace lockscope {
 
-using LockPlace = std::pair<qint32, QByteArray>; ///< database and key
-
 /// The evidence about one key, as the ledger keeps and stores it. A value without tokens.
 struct LedgerEntry {
     /// traceTokenId() of the holders that `hold` is about. Empty if that hold has ended; `hold` then only serves to
     /// name a past holder.
     QList<quint64> tokenIds;
+    TokenScope scope = TokenScope::Shared; ///< of those tokens, if a watch has seen them
+    QList<ServerIdentity> servers; ///< some of the masters on which the evidence was collected; empty if unknown
     HoldEvidence hold;
     QList<TraceFinding> mistakes; ///< findings that outlast a hold, such as a lease that is too short
     SteadyTime mistakesSeenAt = unknownTime;
@@ -26,16 +28,18 @@ struct LedgerEntry {
 };
 using LedgerEntries = QHash<LockPlace, LedgerEntry>;
 
-/// Accumulates evidence while a hold lasts, and attaches it to the records of a watch. Evidence never passes to the
-/// next hold of a key, even if that hold has the same token. No I/O; one thread.
+/// Accumulates evidence while a hold lasts, and attaches it to the records of a watch. compareHolds() decides which
+/// hold the evidence belongs to. If it cannot tell, the evidence is dropped or marked as presumed. No I/O; one thread.
 class EvidenceLedger {
 public:
-    static constexpr qsizetype mostEntries = 4000;
+    static constexpr qsizetype mostEntries = 12'000;
     /// The watch's current record of a key, or null.
     using Finder = std::function<SharedLock(const LockPlace&)>;
 
     explicit EvidenceLedger(const Clock& clock = SystemClock::instance());
 
+    /// Names the masters, for a record that is read without a watch. Deltas and reports name them too.
+    void setServers(const QList<ServerIdentity>& servers);
     /// Adds a live or final report.
     void add(const TraceReport& report);
     /// Names the hosts of the clients that are known so far, and notes the holders whose pods are gone.
@@ -68,10 +72,10 @@ public:
 
 private:
     struct Tracked : LedgerEntry {
-        LockId id; ///< of the record that the hold was last attached to; invalid if there was none
+        LockId id {}; ///< of the record that the hold was last attached to; invalid if there was none
         qint64 traceStartedMs = 0; ///< identifies the latest trace that saw the hold
         SteadyTime firstTracedDeadline = noDeadline; ///< in the first report of that trace
-        std::optional<HoldEvidence> beforeTrace; ///< what was known before that trace
+        std::optional<HoldEvidence> beforeTrace {}; ///< what was known before that trace
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
     };
 
@@ -81,18 +85,25 @@ private:
     void observe(const LockRecord& record);
     void checkStoredDeadlocks(const Finder& find);
     [[nodiscard]] SharedLock publish(const SharedLock& lock);
-    [[nodiscard]] bool isSameHold(const Tracked& entry, const LockRecord& record) const;
-    [[nodiscard]] HoldEvidence applicableEvidence(const Tracked& entry, const LockRecord& record) const;
+    void takeStatus(WatchStatus& status);
+    [[nodiscard]] bool isNotable(const LockRecord& record) const;
+    [[nodiscard]] static HoldIdentity identityOf(const LockPlace& place, const Tracked& entry);
+    /// The part of the entry's evidence that applies to the observed hold; empty if none does.
+    [[nodiscard]] std::optional<HoldEvidence> evidenceFor(const Tracked& entry, const HoldIdentity& observed) const;
+    void stampServers(Tracked& entry) const;
     [[nodiscard]] Tracked* entryFor(const LockPlace& place);
     void endHold(const LockPlace& place);
     void touch(const LockPlace& place, Tracked& entry);
 
     const Clock& m_clock;
+    QList<ServerIdentity> m_servers;
+    LockAccount m_account;
     QHash<LockPlace, Tracked> m_entries;
     QHash<LockId, LockPlace> m_listed; ///< the records that carry evidence about their hold
     QSet<LockPlace> m_news; ///< keys whose records must be published again
     QList<LockPlace> m_storedDeadlocks; ///< not yet checked against a complete scan
     SteadyTime m_nextPruning {};
+    SteadyTime m_fullUntil = unknownTime; ///< until then, results say that evidence is missing
     quint64 m_changes = 0;
 };
 

@@ -3,6 +3,7 @@
 
 #include "base/text/letters.h"
 #include "families/familyregistry.h"
+#include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "locks/evidence/holdevidence.h"
@@ -43,6 +44,17 @@ bool isThreadToken(QByteArrayView token, KeyType type)
         && isDashedUuid(token.first(uuidSize));
 }
 
+/// The generated name of a container or pod looks random, but its process writes it for every hold.
+bool mayBeHostName(QByteArrayView token)
+{
+    constexpr qsizetype containerIdSize = 12;
+    const auto isNamePart = [](char c) { return isSmall(c) || isDigit(c) || c == '-' || c == '.'; };
+    if (!std::ranges::all_of(token, isNamePart) || tokenShape(token) != TokenShape::None)
+        return false;
+    return token.contains('-') || token.contains('.') ? isSmall(token.front())
+                                                      : token.size() == containerIdSize && isLowerHex(token);
+}
+
 TokenScope scopeOfValue(QByteArrayView token)
 {
     constexpr qsizetype longestFlag = 2;
@@ -56,6 +68,8 @@ TokenScope scopeOfValue(QByteArrayView token)
     const ValueSense sense = valueSenseOf(token);
     if (sense.isStamped || shape == TokenShape::TimeUuid)
         return TokenScope::Timed;
+    if (!sense.hasRandomPart && mayBeHostName(token))
+        return TokenScope::Holder;
     if (sense.isGenerated())
         return TokenScope::Random;
     switch (sense.kind) {
@@ -98,7 +112,8 @@ bool hasUnchangedTtl(const HoldIdentity& earlier, const HoldIdentity& later)
 Sameness continuityOf(const HoldIdentity& earlier, const HoldIdentity& later)
 {
     const bool isTimeKnown = earlier.observedAt != unknownTime;
-    if (later.scope != TokenScope::Timed && isTimeKnown && later.acquiredAt > earlier.observedAt)
+    if (later.scope != TokenScope::Timed && isTimeKnown && later.acquiredAt > earlier.observedAt
+        && !(identifiesHold(later.scope) && hasUnchangedTtl(earlier, later)))
         return Sameness::Different;
     if (later.scope == TokenScope::Timed || hasUnchangedTtl(earlier, later)
         || (isTimeKnown && later.heldSince != unknownTime && later.heldSince <= earlier.observedAt))

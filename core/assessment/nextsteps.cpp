@@ -2,7 +2,9 @@
 #include "assessment/nextsteps.h"
 
 #include "assessment/holdidentity.h"
+#include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 
@@ -60,6 +62,11 @@ QString commandForFirstKey(const char* name, const Problem& problem, const Comma
 
 QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
 {
+    if (problem.verdict.isPresumed) {
+        return { { StepText::tr(
+                       "This may be a new hold with the same token. Observe the lock again before you release it."),
+            commandForFirstKey("diagnose", problem, target) } };
+    }
     std::vector<SharedLock> locks;
     std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
     if (locks.empty())
@@ -87,6 +94,11 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
 
 QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
 {
+    if (rules::isTakenOver(*problem.locks.front()))
+        return { { StepText::tr("An operator has taken this lock over. Ask that operator before you change it."),
+            {} } };
+    if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused())
+        return { { StepText::tr("No action is needed if one skipped attempt is expected during this work."), {} } };
     if (problem.severity == TraceSeverity::Info)
         return { { StepText::tr("No action is needed if the waiters are standby processes."), {} } };
     QList<NextStep> steps;
@@ -105,6 +117,47 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         + releaseSteps(problem,
             StepText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
             batchSize);
+}
+
+QString failingAdvice(const PeriodValues& values)
+{
+    if (values.trouble)
+        return capitalized(errorHint(*values.trouble));
+    if (values.errorCode == "NOSCRIPT") {
+        return StepText::tr(
+            "Restart the clients so that they load their scripts again. To prevent this, make them fall "
+            "back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script cache.");
+    }
+    if (values.errorCode == "READONLY")
+        return StepText::tr("Clients are writing to a replica. Point them to the master.");
+    return StepText::tr("Check the server's memory, persistence and replication.");
+}
+
+/// For a problem that no release can solve.
+NextStep adviceStep(const Problem& problem, const CommandTarget& target)
+{
+    switch (problem.rule) {
+    case Rule::WritesRefused:
+    case Rule::CommandErrors:
+        return { failingAdvice(problem.values), SuggestedCommand("doctor").text(target) };
+    case Rule::DroppedByServer:
+        return { StepText::tr("Check whether the work ran twice, and why the server dropped the keys."),
+            SuggestedCommand("doctor").text(target) };
+    case Rule::RepeatedExpiry:
+        return { traceKindFix(TraceFinding::Kind::WorkOutlastsTtl) + u' '
+                + StepText::tr("This is normal if the key is a rate limiter."),
+            {} };
+    case Rule::LongWaits:
+        return { traceKindFix(TraceFinding::Kind::Contention), {} };
+    default:
+        break;
+    }
+    if (problem.finding && !problem.hasEnded())
+        return { problem.finding->fix, {} };
+    return { problem.ending == HoldEnd::Expired ? StepText::tr(
+                 "The hold has ended, so there is nothing to release. Check whether its holder was still working.")
+                                                : StepText::tr("The hold has ended, so there is nothing to release."),
+        {} };
 }
 
 } // namespace
@@ -146,24 +199,20 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
 QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
 {
     const auto size = size_t(std::max(batchSize, 1));
-    switch (problem.kind) {
-    case ProblemKind::Deadlock:
+    if (!problem.isAboutCurrentHolds())
+        return { adviceStep(problem, target) };
+    if (problem.kind == ProblemKind::Deadlock) {
         return releaseSteps(problem,
                    StepText::tr("To break the cycle, restart one of these clients or release one of the locks."),
                    target, size)
             + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
-    case ProblemKind::Blocking:
-        return blockingSteps(problem, target, size);
-    case ProblemKind::Abandoned:
-        return releaseSteps(problem,
-            StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
-                pluralCount(problem.locks.size())),
-            target, size);
-    case ProblemKind::LeaseTooShort:
-    case ProblemKind::Misuse:
-        break;
     }
-    return { { problem.finding ? problem.finding->fix : QString(), {} } };
+    if (problem.kind == ProblemKind::Blocking)
+        return blockingSteps(problem, target, size);
+    return releaseSteps(problem,
+        StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
+            pluralCount(problem.locks.size())),
+        target, size);
 }
 
 } // namespace lockscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemfinder.h"
 
+#include "assessment/rules/periodrules.h"
+#include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "families/model/ownerhints.h"
 #include "locks/names/keypattern.h"
@@ -12,6 +14,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <span>
 
 namespace lockscope {
 
@@ -103,18 +106,56 @@ void addProblemLocks(Problem& problem, std::vector<AssessedLock> locks)
         problem.locks.push_back(lock.candidate->lock);
         problem.isOneProcess = problem.isOneProcess && processOfCandidate(*lock.candidate) == process;
         problem.isContended = problem.isContended || lock.verdict.isContended;
+        problem.isWaiterCountExact = problem.isWaiterCountExact && lock.verdict.isWaiterCountExact
+            && (lock.verdict.waiters >= 0 || !lock.verdict.isContended);
+        if (lock.verdict.waiting >= 0)
+            problem.waiting = std::max(problem.waiting, 0) + lock.verdict.waiting;
     }
     problem.waiters = distinctWaiters(locks);
+    problem.waiting = std::min(problem.waiting, problem.waiters);
     if (problem.isContended && problem.waiters == 0)
         problem.waiters = -1;
 }
 
-/// Blocking and abandoned locks. One process is one cause; abandoned locks with similar names probably have one too.
-void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks)
+/// Splits contended locks of one pattern into those that probably have one holder: their holders show no sign of life,
+/// and they expire together.
+std::vector<std::vector<AssessedLock>> splitByDeadline(std::vector<AssessedLock> locks)
 {
-    using Cause = std::tuple<ProblemKind, Assessment::Cause, Liveness, qint32, QByteArray>;
+    std::ranges::sort(locks, {}, [](const AssessedLock& lock) { return lock.record().deadline; });
+    std::vector<std::vector<AssessedLock>> parts;
+    for (const AssessedLock& lock : locks) {
+        if (parts.empty()
+            || lock.record().deadline - parts.back().front().record().deadline > threshold::commonDeadline)
+            parts.emplace_back();
+        parts.back().push_back(lock);
+    }
+    return parts;
+}
+
+void addHoldProblem(std::vector<Problem>& problems, const std::vector<AssessedLock>& members, qint64 nowMs)
+{
+    Problem& problem = problems.emplace_back(
+        Problem::of(members.front().verdict.rule, TraceSeverity::Info, TraceCertainty::Probable));
+    addProblemLocks(problem, members);
+    problem.certainty = problem.verdict.certainty;
+    problem.startedAtMs = nowMs;
+    for (const AssessedLock& lock : members) {
+        problem.severity = std::max(problem.severity, lock.verdict.severity);
+        problem.startedAtMs = std::min(problem.startedAtMs, nowMs - lock.verdict.heldFor.count());
+    }
+    for (const SharedLock& lock : problem.locks)
+        problem.keys.append(lock->key);
+}
+
+/// Blocking and abandoned locks. One process is one cause; abandoned locks with similar names probably have one too.
+void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks, qint64 nowMs)
+{
+    // A presumed or merely notable lock must not share the advice of the others.
+    using Cause = std::tuple<Rule, Liveness, bool, bool, qint32, QByteArray>;
     const auto causeOf = [](const AssessedLock& lock, const QByteArray& what) {
-        return Cause(*lock.verdict.problem, lock.verdict.cause, lock.verdict.liveness, lock.record().database, what);
+        const Assessment& verdict = lock.verdict;
+        return Cause(
+            verdict.rule, verdict.liveness, verdict.isWarning(), verdict.isPresumed, lock.record().database, what);
     };
     std::map<Cause, std::vector<AssessedLock>> byProcess;
     for (const AssessedLock& lock : locks) {
@@ -125,22 +166,20 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
     for (const auto& [cause, members] : byProcess) {
         const auto& process = std::get<QByteArray>(cause);
         for (const AssessedLock& lock : members) {
+            const bool isUnclaimed
+                = process.isEmpty() && lock.record().hasDeadline() && lock.verdict.liveness != Liveness::Alive;
             const QByteArray what = members.size() > 1 && !process.isEmpty() ? QByteArray('p' + process)
-                : lock.verdict.isContended                                   ? QByteArray('k' + lock.record().key)
-                                           : QByteArray('n' + patternOfCandidate(*lock.candidate));
+                : !lock.verdict.isContended ? QByteArray('n' + patternOfCandidate(*lock.candidate))
+                : isUnclaimed               ? QByteArray('d' + patternOfCandidate(*lock.candidate))
+                                            : QByteArray('k' + lock.record().key);
             groups[causeOf(lock, what)].push_back(lock);
         }
     }
     for (const auto& [cause, members] : groups) {
-        Problem& problem = problems.emplace_back();
-        addProblemLocks(problem, members);
-        problem.kind = std::get<ProblemKind>(cause);
-        problem.severity = TraceSeverity::Info;
-        problem.certainty = problem.verdict.certainty;
-        for (const AssessedLock& lock : members)
-            problem.severity = std::max(problem.severity, lock.verdict.severity);
-        for (const SharedLock& lock : problem.locks)
-            problem.keys.append(lock->key);
+        const bool isByDeadline = std::get<QByteArray>(cause).startsWith('d');
+        for (const auto& part :
+            isByDeadline ? splitByDeadline(members) : std::vector<std::vector<AssessedLock>> { members })
+            addHoldProblem(problems, part, nowMs);
     }
 }
 
@@ -148,15 +187,15 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
 void addDistinctFinding(QList<TraceFinding>& findings, const TraceFinding& finding)
 {
     const auto isSame = [&finding](const TraceFinding& known) {
-        return known.kind == finding.kind
+        return known.kind == finding.kind && known.database == finding.database
             && std::ranges::any_of(finding.keys, [&known](const QByteArray& key) { return known.keys.contains(key); });
     };
     if (!finding.keys.isEmpty() && problemKindOf(finding) && std::ranges::none_of(findings, isSame))
         findings.append(finding);
 }
 
-void addFindingProblems(
-    std::vector<Problem>& problems, const std::vector<AssessedLock>& locks, const TraceReport* trace)
+void addFindingProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks,
+    const TraceReport* trace, const EvidenceMoment& now)
 {
     QList<TraceFinding> findings;
     // A deadlock ends with its holds, so only their records can tell whether it still exists.
@@ -174,20 +213,61 @@ void addFindingProblems(
             addDistinctFinding(findings, finding);
     }
     for (const TraceFinding& finding : std::as_const(findings)) {
-        Problem problem;
-        problem.kind = problemKindOf(finding).value_or(ProblemKind::Misuse);
-        problem.severity = finding.severity;
-        problem.certainty = finding.certainty;
+        Problem problem = Problem::of(ruleOf(finding).value_or(Rule::Misuse), finding.severity, finding.certainty);
+        problem.database = finding.database;
         problem.keys = finding.keys;
+        problem.keyCount = finding.keyCount > finding.keys.size() ? finding.keyCount : 0;
+        problem.isKeyCountExact = finding.isKeyCountExact;
         problem.finding = finding;
-        for (qsizetype i = 0; trace && i < trace->locks.size(); ++i)
-            problem.database
-                = trace->locks[i].key == finding.keys.first() ? trace->locks[i].database : problem.database;
         std::vector<AssessedLock> members;
         std::ranges::copy_if(named, std::back_inserter(members),
-            [&finding](const AssessedLock& lock) { return finding.keys.contains(lock.record().key); });
+            [&finding](const AssessedLock& lock) { return finding.names(lock.record().database, lock.record().key); });
         addProblemLocks(problem, members);
+        const SteadyTime seenAt = finding.seenAt == unknownTime && trace
+            ? now.steadyOf(trace->startedMs + trace->durationMs)
+            : finding.seenAt;
+        problem.finding->seenAt = seenAt;
+        problem.verdict.findingAge
+            = seenAt == unknownTime ? 0ms : std::chrono::duration_cast<Milliseconds>(now.steady - seenAt);
+        problem.startedAtMs
+            = problem.kind == ProblemKind::Deadlock ? now.wallMs - problem.verdict.heldFor.count() : now.wallOf(seenAt);
         problems.push_back(std::move(problem));
+    }
+}
+
+/// Adds the problems whose cause is not reported yet. A trace and the watch can see the same expiries or losses, and a
+/// problem that has recurred is current.
+void addUnexplained(std::vector<Problem>& problems, std::vector<Problem> more)
+{
+    const auto isSameCause = [](const Problem& known, const Problem& problem) {
+        const auto isShared = [&](const QByteArray& key) {
+            return problem.rule == Rule::RepeatedExpiry ? keyPatternOf(key) == keyPatternOf(problem.keys.first())
+                                                        : problem.keys.contains(key);
+        };
+        const bool isExplained = known.kind == problem.kind || problem.severity == TraceSeverity::Info
+            || (known.kind == ProblemKind::LeaseTooShort && problem.ending == HoldEnd::Expired);
+        return isExplained && known.severity >= problem.severity && known.database == problem.database
+            && std::ranges::any_of(known.keys, isShared);
+    };
+    const size_t known = problems.size();
+    for (Problem& problem : more) {
+        if (std::ranges::none_of(
+                std::span(problems).first(known), [&](const Problem& one) { return isSameCause(one, problem); }))
+            problems.push_back(std::move(problem));
+    }
+}
+
+void addPossibleCycles(std::vector<Problem>& problems, const TraceReport& trace)
+{
+    for (const TraceFinding& finding : trace.findings) {
+        if (finding.cycle.isEmpty() || ruleOf(finding))
+            continue;
+        for (Problem& problem : problems) {
+            const auto isHeld = [&problem](const DeadlockStep& step) { return problem.keys.contains(step.holds); };
+            if (problem.kind == ProblemKind::Blocking && problem.database == finding.database
+                && std::ranges::any_of(finding.cycle, isHeld))
+                problem.possibleCycle = finding.cycle;
+        }
     }
 }
 
@@ -196,10 +276,14 @@ bool isWorseProblem(const Problem& one, const Problem& other)
     const auto rank = [](const Problem& problem) {
         // Misuse is a risk. The clients that wait for such a lock are not blocked by it.
         const bool blocks = problem.isContended && problem.kind != ProblemKind::Misuse;
-        return std::tuple(problem.severity != TraceSeverity::Info, problem.kind == ProblemKind::Deadlock,
-            blocks ? std::max(problem.waiters, 1) : 0, -int(problem.kind), problem.severity, problem.keys.size());
+        const LockDoubts* doubts = problem.locks.empty() ? nullptr : problem.locks.front()->extras->doubts.get();
+        const int beyondNormal
+            = blocks && doubts && doubts->holdLength() == HoldLength::LongerThanPeers ? 1 + doubts->holdFactorLog2 : 0;
+        return std::tuple(problem.severity != TraceSeverity::Info, !problem.hasEnded(), problem.severity,
+            problem.kind == ProblemKind::Deadlock, blocks, beyondNormal, blocks && problem.waiting != 0,
+            blocks ? std::max(problem.waiters, 1) : 0, -int(problem.rule), problem.keys.size());
     };
-    return rank(one) != rank(other) ? rank(one) > rank(other) : one.keys.first() < other.keys.first();
+    return rank(one) != rank(other) ? rank(one) > rank(other) : one.keys.value(0) < other.keys.value(0);
 }
 
 /// The held locks of the trace whose evidence no record of the watch carries.
@@ -218,7 +302,7 @@ std::deque<Candidate> unlistedLocks(
             continue;
         HoldEvidence evidence = tracedEvidence(lock, end);
         for (const TraceFinding& finding : trace.findings) {
-            if (problemKindOf(finding) && finding.keys.contains(lock.key))
+            if (ruleOf(finding) && finding.names(lock.database, lock.key))
                 evidence.findings.append(finding);
         }
         unlisted.push_back({ tracedRecord(lock, evidence), {}, {} });
@@ -240,6 +324,11 @@ Coverage traceCoverageOf(const TraceReport* trace)
 
 void ProblemFinder::take(const LockDelta& delta)
 {
+    for (const LockEvent& event : delta.events)
+        m_account.take(event);
+    m_errors.take(delta.status);
+    if (m_ended)
+        m_ended->take(delta);
     if (delta.reset) {
         m_candidates.clear();
         m_hasOmitted = false;
@@ -258,6 +347,15 @@ void ProblemFinder::take(const LockDelta& delta)
             m_hasOmitted = true;
     }
     m_status = delta.status;
+}
+
+bool ProblemFinder::isUndecided(bool isTraced) const
+{
+    // A trace decides by itself how long it waits for the holders of expired locks.
+    return m_errors.isUndecided()
+        || (!isTraced && std::ranges::any_of(m_account.totals(), [](const LockAccount::Totals& group) {
+               return group.expiries > 0 && group.shortLease.streak.expiries < threshold::conclusiveExpiries;
+           }));
 }
 
 ProblemFinder ProblemFinder::snapshot() const
@@ -290,8 +388,16 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
         locks.push_back({ &candidate, assess(*candidate.lock, now.steady) });
         diagnosis.otherSuspects += !locks.back().verdict.problem && isProbablyStuck(*candidate.lock) ? 1 : 0;
     }
-    addFindingProblems(diagnosis.problems, locks, trace);
-    addHoldProblems(diagnosis.problems, locks);
+    addFindingProblems(diagnosis.problems, locks, trace, now);
+    addHoldProblems(diagnosis.problems, locks, now.wallMs);
+    addUnexplained(diagnosis.problems, rules::repeatedExpiry(m_account, trace, now.wallMs));
+    addUnexplained(diagnosis.problems, rules::failingCommands(m_status, m_errors));
+    if (trace && traceAge <= currentReportAge) {
+        addUnexplained(diagnosis.problems, rules::longWaits(*trace));
+        addPossibleCycles(diagnosis.problems, *trace);
+    }
+    if (m_ended)
+        addUnexplained(diagnosis.problems, m_ended->problems(m_account));
     std::ranges::sort(diagnosis.problems, isWorseProblem);
 
     diagnosis.coverage = coverageOf(m_status);
@@ -299,6 +405,11 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     if (m_hasOmitted) {
         diagnosis.coverage.add({ BlindSpot::Kind::NotChecked,
             FinderText::tr("Only the first %1 possibly stuck locks were assessed").arg(mostCandidates) });
+    }
+    if (m_ended && m_ended->isCapped()) {
+        diagnosis.coverage.add({ BlindSpot::Kind::NotChecked,
+            FinderText::tr("Only the first %1 holds that ended with a problem were kept")
+                .arg(EndedProblems::mostHolds) });
     }
     for (const NodeStatus& node : m_status.nodes)
         diagnosis.nodes += node.name;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/problemreport.h"
+#include "assessment/endedproblems.h"
+#include "assessment/errortrend.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 
@@ -14,6 +15,8 @@ public:
     /// Locks without waiters or trace evidence beyond this number are a blind spot.
     static constexpr qsizetype mostCandidates = 2000;
 
+    /// From now on, diagnose() also reports problems that have ended.
+    void keepEndedProblems() { m_ended.emplace(); }
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
@@ -22,6 +25,9 @@ public:
     /// The time that diagnose() takes is proportional to this number. If it is 0, diagnose() cannot find a problem in
     /// the watch's locks until the next delta.
     [[nodiscard]] qsizetype candidateCount() const { return m_candidates.size(); }
+    [[nodiscard]] const LockAccount& account() const { return m_account; }
+    /// Whether expiries or errors have been seen that may yet turn out to be a problem.
+    [[nodiscard]] bool isUndecided(bool isTraced) const;
     /// A copy that shares only immutable records with this object, so another thread may use it.
     [[nodiscard]] ProblemFinder snapshot() const;
 
@@ -34,6 +40,9 @@ public:
 
 private:
     QHash<quint32, Candidate> m_candidates; // by slot
+    LockAccount m_account;
+    ErrorTrend m_errors;
+    std::optional<EndedProblems> m_ended;
     bool m_hasOmitted = false;
     WatchStatus m_status;
 };

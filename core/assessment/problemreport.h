@@ -2,6 +2,8 @@
 #pragma once
 
 #include "assessment/assessment.h"
+#include "assessment/lockaccount.h"
+#include "locks/holdend.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
 
@@ -9,21 +11,61 @@
 
 namespace lockscope {
 
+/// The measured values of a problem that is not about a current hold. Each rule sets only its own.
+struct PeriodValues {
+    ExpiryStreaks::Streak streak {}; ///< RepeatedExpiry
+    FamilyId family = FamilyId::None; ///< RepeatedExpiry
+    LossCause loss = LossCause::None; ///< DroppedByServer
+    std::optional<Error> trouble {}; ///< WritesRefused
+    QByteArray errorCode {}; ///< CommandErrors
+    qint64 count = 0; ///< CommandErrors: error replies. LongWaits: acquisitions.
+    qint64 longestWaitMs = 0; ///< LongWaits; a lower bound
+};
+
 /// One cause, with all the locks that it affects. A value.
 struct Problem {
     ProblemKind kind = ProblemKind::Blocking;
+    Rule rule = Rule::NoHandover; ///< that decided `kind`
     TraceSeverity severity = TraceSeverity::Warning;
     TraceCertainty certainty = TraceCertainty::Probable;
     qint32 database = 0;
-    QList<QByteArray> keys; ///< never empty
+    QList<QByteArray> keys; ///< empty only if commands fail
+    qint64 keyCount = 0; ///< if there are more than `keys`; else 0
+    bool isKeyCountExact = true; ///< false: there may be more
     /// The current holds, the worst first. Empty if a finding concerns locks that are free now. A lock that only the
     /// trace knows has an invalid id and no token.
     std::vector<SharedLock> locks;
     Assessment verdict; ///< of the first lock; the default if there is none
     std::optional<TraceFinding> finding; ///< for a deadlock, a short lease and misuse
     qint32 waiters = -1; ///< distinct clients over all locks; -1: unknown
+    bool isWaiterCountExact = true; ///< false: there may be more
+    qint32 waiting = -1; ///< of `waiters`, those that are known to wait; -1: unknown
     bool isContended = false;
     bool isOneProcess = false; ///< there are several locks, and one process holds them all
+    QList<DeadlockStep> possibleCycle; ///< a wait cycle through one of the locks that the trace could not confirm
+    PeriodValues values;
+
+    qint64 startedAtMs = 0; ///< wall clock; the problem began no later than this. 0: unknown
+    qint64 endedAtMs = 0; ///< 0 while the problem lasts
+    HoldEnd ending = HoldEnd::StillHeld; ///< of the hold, if the problem ended with it
+
+    /// A problem of this rule, with the kind that belongs to it.
+    [[nodiscard]] static Problem of(Rule rule, TraceSeverity severity, TraceCertainty certainty)
+    {
+        Problem problem;
+        problem.kind = problemKindOf(rule);
+        problem.rule = rule;
+        problem.severity = severity;
+        problem.certainty = certainty;
+        return problem;
+    }
+    [[nodiscard]] bool hasEnded() const { return endedAtMs != 0; }
+    /// Whether the problem is that the current holds do not end, so that a release could solve it.
+    [[nodiscard]] bool isAboutCurrentHolds() const
+    {
+        return !hasEnded()
+            && (kind == ProblemKind::Deadlock || kind == ProblemKind::Blocking || kind == ProblemKind::Abandoned);
+    }
 
     /// The lock whose holder stands for the problem; null if there is none, or the holders are unrelated.
     [[nodiscard]] const LockRecord* representative() const
@@ -36,7 +78,8 @@ struct Problem {
 
 /// The problems of a deployment at one moment. A value.
 struct ProblemReport {
-    std::vector<Problem> problems; ///< those that block the most clients first
+    std::vector<Problem> problems; ///< the worst first
+    QList<GroupSummary> groups; ///< the most notable first; only a diagnosis has them
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths
     QList<ServerIdentity> servers; ///< the same nodes

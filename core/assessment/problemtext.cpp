@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "locks/names/keypattern.h"
@@ -26,17 +27,63 @@ QString phraseOfProblem(const Problem& problem)
 {
     Assessment verdict = problem.verdict;
     verdict.problem = problem.kind;
+    verdict.rule = problem.rule;
     verdict.waiters = problem.waiters;
+    verdict.waiting = problem.waiting;
+    verdict.isWaiterCountExact = problem.isWaiterCountExact;
+    verdict.isContended = problem.isContended;
     verdict.finding = problem.finding ? &*problem.finding : nullptr;
-    return problemPhrase(verdict);
+    if (problem.rule == Rule::CommandErrors) {
+        return ProblemText::tr("commands keep failing with %1").arg(QString::fromLatin1(problem.values.errorCode));
+    }
+    if (problem.rule == Rule::DroppedByServer)
+        return lossText(problem.values.loss);
+    if (!problem.hasEnded())
+        return problemPhrase(verdict);
+    verdict.evidenceAge = verdict.findingAge = Milliseconds(0);
+    const QString text = problem.ending == HoldEnd::Expired ? ProblemText::tr("%1; ended when the lock expired")
+        : problem.ending == HoldEnd::Forced                 ? ProblemText::tr("%1; ended by a force-release")
+        : problem.ending == HoldEnd::Unknown                ? ProblemText::tr("%1; has ended")
+                                                            : ProblemText::tr("%1; ended when the lock was released");
+    return text.arg(problemPhrase(verdict));
+}
+
+/// The evidence of a problem that is not about a current hold; empty for other problems.
+QString periodEvidence(const Problem& problem)
+{
+    const PeriodValues& values = problem.values;
+    switch (problem.rule) {
+    case Rule::RepeatedExpiry:
+        return expiryStreakText(values.streak, values.family);
+    case Rule::DroppedByServer:
+        return lostLockText(values.loss);
+    case Rule::WritesRefused:
+        return values.trouble ? capitalized(errorMessage(*values.trouble)) : QString();
+    case Rule::CommandErrors:
+        return ProblemText::tr("The server has sent %1 %2 errors during the observation. It does not report which "
+                               "commands or clients received them.")
+            .arg(QString::number(values.count), QString::fromLatin1(values.errorCode));
+    case Rule::LongWaits:
+        return ProblemText::tr("Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.")
+            .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact), QString::number(values.count),
+                evidenceAgeText(Milliseconds(values.longestWaitMs)));
+    default:
+        break;
+    }
+    if (problem.possibleCycle.isEmpty())
+        return {};
+    return ProblemText::tr("This may be a deadlock, or the work of unrelated threads. %1")
+        .arg(waitCycleText(problem.possibleCycle));
 }
 
 QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
 {
     const LockRecord* lock = problem.representative();
-    if (!lock || problem.kind == ProblemKind::Misuse || problem.kind == ProblemKind::LeaseTooShort)
+    if (!lock)
         return {};
     const QString name = holderName(*lock);
+    if (!problem.isAboutCurrentHolds())
+        return problem.hasEnded() && problem.keys.size() == 1 ? name : QString();
     const QString liveness = livenessText(*lock, problem.verdict, now);
     if (problem.isOneProcess) {
         return name.isEmpty() ? ProblemText::tr("One process, identified only by its tokens. %1").arg(liveness)
@@ -54,7 +101,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
 /// Empty unless two clients form the cycle.
 QString deadlockHeadline(const Problem& problem)
 {
-    if (!problem.finding || problem.finding->clients.size() != 2)
+    if (!problem.finding || problem.finding->clients.size() != 2 || problem.verdict.isPresumed)
         return {};
     const QString first = shortClientName(problem.finding->clients[0]);
     const QString second = shortClientName(problem.finding->clients[1]);
@@ -65,6 +112,8 @@ QString deadlockHeadline(const Problem& problem)
 /// Empty unless one process or one observed client stands for the problem.
 QString holderHeadline(const Problem& problem)
 {
+    if (problem.verdict.isPresumed)
+        return {};
     if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
         return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))
             .arg(phraseOfProblem(problem));
@@ -78,9 +127,8 @@ QString holderHeadline(const Problem& problem)
     const QString text = verdict.liveness == Liveness::Alive ? ProblemText::tr("%1 is alive, no handover for %2")
         : verdict.liveness == Liveness::Silent               ? ProblemText::tr("%1 is silent, no handover for %2")
                                                              : ProblemText::tr("%1 holds the lock, no handover for %2");
-    const QString bound = verdict.isAgeInferred ? QStringLiteral("~") : QStringLiteral("\u2265 ");
     return text.arg(
-        shortClientName(evidence->holders.first().client), QString(bound + evidenceAgeText(verdict.heldFor)));
+        shortClientName(evidence->holders.first().client), QString(u"\u2265 " + evidenceAgeText(verdict.heldFor)));
 }
 
 } // namespace
@@ -88,24 +136,30 @@ QString holderHeadline(const Problem& problem)
 QString problemSubject(const Problem& problem)
 {
     const QList<QByteArray>& keys = problem.keys;
-    if (keys.size() <= mostSubjectKeys) {
+    if (keys.isEmpty())
+        return ProblemText::tr("Server");
+    const int count = pluralCount(std::max<qint64>(keys.size(), problem.keyCount));
+    if (count <= mostSubjectKeys && problem.isKeyCountExact) {
         QStringList names;
         for (const QByteArray& key : keys)
             names += displayText(key, widestProblemKey);
         return names.join(QStringLiteral(", "));
     }
     const QByteArray pattern = keyPatternOf(keys.first());
-    const int count = pluralCount(keys.size());
-    if (keyPatternOf(keys.last()) == pattern && keyPatternOf(keys[keys.size() / 2]) == pattern)
-        return ProblemText::tr("%n locks like %1", nullptr, count).arg(displayText(pattern, widestProblemKey));
-    return ProblemText::tr("%n locks, including %1", nullptr, count).arg(displayText(keys.first(), widestProblemKey));
+    const QString subject = keyPatternOf(keys.last()) == pattern && keyPatternOf(keys[keys.size() / 2]) == pattern
+        ? ProblemText::tr("%n locks like %1", nullptr, count).arg(displayText(pattern, widestProblemKey))
+        : ProblemText::tr("%n locks, including %1", nullptr, count).arg(displayText(keys.first(), widestProblemKey));
+    return problem.isKeyCountExact ? subject : ProblemText::tr("at least %1", "a number of locks").arg(subject);
 }
 
 QString problemSummary(const Problem& problem)
 {
-    if (problem.kind == ProblemKind::Deadlock && problem.finding && problem.finding->clients.size() == 2) {
-        return ProblemText::tr("%1 and %2 wait for each other")
-            .arg(clientNameText(problem.finding->clients[0]), clientNameText(problem.finding->clients[1]));
+    if (problem.kind == ProblemKind::Deadlock && problem.finding && problem.finding->clients.size() == 2
+        && !problem.hasEnded()) {
+        return withEvidenceAge(
+            ProblemText::tr("%1 and %2 wait for each other")
+                .arg(clientNameText(problem.finding->clients[0]), clientNameText(problem.finding->clients[1])),
+            problem.verdict);
     }
     return phraseOfProblem(problem);
 }
@@ -116,7 +170,8 @@ ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool names
 {
     ProblemRowText row;
     if (problem.waiters > 0)
-        row.blocked = ProblemText::tr("%n blocked", "clients", problem.waiters);
+        row.blocked = (problem.isWaiterCountExact ? u"" : u"\u2265")
+            + ProblemText::tr("%n blocked", "clients", problem.waiters);
     const QString subject = problemSubject(problem);
     const QString holder = namesClients ? problemHolder(problem, now, true) : QString();
     const bool isDeadlock = problem.kind == ProblemKind::Deadlock;
@@ -134,14 +189,18 @@ QStringList problemEvidence(const Problem& problem, SteadyTime now)
 {
     QStringList texts;
     if (problem.finding)
-        texts += problem.finding->evidence;
-    if (problem.locks.empty() || (problem.finding && problem.kind != ProblemKind::Deadlock))
+        texts += findingText(*problem.finding, now);
+    else if (const QString text = periodEvidence(problem); !text.isEmpty())
+        texts += text;
+    if (problem.locks.empty() || problem.hasEnded() || (problem.finding && problem.kind != ProblemKind::Deadlock))
         return texts;
     const LockRecord& lock = *problem.locks.front();
     const qsizetype findings = lock.extras->evidence ? lock.extras->evidence->findings.size() : 0;
     // Each finding is a problem of its own.
     return texts + evidenceTexts(lock, problem.verdict, now).mid(findings);
 }
+
+bool needsEvidence(const Problem& problem) { return problem.finding || !periodEvidence(problem).isEmpty(); }
 
 QString diagnosisSummary(const ProblemReport& diagnosis)
 {

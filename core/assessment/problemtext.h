@@ -31,4 +31,7 @@ struct ProblemRowText {
 /// qualification only if the coverage is complete.
 [[nodiscard]] QString diagnosisSummary(const ProblemReport& diagnosis);
 
+/// Whether the summary is not enough without the first text of problemEvidence().
+[[nodiscard]] bool needsEvidence(const Problem& problem);
+
 } // namespace lockscope

@@ -128,6 +128,8 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
     later.refusals += earlier.refusals;
+    later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
+    later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
     if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {
         later.lease = earlier.lease;

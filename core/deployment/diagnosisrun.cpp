@@ -24,6 +24,7 @@ DiagnosisRun::DiagnosisRun(Deployment& deployment, Milliseconds limit, std::opti
     , m_limit(limit)
     , m_key(std::move(key))
 {
+    m_finder.keepEndedProblems();
     connect(&deployment, &Deployment::deltaReady, this, &DiagnosisRun::pull);
     connect(&deployment, &Deployment::traceProgressed, this, &DiagnosisRun::onProgress);
     connect(&deployment, &Deployment::failed, this, [this](const Error& error) { m_failure = error; });
@@ -39,7 +40,6 @@ void DiagnosisRun::pull()
     const std::optional<LockDelta> delta = m_deployment.takeDelta();
     if (!delta)
         return;
-    noteExpiries(*delta);
     m_locks.apply(*delta);
     m_finder.take(*delta);
     m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
@@ -47,41 +47,26 @@ void DiagnosisRun::pull()
         m_failure = delta->status.error;
 }
 
-void DiagnosisRun::noteExpiries(const LockDelta& delta)
+bool DiagnosisRun::hasLock(const QByteArray& key) const
 {
-    constexpr int conclusiveExpiries = 3;
-    for (const LockEvent& event : delta.events) {
-        m_hasSeenExpiry = m_hasSeenExpiry || event.kind == LockEventKind::Expired;
-        const SharedLock* lock = m_locks.find(event.id);
-        const auto streak = m_streaks.take(event, lock ? &**lock : nullptr, steadyNow());
-        if (!streak || streak->expiries < conclusiveExpiries || m_shortLease)
-            continue;
-        TraceFinding finding;
-        finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
-        finding.evidence = QCoreApplication::translate("lockscope::Assessment",
-            "The lock expired several times in a row without being released. This is normal if the key is a rate "
-            "limiter.");
-        finding.fix = traceKindFix(finding.kind);
-        Problem& problem = m_shortLease.emplace();
-        problem.kind = ProblemKind::LeaseTooShort;
-        problem.database = event.database;
-        problem.keys = { event.key };
-        problem.finding = finding;
-    }
+    bool isFound = false;
+    m_locks.each([&](const SharedLock& lock) { isFound = isFound || lock->key == key; });
+    return isFound;
 }
 
 void DiagnosisRun::onProgress(const TraceReport& report)
 {
     m_trace = report;
     const Milliseconds traceLimit = Milliseconds(report.durationMs) + remaining();
-    if (m_locks.status().completeness.complete && !needsMoreObservation(report, traceLimit))
+    if (m_locks.status().completeness.complete && !m_finder.isUndecided(true)
+        && !needsMoreObservation(report, traceLimit))
         m_deployment.stopTrace(TraceStop::None);
 }
 
 bool DiagnosisRun::isSettled() const
 {
     const ObservationTime time { elapsed(), m_limit };
-    if (!time.isMinimumOver() || (m_hasSeenExpiry && !m_shortLease) || !m_locks.status().completeness.complete)
+    if (!time.isMinimumOver() || m_finder.isUndecided(false) || !m_locks.status().completeness.complete)
         return false;
     const SteadyTime now = steadyNow();
     bool isOpen = false;
@@ -118,13 +103,12 @@ ProblemReport DiagnosisRun::diagnosis() const
     ProblemReport result
         = m_finder.diagnose(m_trace ? &*m_trace : nullptr, EvidenceMoment::of(SystemClock::instance()));
     result.duration = elapsed();
-    // A trace sees whether the holders return to their expired locks, so its result prevails.
-    const auto isShortLease = [](const Problem& problem) { return problem.kind == ProblemKind::LeaseTooShort; };
-    if (m_shortLease && !result.wasTraced && std::ranges::none_of(result.problems, isShortLease)) {
-        const auto isLessUrgent
-            = [](const Problem& problem) { return !problem.isContended || problem.severity == TraceSeverity::Info; };
-        result.problems.insert(std::ranges::find_if(result.problems, isLessUrgent), *m_shortLease);
-    }
+    std::vector<SharedLock> held;
+    m_locks.each([&held](const SharedLock& lock) {
+        if (!isPossible(*lock))
+            held.push_back(lock);
+    });
+    result.groups = m_finder.account().groups(held, result.wasTraced ? &*m_trace : nullptr, result.takenAt);
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate("lockscope::Assessment",
@@ -132,7 +116,8 @@ ProblemReport DiagnosisRun::diagnosis() const
                 "was not released") });
     }
     if (m_key)
-        std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });
+        std::erase_if(result.problems,
+            [this](const Problem& problem) { return !problem.keys.isEmpty() && !problem.keys.contains(*m_key); });
     return result;
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/expirystreaks.h"
 #include "assessment/problemfinder.h"
 #include "deployment/deployment.h"
 #include "locks/changes/lockmirror.h"
@@ -20,6 +19,10 @@ public:
     /// `deployment` outlives this object. With a `key`, only the problems that involve that key are reported.
     DiagnosisRun(Deployment& deployment, Milliseconds limit, std::optional<QByteArray> key);
 
+    /// Reports only the problems that involve this key.
+    void limitTo(const QByteArray& key) { m_key = key; }
+    /// Whether the watch has found a lock with exactly this key.
+    [[nodiscard]] bool hasLock(const QByteArray& key) const;
     /// Does not count this time towards the limit, because the operator was reading a question.
     void extend(Milliseconds time) { m_start += time; }
     [[nodiscard]] Milliseconds remaining() const;
@@ -37,20 +40,16 @@ public:
 private:
     void pull();
     [[nodiscard]] bool hasUnjudgedWaiters() const;
-    void noteExpiries(const LockDelta& delta);
     void onProgress(const TraceReport& report);
     [[nodiscard]] Milliseconds elapsed() const;
 
     Deployment& m_deployment;
     const Milliseconds m_limit;
-    const std::optional<QByteArray> m_key;
+    std::optional<QByteArray> m_key;
     SteadyTime m_start = steadyNow();
     LockMirror m_locks;
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;
-    ExpiryStreaks m_streaks;
-    std::optional<Problem> m_shortLease; // as the watch sees it, by the criteria of the lease-expired alert
-    bool m_hasSeenExpiry = false;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

@@ -188,6 +188,8 @@ void EvidenceKeeper::apply(ReleaseImpact& impact)
     if (!seen.exists || !seen.held)
         return;
     load();
+    if (!m_watch)
+        m_ledger.setServers({ impact.server });
     SharedLock lock = finder()({ seen.database, seen.key });
     if (!lock || lock->token != seen.token || lock->state == LockState::Stale)
         lock = recordOf(seen);

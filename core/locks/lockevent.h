@@ -29,6 +29,23 @@ enum class LockEventSource : quint8 { Notification, Verify, Pass, Tracking };
 /// Why a server dropped a lock that was neither released nor expired. Recordings store these numbers.
 enum class LossCause : quint8 { None, Eviction, Restart, Failover, Flush };
 
+/// What is known about a hold at its end.
+struct HoldSummary {
+    qint64 heldMs = -1; ///< a lower bound; -1: unknown
+    LeaseLength lease {};
+    bool isStartKnown = false; ///< `heldMs` is exact to a round trip
+    bool wasRenewed = false;
+    bool wasShortened = false; ///< the holder reduced the TTL, which is how some libraries release a lock
+
+    [[nodiscard]] static HoldSummary of(const LockRecord& record, SteadyTime now)
+    {
+        const Milliseconds longest = record.lease;
+        return { record.surelyHeldFor(std::min(now, record.deadline)).count(), record.lease,
+            record.acquiredAt != unknownTime && record.state != LockState::Stale, record.renewals > 0,
+            record.hasDeadline() && record.deadline - record.firstSeen < longest * 9 / 10 };
+    }
+};
+
 struct LockEvent {
     qint64 atMs = 0; ///< wall clock, ms since the epoch
     qint64 sinceMs = 0; ///< Gap: when the stream broke. Acquired and `unread`: when the server announced the hold
@@ -52,6 +69,7 @@ struct LockEvent {
     bool forced = false; ///< Released, HolderChanged: the audit log has a force-release of this hold
     bool unread = false; ///< the hold was announced but ended before it could be read, so the holder is unknown
     bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
+    HoldSummary hold; ///< if the event ends a hold of a live watch; not recorded
     QString forcedBy; ///< `user@host` if `forced`; empty in a replay
 };
 

@@ -32,6 +32,9 @@ struct ServerFacts {
     qint64 commandsPerSecond = -1; ///< of all clients
     qint64 replicas = -1;
     qint64 scripts = -1; ///< cached scripts and loaded functions
+    qint64 evictedScripts = 0;
+    /// Error replies since the server started, for the codes with which it refuses scripts and writes.
+    QMap<QByteArray, qint64> errorReplies;
     /// When the last background save ended, in seconds since the epoch; 0: the server has never forked; -1: a child
     /// process is running, or INFO does not date the last one (AOF rewrite, diskless replication).
     qint64 lastForkSeconds = -1;

@@ -6,6 +6,7 @@
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosisreport.h"
+#include "reports/groupreport.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
@@ -17,6 +18,19 @@ namespace {
 void writeProblemCount(JsonWriter& json, const char* name, qint64 count)
 {
     json.field(name, count < 0 ? std::nullopt : std::optional(count));
+}
+
+QLatin1StringView countBoundName(bool isExact)
+{
+    return heldBoundName(isExact ? HeldBound::Exact : HeldBound::AtLeast);
+}
+
+void writeProblemTime(JsonWriter& json, const char* name, qint64 ms)
+{
+    if (ms == 0)
+        json.fieldOrNull(name, {});
+    else
+        json.timeField(name, ms);
 }
 
 void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
@@ -51,6 +65,8 @@ void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
     for (const QByteArray& key : problem.keys)
         json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key));
     json.endArray();
+    writeProblemCount(json, "key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
+    json.field("key_count_bound", countBoundName(problem.isKeyCountExact));
     writeProblemCount(json, "db", problem.database);
     json.beginArray("locks");
     for (const SharedLock& lock : problem.locks) {
@@ -59,7 +75,8 @@ void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
         json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
         json.fieldOrNull("token_fingerprint", lock->hasToken ? tokenFingerprint(lock->token) : QString());
         json.fieldOrNull("job", lock->extras->job);
-        writeProblemCount(json, "ttl_ms", lock->hasDeadline() ? lock->remaining(now).count() : -1);
+        writeProblemCount(
+            json, "ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);
         json.endObject();
     }
     json.endArray();
@@ -71,13 +88,15 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     const LockRecord* lock = problem.representative();
     json.beginObject();
     json.fieldOrNull("kind", problemKindName(problem.kind));
+    json.fieldOrNull("rule", ruleName(problem.rule));
     json.fieldOrNull("severity", traceSeverityName(problem.severity));
     json.fieldOrNull("certainty", traceCertaintyName(problem.certainty));
     json.fieldOrNull("finding", problem.finding ? traceKindName(problem.finding->kind) : QLatin1StringView());
     writeProblemLocks(json, problem, now);
     json.fieldOrNull("summary", problemSummary(problem));
     json.beginArray("evidence");
-    const QString waiters = lock && problem.isContended ? waitersText(*lock, problem.verdict, now) : QString();
+    const QString waiters
+        = lock && problem.isContended && !problem.hasEnded() ? waitersText(*lock, problem.verdict, now) : QString();
     for (const QString& text :
         QStringList { problemHolderText(problem, now), waiters } + problemEvidence(problem, now)) {
         if (!text.isEmpty())
@@ -88,8 +107,14 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     // The locks of a group have the same liveness, but those of a finding need not.
     json.fieldOrNull("liveness", livenessName(lock || !problem.finding ? problem.verdict.liveness : Liveness::Unknown));
     writeProblemCount(json, "waiters", problem.waiters);
-    const bool isStanding = problem.kind != ProblemKind::Misuse && problem.kind != ProblemKind::LeaseTooShort;
+    json.fieldOrNull(
+        "waiters_bound", problem.waiters < 0 ? QLatin1StringView() : countBoundName(problem.isWaiterCountExact));
+    writeProblemCount(json, "waiting", problem.waiting);
+    const bool isStanding = problem.isAboutCurrentHolds() || (problem.hasEnded() && lock);
     writeProblemCount(json, "blocked_ms", isStanding && problem.isContended ? problem.verdict.heldFor.count() : -1);
+    json.field("presumed", problem.verdict.isPresumed);
+    writeProblemTime(json, "started_at", problem.startedAtMs);
+    writeProblemTime(json, "ended_at", problem.endedAtMs);
     json.beginArray("next");
     for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
         json.beginObject();
@@ -149,6 +174,7 @@ QByteArray incidentToJson(const Incident& incident)
     for (const Problem& problem : diagnosis.problems)
         writeProblem(json, problem, incident);
     json.endArray();
+    writeGroups(json, diagnosis.groups);
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty())
         writeIncidentHistory(json, incident);
     json.endObject();

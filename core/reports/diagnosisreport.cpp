@@ -8,6 +8,7 @@
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/groupreport.h"
 #include "reports/tracehtml.h"
 
 #include <QCoreApplication>
@@ -21,6 +22,8 @@ struct IncidentText {
 };
 
 constexpr size_t mostBriefProblems = 4;
+constexpr qsizetype mostBriefGroups = 5;
+constexpr qsizetype mostFullGroups = 100;
 constexpr int incidentLabelWidth = 9;
 
 struct IncidentLine {
@@ -53,10 +56,10 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
     const LockRecord* lock = problem.representative();
     if (lock)
         add(IncidentText::tr("Job"), lock->extras->job);
-    if (lock && problem.isContended && !problem.finding)
+    if (lock && problem.isContended && !problem.finding && !problem.hasEnded())
         add(IncidentText::tr("Waiters"), waitersText(*lock, problem.verdict, now));
     const QStringList evidence = problemEvidence(problem, now);
-    for (qsizetype i = 0; i < (isFull ? evidence.size() : problem.finding ? 1 : 0); ++i)
+    for (qsizetype i = 0; i < (isFull ? evidence.size() : needsEvidence(problem) ? 1 : 0); ++i)
         add(IncidentText::tr("Evidence"), evidence[i]);
     qsizetype releases = 0;
     QString label = IncidentText::tr("Next");
@@ -135,7 +138,10 @@ QList<IncidentSection> incidentSections(const Incident& incident)
                                               .arg(displayText(entry.key), QString::number(entry.database)),
                     auditOutcomeTitle(entry.outcome), displayText(entry.reason.toUtf8())) });
     }
-    sections << timeline << actions;
+    IncidentSection groups { IncidentText::tr("Groups") };
+    if (!diagnosis.groups.isEmpty())
+        groups.lines.append({ {}, groupTable(diagnosis.groups, mostFullGroups).join(u'\n'), true });
+    sections << timeline << actions << groups;
     sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });
     return sections;
 }
@@ -161,6 +167,10 @@ QByteArray incidentToMarkdown(const Incident& incident)
     for (const IncidentSection& section : incidentSections(incident)) {
         text += u"\n## " + markdownText(section.title) + u"\n\n";
         for (const IncidentLine& line : section.lines) {
+            if (line.isCommand && line.text.contains(u'\n')) {
+                text += u"    " + QString(line.text).replace(u'\n', QStringLiteral("\n    ")) + u'\n';
+                continue;
+            }
             const QString label = line.label.isEmpty() ? QString() : QStringLiteral("**%1:** ").arg(line.label);
             text += (line.isCommand ? u"  - " : u"- ") + label + markdownText(line.text, line.isCommand) + u'\n';
         }
@@ -187,7 +197,9 @@ QString incidentToText(const Incident& incident, bool isFull)
             + u'\n';
     }
     const QStringList closing = QStringList(incidentHeadline(diagnosis)) + incidentClosingLines(diagnosis, isFull);
-    return text + (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n';
+    text += (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n';
+    const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
+    return groups.isEmpty() ? text : QString(text + u'\n' + groups.join(u'\n') + u'\n');
 }
 
 QByteArray incidentFileContents(const Incident& incident, const QString& fileName)

@@ -130,6 +130,8 @@ void writeVerdict(JsonWriter& json, const LockRecord& record, SteadyTime now)
     const Assessment verdict = assess(record, now);
     json.field("liveness", livenessName(verdict.liveness));
     json.field("problem", verdict.problem ? std::optional(problemKindName(*verdict.problem)) : std::nullopt);
+    const QLatin1StringView bound = heldBoundName(verdict.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast);
+    json.field("waiters_bound", record.extras->waiters < 0 ? std::nullopt : std::optional(bound));
 }
 
 void writeQueue(JsonWriter& json, std::optional<qint64> waiters, std::optional<qint64> fence)

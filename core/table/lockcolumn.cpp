@@ -73,7 +73,10 @@ QString heldCellValue(const ColumnCell& cell)
 
 QString waitersCellValue(const ColumnCell& cell)
 {
-    return cell.lock.extras->waiters < 0 ? cell.style.unknown : QString::number(cell.lock.extras->waiters);
+    if (cell.lock.extras->waiters < 0)
+        return cell.style.unknown;
+    const QString count = QString::number(cell.lock.extras->waiters);
+    return isWaiterCountExact(cell.lock) ? count : QString(cell.style.atLeast + count);
 }
 
 QByteArray tokenSortText(const LockRecord& lock) { return lock.hasToken ? lock.token : QByteArray(); }

@@ -33,8 +33,8 @@ std::optional<ProblemKind> lockProblem(const LockRecord& lock)
     if (!mayHaveProblem(lock))
         return std::nullopt;
     const Assessment verdict = assess(lock);
-    return verdict.severity == TraceSeverity::Info || verdict.problem == ProblemKind::Misuse ? std::nullopt
-                                                                                             : verdict.problem;
+    const bool isAboutEarlierHolds = verdict.problem == ProblemKind::Misuse || verdict.problem == ProblemKind::Lost;
+    return verdict.isWarning() && !isAboutEarlierHolds ? verdict.problem : std::nullopt;
 }
 
 bool blocksClients(const LockRecord& lock) { return lockProblem(lock) && stuckScore(lock) >= lowestBlockingScore; }

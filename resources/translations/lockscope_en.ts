@@ -111,27 +111,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>the holder is gone, and %n clients are waiting</source>
-        <translation>
-            <numerusform>the holder is gone, and %n client is waiting</numerusform>
-            <numerusform>the holder is gone, and %n clients are waiting</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, same holder for about %1</source>
-        <translation>
-            <numerusform>%n client waiting, same holder for about %1</numerusform>
-            <numerusform>%n clients waiting, same holder for about %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, same holder for at least %1</source>
-        <translation>
-            <numerusform>%n client waiting, same holder for at least %1</numerusform>
-            <numerusform>%n clients waiting, same holder for at least %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n locks held by one process: %1</source>
         <translation>
             <numerusform>%n lock held by one process: %1</numerusform>
@@ -143,6 +122,34 @@
         <translation>
             <numerusform>%n other lock is possibly stuck. Run list --stuck to see the evidence.</numerusform>
             <numerusform>%n other locks are possibly stuck. Run list --stuck to see the evidence.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n attempts refused</source>
+        <translation>
+            <numerusform>at least %n attempt refused</numerusform>
+            <numerusform>at least %n attempts refused</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting</source>
+        <translation>
+            <numerusform>%n client waiting</numerusform>
+            <numerusform>%n clients waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n clients waiting</source>
+        <translation>
+            <numerusform>at least %n client waiting</numerusform>
+            <numerusform>at least %n clients waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more groups are not shown.</source>
+        <translation>
+            <numerusform>%n more group is not shown.</numerusform>
+            <numerusform>%n more groups are not shown.</numerusform>
         </translation>
     </message>
 </context>

@@ -1965,10 +1965,6 @@
         <translation>%1 已重启或被替换</translation>
     </message>
     <message>
-        <source>The holder then acquired the lock again with the same token.</source>
-        <translation>随后持有者使用同一令牌再次获取了锁。</translation>
-    </message>
-    <message>
         <source>no connection to %1: %2</source>
         <translation>无法连接到 %1：%2</translation>
     </message>
@@ -2101,10 +2097,6 @@
         <translation>多次未经释放即过期</translation>
     </message>
     <message>
-        <source>Another client acquired the lock immediately.</source>
-        <translation>另一个客户端立即获取了该锁。</translation>
-    </message>
-    <message>
         <source>The recorder has stopped updating the alert state. Check whether the recorder process is suspended.</source>
         <translation>录制器已停止更新告警状态。请检查其进程是否被挂起。</translation>
     </message>
@@ -2209,18 +2201,6 @@
         <translation>处于死锁中（由追踪发现）</translation>
     </message>
     <message>
-        <source>The lock was %1. Another client may acquire it while the original holder is still working.</source>
-        <translation>此锁%1。其他客户端可能在原持有者仍在工作时获取该锁。</translation>
-    </message>
-    <message>
-        <source>The key looks like a %1 lock, so its holder is expected to release it explicitly.</source>
-        <translation>该键疑似 %1 锁，应由持有者主动释放。</translation>
-    </message>
-    <message>
-        <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, exclude it with a filter in this rule.</source>
-        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键用于限流、过期属正常现象，请在此规则中添加筛选条件将其排除。</translation>
-    </message>
-    <message>
         <source>clients are waiting for %1, and its holder has not changed</source>
         <translation>有客户端在等待 %1，而其持有者一直未变</translation>
     </message>
@@ -2243,10 +2223,6 @@
     <message>
         <source>has been held much longer than its TTL, or much longer than similar locks</source>
         <translation>的持有时间远超同类锁或其 TTL</translation>
-    </message>
-    <message>
-        <source>Similar locks were released before their TTL elapsed.</source>
-        <translation>同类的锁曾在过期前被释放。</translation>
     </message>
     <message>
         <source>Locks that currently match the silence (%1 in total): %2</source>
@@ -2293,6 +2269,10 @@
     <message>
         <source>Number of locks held for more than a minute: %1. Without a trace, Lockscope cannot tell whether a holder is stuck or just busy. To trace the oldest lock, run: %2</source>
         <translation>持有超过一分钟的锁：%1。未经追踪，Lockscope 无法判断持有者是卡住了还是正忙。要追踪持有最久的锁，请运行：%2</translation>
+    </message>
+    <message>
+        <source>If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, exclude it with a filter in this rule.</source>
+        <translation>如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本应过期的限流键，请在此规则中用筛选条件将其排除。</translation>
     </message>
 </context>
 <context>
@@ -2798,18 +2778,8 @@
         <translation>请重启其中一个客户端或释放其中一个锁，以解除循环等待。</translation>
     </message>
     <message>
-        <source>The lock expired several times in a row without being released. This is normal if the key is a rate limiter.</source>
-        <translation>该锁连续多次未经释放即过期。如果该键用于限流，这属于正常现象。</translation>
-    </message>
-    <message>
         <source>Then release batch %1 of %2.</source>
         <translation>然后释放第 %1 批（共 %2 批）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>the holder is gone, and %n clients are waiting</source>
-        <translation>
-            <numerusform>持有者已不存在，%n 个客户端在等待</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 waiting (last seen %2 ago): %3</source>
@@ -2842,26 +2812,6 @@
     <message>
         <source>held for at least %1 with no TTL and no activity</source>
         <translation>无 TTL，已持有至少 %1 且无活动</translation>
-    </message>
-    <message>
-        <source>clients are probably waiting, same holder for at least %1</source>
-        <translation>很可能有客户端在等待，持有者已至少 %1 未变</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, same holder for about %1</source>
-        <translation>
-            <numerusform>%n 个客户端在等待，持有者已约 %1 未变</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clients waiting, same holder for at least %1</source>
-        <translation>
-            <numerusform>%n 个客户端在等待，持有者已至少 %1 未变</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The lock&apos;s age is an estimate. It assumes that the holder requested the same TTL (%1) as the other clients.</source>
-        <translation>锁的持有时长为估算值，假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
     </message>
     <message>
         <source>One process, identified only by its tokens. %1</source>
@@ -2926,6 +2876,280 @@
     <message>
         <source>%1 in database %2</source>
         <translation>数据库 %2 中的 %1</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s status is unknown: the lock was renewed within the last %1.</source>
+        <translation>持有者状态未知：该锁在最近 %1 内被续期过。</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting</source>
+        <translation>可能有客户端在等待</translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n attempts refused</source>
+        <translation>
+            <numerusform>至少 %n 次获取被拒绝</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting</source>
+        <translation>
+            <numerusform>%n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n clients waiting</source>
+        <translation>
+            <numerusform>至少 %n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>two facts</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>holds repeatedly expire instead of being released</source>
+        <translation>锁反复过期，而不是被释放</translation>
+    </message>
+    <message>
+        <source>the server dropped the lock while it was held</source>
+        <translation>服务器在锁被持有期间将其丢弃</translation>
+    </message>
+    <message>
+        <source>the hold ended while its holder still relied on it</source>
+        <translation>持有者仍依赖该锁时，持有已结束</translation>
+    </message>
+    <message>
+        <source>%1, same holder for at least %2</source>
+        <translation>%1，持有者至少 %2 未变</translation>
+    </message>
+    <message>
+        <source>the server refuses writes, so no lock can be acquired</source>
+        <translation>服务器拒绝写入，因此无法获取任何锁</translation>
+    </message>
+    <message>
+        <source>commands keep failing</source>
+        <translation>命令持续失败</translation>
+    </message>
+    <message>
+        <source>the lock changes hands, but clients wait long</source>
+        <translation>锁在正常交接，但客户端等待时间很长</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>锁丢失</translation>
+    </message>
+    <message>
+        <source>Contended</source>
+        <translation>竞争激烈</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>命令失败</translation>
+    </message>
+    <message>
+        <source>The holder is alive: it renewed the lock within the last %1.</source>
+        <translation>持有者存活：它在最近 %1 内续期过该锁。</translation>
+    </message>
+    <message>
+        <source>%1 refused, and none of them retried promptly: %2</source>
+        <translation>%1 个被拒绝，且均未立即重试：%2</translation>
+    </message>
+    <message>
+        <source>%1 (presumed from an earlier observation)</source>
+        <translation>%1（根据先前的观察推定）</translation>
+    </message>
+    <message>
+        <source>%1 (observed %2 earlier)</source>
+        <translation>%1（%2 前观察到）</translation>
+    </message>
+    <message>
+        <source>Some of this evidence is from an earlier observation. The lock has the same token as then, but it may have been released and acquired again.</source>
+        <translation>部分证据来自先前的观察。该锁的令牌与当时相同，但它可能已被释放并重新获取。</translation>
+    </message>
+    <message>
+        <source>The lock was %1. Another client may acquire it while the original holder is still working.</source>
+        <translation>此锁%1。其他客户端可能在原持有者仍在工作时获取该锁。</translation>
+    </message>
+    <message>
+        <source>Similar locks were released before their TTL elapsed.</source>
+        <translation>同类的锁曾在过期前被释放。</translation>
+    </message>
+    <message>
+        <source>The key looks like a %1 lock, so its holder is expected to release it explicitly.</source>
+        <translation>该键疑似 %1 锁，应由持有者主动释放。</translation>
+    </message>
+    <message>
+        <source>The holder then acquired the lock again with the same token.</source>
+        <translation>随后持有者使用同一令牌再次获取了锁。</translation>
+    </message>
+    <message>
+        <source>Another client acquired the lock immediately.</source>
+        <translation>另一个客户端立即获取了该锁。</translation>
+    </message>
+    <message>
+        <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3</source>
+        <translation>锁在释放前已过期（TTL：%1；次数：%2）。%3</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and waits for %3.</source>
+        <translation>%1 持有 %2，并在等待 %3。</translation>
+    </message>
+    <message>
+        <source>%1 (occurrences: %2).</source>
+        <translation>%1（次数：%2）。</translation>
+    </message>
+    <message>
+        <source>The clients include %1.</source>
+        <translation>相关客户端包括 %1。</translation>
+    </message>
+    <message>
+        <source>An earlier trace observed this %1 ago.</source>
+        <translation>先前的一次跟踪在 %1 前观察到此情况。</translation>
+    </message>
+    <message>
+        <source>An operator has taken this lock over with Lockscope.</source>
+        <translation>一名运维人员已通过 Lockscope 接管此锁。</translation>
+    </message>
+    <message>
+        <source>If the holder requested the same TTL as the other clients (%1), the lock was last acquired or renewed about %2 ago. This is an estimate.</source>
+        <translation>如果持有者请求的 TTL 与其他客户端相同（%1），则该锁最近一次获取或续期大约在 %2 前。这是估计值。</translation>
+    </message>
+    <message>
+        <source>This may be a new hold with the same token. Observe the lock again before you release it.</source>
+        <translation>这可能是使用相同令牌的一次新的持有。释放前请再次观察该锁。</translation>
+    </message>
+    <message>
+        <source>An operator has taken this lock over. Ask that operator before you change it.</source>
+        <translation>一名运维人员已接管此锁。修改前请先与其确认。</translation>
+    </message>
+    <message>
+        <source>No action is needed if one skipped attempt is expected during this work.</source>
+        <translation>如果这项工作期间跳过一次获取属于预期行为，则无需处理。</translation>
+    </message>
+    <message>
+        <source>Restart the clients so that they load their scripts again. To prevent this, make them fall back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script cache.</source>
+        <translation>请重启客户端，使其重新加载脚本。为避免再次发生，请让客户端在失败时改用 EVAL，因为重启、故障转移或 SCRIPT FLUSH 都会清空脚本缓存。</translation>
+    </message>
+    <message>
+        <source>Clients are writing to a replica. Point them to the master.</source>
+        <translation>客户端正在向副本写入。请让它们连接主节点。</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s memory, persistence and replication.</source>
+        <translation>请检查服务器的内存、持久化和复制状态。</translation>
+    </message>
+    <message>
+        <source>Check whether the work ran twice, and why the server dropped the keys.</source>
+        <translation>请检查工作是否被执行了两次，以及服务器丢弃这些键的原因。</translation>
+    </message>
+    <message>
+        <source>This is normal if the key is a rate limiter.</source>
+        <translation>如果该键用于限流，则属正常现象。</translation>
+    </message>
+    <message>
+        <source>The hold has ended, so there is nothing to release. Check whether its holder was still working.</source>
+        <translation>此次持有已结束，无需释放。请检查其持有者当时是否仍在工作。</translation>
+    </message>
+    <message>
+        <source>The hold has ended, so there is nothing to release.</source>
+        <translation>此次持有已结束，无需释放。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 holds that ended with a problem were kept</source>
+        <translation>仅保留了前 %1 次结束时存在问题的持有</translation>
+    </message>
+    <message>
+        <source>commands keep failing with %1</source>
+        <translation>命令持续因 %1 失败</translation>
+    </message>
+    <message>
+        <source>%1; ended when the lock expired</source>
+        <translation>%1；已随锁过期而结束</translation>
+    </message>
+    <message>
+        <source>%1; ended by a force-release</source>
+        <translation>%1；已通过强制释放结束</translation>
+    </message>
+    <message>
+        <source>%1; has ended</source>
+        <translation>%1；已结束</translation>
+    </message>
+    <message>
+        <source>%1; ended when the lock was released</source>
+        <translation>%1；已随锁释放而结束</translation>
+    </message>
+    <message>
+        <source>The server has sent %1 %2 errors during the observation. It does not report which commands or clients received them.</source>
+        <translation>观察期间服务器返回了 %1 个 %2 错误。服务器不会报告是哪些命令或客户端收到了这些错误。</translation>
+    </message>
+    <message>
+        <source>Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.</source>
+        <translation>等待中的客户端：%1。跟踪期间的获取次数：%2。最长等待：至少 %3。</translation>
+    </message>
+    <message>
+        <source>This may be a deadlock, or the work of unrelated threads. %1</source>
+        <translation>这可能是死锁，也可能是互不相关的线程各自的工作。%1</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <comment>a number of locks</comment>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>(other)</source>
+        <translation>（其他）</translation>
+    </message>
+    <message>
+        <source>%1 (db %2)</source>
+        <translation>%1（数据库 %2）</translation>
+    </message>
+    <message>
+        <source>GROUP</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>ROLE</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>HELD</source>
+        <translation>持有中</translation>
+    </message>
+    <message>
+        <source>ACQUIRED</source>
+        <translation>获取次数</translation>
+    </message>
+    <message>
+        <source>USUAL</source>
+        <translation>通常时长</translation>
+    </message>
+    <message>
+        <source>LONGEST</source>
+        <translation>最长</translation>
+    </message>
+    <message>
+        <source>REFUSED</source>
+        <translation>被拒次数</translation>
+    </message>
+    <message>
+        <source>WAITED</source>
+        <translation>等待时长</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more groups are not shown.</source>
+        <translation>
+            <numerusform>另有 %n 个分组未显示。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Groups beyond the first %1 are counted together as other.</source>
+        <translation>前 %1 个之外的分组合并计入“其他”。</translation>
     </message>
 </context>
 <context>
@@ -8542,6 +8766,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>有 %n 个包含键的数据库未扫描</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>too many locks are contended to keep the waiters of all of them</source>
+        <translation>存在竞争的锁过多，无法保留所有锁的等待者</translation>
     </message>
 </context>
 <context>

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/evidenceledger.h"
+#include "assessment/evidencejson.h"
 #include "assessment/problemfinder.h"
 #include "families/familyregistry.h"
 #include "support/steppedclock.h"
+#include "watch/state/lockeventwriter.h"
 
 namespace lockscope {
 
@@ -33,6 +34,23 @@ public:
         return m_listed[key];
     }
     void remove(const QByteArray& key) { m_removed.push_back(m_listed.take(key).id); }
+    /// Lists a lock whose acquisition the watch has seen.
+    LockRecord& acquire(const QByteArray& key, const QByteArray& token, qint64 ttlMs)
+    {
+        LockRecord& record = put(key, token, ttlMs);
+        record.acquiredAt = clock.now();
+        m_events.push_back(lockEventOf(record, LockEventKind::Acquired, LockEventSource::Notification, clock));
+        return record;
+    }
+    /// Removes a lock, with the event that a watch would report.
+    void end(const QByteArray& key, LockEventKind kind, LossCause loss = LossCause::None)
+    {
+        LockEvent& event
+            = m_events.emplace_back(lockEventOf(m_listed[key], kind, LockEventSource::Notification, clock));
+        event.hold = HoldSummary::of(m_listed[key], clock.now());
+        event.loss = loss;
+        remove(key);
+    }
 
     /// What a trace of this length, which ends now, saw of a listed lock. The holder did not show itself.
     [[nodiscard]] TracedLock traced(const QByteArray& key, qint64 observedMs, int waiters) const
@@ -40,6 +58,7 @@ public:
         const LockRecord record = m_listed.value(key);
         TracedLock lock;
         lock.key = key;
+        lock.database = record.database;
         lock.state = TracedLock::State::Held;
         lock.heldMs = lock.observedMs = observedMs;
         lock.tokenIds = { traceTokenId(record.token) };
@@ -77,8 +96,10 @@ public:
     void publish()
     {
         LockDelta delta;
+        delta.status = status;
         delta.status.link = LinkState::Ready;
         delta.status.completeness.complete = true;
+        delta.events = std::exchange(m_events, {});
         delta.removed = std::exchange(m_removed, {});
         for (const QByteArray& key : std::exchange(m_changed, {})) {
             if (m_listed.contains(key))
@@ -110,6 +131,24 @@ public:
     }
     [[nodiscard]] EvidenceMoment now() const { return EvidenceMoment::of(clock); }
 
+    /// Connects to the server with this run ID, or to its successor.
+    void connectTo(const QByteArray& runId, const QByteArray& formerRunId = {})
+    {
+        status.nodes.resize(1);
+        status.nodes.first().link = LinkState::Ready;
+        status.nodes.first().identity
+            = { {}, runId, "of " + runId, formerRunId.isEmpty() ? QByteArray() : QByteArray("of " + formerRunId) };
+        publish();
+    }
+    /// Takes what another process would read from the evidence file of `before`, `later` after it was saved.
+    void continueFrom(AssessedLocks& before, Milliseconds later)
+    {
+        const QByteArray stored = evidenceToJson(before.ledger.entries(), before.now());
+        clock.advance(before.clock.now() - clock.now() + later);
+        ledger.merge(evidenceFromJson(stored, now()).value());
+    }
+
+    WatchStatus status;
     SteppedClock clock;
     EvidenceLedger ledger { clock };
     ProblemFinder finder;
@@ -119,6 +158,7 @@ private:
     QHash<QByteArray, SharedLock> m_shown;
     QList<QByteArray> m_changed;
     std::vector<LockId> m_removed;
+    std::vector<LockEvent> m_events;
     quint32 m_slots = 0;
 };
 
@@ -129,6 +169,7 @@ inline TraceFinding deadlockFinding(const TracedLock& one, const TracedLock& oth
     finding.kind = TraceFinding::Kind::Deadlock;
     finding.severity = TraceSeverity::Critical;
     finding.keys = { one.key, other.key };
+    finding.database = one.database;
     finding.clients = { one.holders.first().client, other.holders.first().client };
     finding.evidence = QStringLiteral("The holders wait for each other.");
     return finding;

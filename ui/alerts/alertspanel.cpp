@@ -73,7 +73,7 @@ QString lockLine(const NoticedLock& lock)
     if (lock.heldMs > 0)
         facts += AlertsPanel::tr("held %1").arg(heldText(Milliseconds(lock.heldMs), lock.heldBound));
     if (lock.waiters > 0)
-        facts += AlertsPanel::tr("%Ln waiting", nullptr, lock.waiters);
+        facts += (lock.isWaiterCountExact ? u"" : u"\u2265") + AlertsPanel::tr("%Ln waiting", nullptr, lock.waiters);
     return facts.join(QStringLiteral(" · "));
 }
 

@@ -51,6 +51,7 @@ Notice presentableNotice(const Notice& notice)
         kept.heldMs = lock.heldMs;
         kept.heldBound = lock.heldBound;
         kept.waiters = lock.waiters;
+        kept.isWaiterCountExact = lock.isWaiterCountExact;
         kept.id = lock.id;
     }
     if (notice.silenced)

@@ -44,6 +44,7 @@ LockRecord presentable(const LockRecord& lock)
     if (lock.extras->evidence) {
         auto evidence = std::make_shared<HoldEvidence>(*lock.extras->evidence);
         evidence->waiters.clear();
+        evidence->ownerByToken.clear();
         for (TracedHolder& holder : evidence->holders)
             holder.client = {};
         // The verdict needs only these properties of a finding. Its other parts name clients.

@@ -33,6 +33,7 @@ QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
 {
     Problem problem;
     problem.kind = *verdict.problem;
+    problem.rule = verdict.rule;
     problem.severity = verdict.severity;
     problem.keys = { lock->key };
     problem.locks = { lock };

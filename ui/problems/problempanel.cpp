@@ -44,6 +44,8 @@ bool needsTrace(const Problem& problem)
 
 bool shareALock(const Problem& one, const Problem& other)
 {
+    if (one.keys.isEmpty() || other.keys.isEmpty())
+        return one.keys == other.keys && one.rule == other.rule;
     return one.database == other.database
         && (one.keys.contains(other.keys.first()) || other.keys.contains(one.keys.first()));
 }

@@ -111,7 +111,7 @@ void ProblemRow::showSubject()
         subject.locks.append({ key, m_problem.database });
     if (m_problem.kind == ProblemKind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
-    else if (m_problem.kind == ProblemKind::Misuse || m_problem.kind == ProblemKind::LeaseTooShort)
+    else if (!m_problem.isAboutCurrentHolds())
         subject.mostReleased = 0;
     m_actions->setSubject(subject);
 }

@@ -12,6 +12,7 @@
 #include "deployment/diagnosisrun.h"
 #include "deployment/incidenthistory.h"
 #include "operations/model/safetysettings.h"
+#include "watch/discovery/keytemplate.h"
 
 namespace lockscope::cli {
 
@@ -53,6 +54,7 @@ private:
     Milliseconds m_limit = defaultDiagnosisDuration;
     std::optional<QString> m_names;
     QString m_output;
+    std::optional<QByteArray> m_pattern; // the argument, unless a lock turns out to have exactly this key
     bool m_isPassive = false;
     bool m_failsOnFindings = false;
 };
@@ -100,7 +102,12 @@ Status DiagnoseCommand::open(Session& session)
     WatchOptions& watch = invocation().deployment.watch;
     // The command runs again if it follows another address, and must then start from what the operator typed.
     const QList<QByteArray> matches = watch.matches;
-    DiagnosisRun::configure(watch, m_request.scope.key);
+    const std::optional<QByteArray>& key = m_request.scope.key;
+    if (key && key->contains('*') && !invocation().isKeyExact) {
+        m_pattern = std::exchange(m_request.scope.key, {});
+        watch.matches = m_request.scope.matches = { *m_pattern, globEscaped(*m_pattern) };
+    }
+    DiagnosisRun::configure(watch, key);
     const Status opened = session.open();
     watch.matches = matches;
     return opened;
@@ -159,6 +166,8 @@ Result<int> DiagnoseCommand::run(Session& session)
     DiagnosisRun run(session.deployment(), m_limit, m_request.scope.key);
     if (const Status scanned = scan(session, run); !scanned)
         return fail(scanned.error());
+    if (m_pattern && run.hasLock(*m_pattern))
+        run.limitTo(*m_pattern);
     if (!trace(session, run)) {
         const Progress progress(session, Cli::tr("Observing locks"), run.remaining());
         observeUntil(session, run.remaining(), [&run] { return run.isSettled() || run.failure(); });

@@ -15,20 +15,12 @@
 
 #include <algorithm>
 
-#include <wchar.h> // NOLINT(modernize-deprecated-headers): wcwidth() is POSIX, and in no C++ header
-
 namespace lockscope::cli {
 
 namespace {
 
 constexpr int longestKeyText = 120;
 constexpr int longestTokenText = 44;
-
-int cellsOf(char32_t c)
-{
-    const int width = ::wcwidth(wchar_t(c));
-    return width < 0 ? 1 : width;
-}
 
 } // namespace
 
@@ -44,14 +36,6 @@ QString columnText(const LockRecord& record, LockColumn column, const WatchStatu
 {
     static const LockCellStyle style = textCellStyle();
     return lockCell(record, column, style, now, status.nodeName(record.node));
-}
-
-int cellWidth(const QString& text)
-{
-    int cells = 0;
-    for (const uint c : text.toUcs4())
-        cells += cellsOf(c);
-    return cells;
 }
 
 QString fitted(const QString& text, int cells, bool rightAligned)

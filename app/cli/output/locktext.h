@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/text/cellwidth.h"
 #include "locks/changes/lockdelta.h"
 #include "table/lockcolumn.h"
 
@@ -14,8 +15,6 @@ namespace lockscope::cli {
 [[nodiscard]] LockCellStyle textCellStyle();
 [[nodiscard]] QString columnText(
     const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now);
-/// The number of terminal cells of a text.
-[[nodiscard]] int cellWidth(const QString& text);
 /// Cut with an ellipsis or filled with blanks to exactly this many cells; `rightAligned` fills on the left.
 [[nodiscard]] QString fitted(const QString& text, int cells, bool rightAligned = false);
 /// How whole and how old the picture is, in one line.

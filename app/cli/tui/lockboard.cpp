@@ -383,6 +383,8 @@ void LockBoard::openProblem(const Problem& problem)
         if (lock->id.isValid())
             locks += *lock;
     }
+    if (problem.keys.isEmpty())
+        return;
     if (locks.isEmpty())
         showPage(std::make_unique<LockPage>(*m_deployment, problem.keys.first()));
     else if (locks.size() == 1 || problem.kind == ProblemKind::Deadlock) // one release breaks a cycle

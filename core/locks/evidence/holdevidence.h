@@ -39,6 +39,10 @@ struct HoldEvidence {
     bool isLeaseFromHolder = false; ///< this holder itself requested `lease`
     Milliseconds longestHold { 0 }; ///< among the earlier holds that were released
 
+    /// What the watch has seen of the lock's group.
+    Milliseconds longestHoldOfGroup { 0 }; ///< among the holds that were released
+    bool isOfThrottle = false; ///< the group's keys are left to expire
+
     SteadyTime observedUntil = unknownTime;
     SteadyTime deadline = noDeadline; ///< as of `observedUntil`
     SteadyTime tracedUntil = unknownTime; ///< unknown if MONITOR has not seen this hold

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/clock.h"
 #include "base/error.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
@@ -155,6 +156,7 @@ struct TraceFinding {
     QString evidence; ///< translated plain text
     QString fix; ///< translated plain text
     QList<DeadlockStep> cycle; ///< of a deadlock, or of a Contention finding about an unconfirmed wait cycle
+    SteadyTime seenAt = SteadyTime::min(); ///< the end of the report that had it; set only in a hold's evidence
 
     [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
     /// Whether the finding lists this lock.
@@ -162,8 +164,6 @@ struct TraceFinding {
     {
         return lockDatabase == database && keys.contains(key);
     }
-    /// When the trace that made this finding ended, if the finding is carried over from an earlier trace; else 0.
-    qint64 seenAtMs = 0;
 };
 
 /// Why a trace ended before its duration, or why its input is incomplete.

@@ -33,6 +33,11 @@ QByteArray keyPatternOf(QByteArrayView key)
             pattern += key[end];
         begin = end + 1;
     }
+    // Without this, all keys that consist of one segment would form one group.
+    if (pattern == "*") {
+        const QByteArrayView words = key.first(std::find_if(key.begin(), key.end(), isDigit) - key.begin());
+        pattern.prepend(words.first(std::max(words.lastIndexOf('_'), words.lastIndexOf(' ')) + 1));
+    }
     if (isCut && !pattern.endsWith('*'))
         pattern += '*';
     return pattern;

@@ -149,6 +149,10 @@ Coverage coverageOf(const WatchStatus& status)
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
             QCoreApplication::translate("lockscope::Coverage", "%n non-empty databases were not scanned", nullptr,
                 pluralCount(status.databasesLeftOut.size())) });
+    if (status.isEvidenceCapped)
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate(
+                "lockscope::Coverage", "too many locks are contended to keep the waiters of all of them") });
     if (status.sampledOut > 0)
         coverage.add(sampledKeysSpot(status.sampledOut));
     return coverage;

@@ -8,6 +8,7 @@
 #include "locks/status/serveridentity.h"
 
 #include <QList>
+#include <QMap>
 
 #include <algorithm>
 #include <optional>
@@ -78,6 +79,13 @@ struct DatabaseKeys {
     friend bool operator==(const DatabaseKeys&, const DatabaseKeys&) = default;
 };
 
+/// The error replies that a server has sent to all its clients, from one INFO reply.
+struct ErrorCounts {
+    qint64 uptimeSeconds = -1; ///< identifies the sample; -1: there is none
+    QMap<QByteArray, qint64> byCode {}; ///< since the server started, for the codes that make lock commands fail
+    qint64 scripts = -1; ///< that the server has cached or evicted; -1: unknown
+};
+
 /// What is told of one server, and of several as their sum.
 struct ServerStatus {
     LinkState link = LinkState::Connecting;
@@ -86,6 +94,7 @@ struct ServerStatus {
     /// What the server says of itself that an operator must know although it answers: that it is no whole server, or
     /// takes no writes at present. The worst first; diagnose() has the texts.
     QList<Error> troubles;
+    ErrorCounts errors; ///< of one server
     ListenMode listening = ListenMode::None;
     NotificationSetting notifications = NotificationSetting::Unknown;
     Completeness completeness;
@@ -145,6 +154,7 @@ struct WatchStatus : ServerStatus {
     double budgetKeysPerSecond = 0; ///< keys that we allow ourselves to read again, at its present latency; 0: no limit
     double budgetBytesPerSecond = 0; ///< and the bytes; 0: no limit
     QList<FoundFingerprint> fingerprints; ///< as of the last connect
+    bool isEvidenceCapped = false; ///< the evidence ledger had no room for some holds
     bool fingerprintsRefused = false; ///< SCRIPT EXISTS is not permitted
     ClientEvidence clientEvidence = ClientEvidence::Unknown;
     quint64 verifyBacklog = 0; ///< keys known to have changed and not yet read

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/earlierholds.h"
 
+#include "assessment/holdidentity.h"
 #include "base/config/typedbytes.h"
 
 namespace lockscope {
@@ -18,8 +19,6 @@ void EarlierHolds::add(LockRecord lock)
 
 std::optional<LockRecord> EarlierHolds::take(const LockRecord& lock)
 {
-    // Covers the measurement on a slow connection. A later hold that it lets through began no later than that.
-    constexpr Milliseconds deadlineTolerance { 500 };
     if (m_isEmpty || !lock.hasDeadline())
         return {};
     const std::lock_guard guard(m_mutex);
@@ -29,9 +28,14 @@ std::optional<LockRecord> EarlierHolds::take(const LockRecord& lock)
     LockRecord earlier = *found;
     m_locks.erase(found);
     m_isEmpty = m_locks.isEmpty();
-    const bool isSameHold = lock.hasToken && hasFingerprint(lock.token, earlier.token)
-        && std::chrono::abs(lock.deadline - earlier.deadline) <= deadlineTolerance;
-    if (!isSameHold || earlier.surelyHeldSince() >= lock.surelyHeldSince())
+    if (!lock.hasToken || !hasFingerprint(lock.token, earlier.token))
+        return {};
+    // A recording keeps neither the token nor the time of the last confirmation.
+    const HoldIdentity current = holdIdentityOf(lock);
+    const HoldIdentity recorded {
+        .database = lock.database, .key = lock.key, .tokenIds = current.tokenIds, .deadline = earlier.deadline
+    };
+    if (compareHolds(recorded, current) != Sameness::Same || earlier.surelyHeldSince() >= lock.surelyHeldSince())
         return {};
     return earlier;
 }

@@ -17,8 +17,7 @@ public:
     /// `lock` has the token's fingerprint in place of the token, and times of the steady clock. Locks without a TTL are
     /// ignored, and so are all beyond the first 100,000.
     void add(LockRecord lock);
-    /// The earlier record of the same hold, if that knows a greater age. Each key is answered once. Some libraries use
-    /// one token for many holds, so only an unchanged deadline proves that the hold is the same.
+    /// The earlier record of the same hold, if that knows a greater age. Each key is answered once.
     [[nodiscard]] std::optional<LockRecord> take(const LockRecord& lock);
 
 private:

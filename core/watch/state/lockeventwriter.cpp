@@ -38,6 +38,7 @@ LockEventWriter::LockEventWriter(const Clock& clock, WatchedLocks table, bool is
 LockEvent LockEventWriter::endingOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const
 {
     LockEvent event = lockEventOf(record, ending.kind, source, m_clock);
+    event.hold = HoldSummary::of(record, m_clock.now());
     event.certain = ending.certain;
     event.loss = ending.loss;
     event.inGap = ending.inGap;
@@ -50,14 +51,17 @@ void LockEventWriter::add(const LockRecord& record, LockEventKind kind, LockEven
         m_table.events->push(lockEventOf(record, kind, source, m_clock));
 }
 
-void LockEventWriter::addEnding(const LockRecord& record, const HoldEnding& ending, LockEventSource source,
-    const std::optional<QByteArray>& previousToken)
+void LockEventWriter::addEnding(
+    const LockRecord& record, const HoldEnding& ending, LockEventSource source, const LockRecord* previous)
 {
     if (!m_isOn)
         return;
     LockEvent event = endingOf(record, ending, source);
-    event.previousToken = previousToken.value_or(QByteArray());
-    event.hasPreviousToken = previousToken.has_value();
+    if (previous) {
+        event.previousToken = previous->hasToken ? previous->token : QByteArray();
+        event.hasPreviousToken = previous->hasToken;
+        event.hold = HoldSummary::of(*previous, m_clock.now());
+    }
     m_table.events->push(std::move(event));
 }
 
@@ -79,12 +83,14 @@ void LockEventWriter::addUnread(
         LockEvent acquired = lockEventOf(slot.record(), LockEventKind::Acquired, source, m_clock);
         acquired.certain = false;
         acquired.unread = true;
-        acquired.sinceMs = acquired.atMs - std::chrono::duration_cast<Milliseconds>(m_clock.now() - hold.from).count();
+        const qint64 lengthMs = std::chrono::duration_cast<Milliseconds>(m_clock.now() - hold.from).count();
+        acquired.sinceMs = acquired.atMs - lengthMs;
         m_table.events->push(std::move(acquired));
         EndEvidence evidence;
         evidence.verb = hold.verb;
         LockEvent ended = endingOf(slot.record(), decideEnding(evidence), source);
         ended.unread = true;
+        ended.hold = { .heldMs = lengthMs, .isStartKnown = true };
         m_table.events->push(std::move(ended));
         m_table.store->remove(slot);
     }

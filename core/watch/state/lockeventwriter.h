@@ -22,9 +22,9 @@ public:
     LockEventWriter(const Clock& clock, WatchedLocks table, bool isOn);
 
     void add(const LockRecord& record, LockEventKind kind, LockEventSource source);
-    /// `previousToken`: if `record` already describes the next holder, the token of the hold that ended.
+    /// `previous`: if `record` already describes the next holder, the hold that ended.
     void addEnding(const LockRecord& record, const HoldEnding& ending, LockEventSource source,
-        const std::optional<QByteArray>& previousToken = {});
+        const LockRecord* previous = nullptr);
     /// An acquisition and an ending for each hold. Does nothing while the key is in the table.
     void addUnread(WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
     /// `sinceMs`: wall clock.

@@ -437,7 +437,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
         insert(look);
         return;
     }
-    const auto previousToken = slot.record().hasToken ? std::optional(slot.record().token) : std::nullopt;
+    const LockRecord previous = slot.record();
     if (m_options.keepDeadlines)
         m_reviewer.noteEnding(slot.record(), ending, look.reading.receivedAt);
     m_deadlines.renewals().forget(slot.record());
@@ -453,7 +453,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
-    m_events.addEnding(slot.record(), ending, eventSourceOf(look.hints), previousToken);
+    m_events.addEnding(slot.record(), ending, eventSourceOf(look.hints), &previous);
 }
 
 void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)

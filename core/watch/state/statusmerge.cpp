@@ -71,6 +71,7 @@ void addServer(WatchStatus& total, const WatchStatus& part)
     if (total.serverVersion.isEmpty()) {
         total.serverFlavour = part.serverFlavour;
         total.identity = part.identity;
+        total.errors = part.errors;
         total.serverVersion = part.serverVersion;
         total.serverRole = part.serverRole;
     }

@@ -24,16 +24,9 @@ void traceDeadlock(AssessedLocks& locks)
     TracedLock x = locks.renewedBy(locks.traced("lock:x", 25'000, 1), "transfer-a", 1000);
     TracedLock y = locks.renewedBy(locks.traced("lock:y", 25'000, 1), "transfer-bb", 1000);
     x.leaseMs = y.leaseMs = 30'000;
+    x.isLeaseFromHolder = y.isLeaseFromHolder = true;
     locks.ledger.add(locks.report({ x, y }, { deadlockFinding(x, y) }));
     locks.publish();
-}
-
-/// Gives `next` what another process would read from the file, `later` after it was saved.
-void restart(AssessedLocks& before, AssessedLocks& next, Milliseconds later)
-{
-    const QByteArray stored = evidenceToJson(before.ledger.entries(), before.now());
-    next.clock.advance(before.clock.now() - next.clock.now() + later);
-    next.ledger.merge(evidenceFromJson(stored, next.now()).value());
 }
 
 } // namespace
@@ -114,7 +107,7 @@ void EvidenceLedgerTest::theNextHoldInheritsNothing()
     QCOMPARE(locks.summary("lock:a"), u"none/unknown/-1");
     QVERIFY(locks.shown("lock:a").extras->owner.isEmpty());
     AssessedLocks later;
-    restart(locks, later, 1s);
+    later.continueFrom(locks, 1s);
     later.put("lock:a", next, 29'000);
     QCOMPARE(later.summary("lock:a"), u"none/unknown/-1");
 }
@@ -126,7 +119,7 @@ void EvidenceLedgerTest::evidenceReachesTheNextProcess()
     const QByteArray stored = evidenceToJson(locks.ledger.entries(), locks.now());
     QVERIFY(!stored.contains(firstToken) && !stored.contains(secondToken));
     AssessedLocks next;
-    restart(locks, next, 50s);
+    next.continueFrom(locks, 50s);
     // One read of the TTL shows that the first holder still renews, and that the second has stopped.
     next.put("lock:x", firstToken, 26'000);
     next.put("lock:y", secondToken, 1000);
@@ -142,7 +135,7 @@ void EvidenceLedgerTest::aStoredDeadlockNeedsAllItsLocks()
     traceDeadlock(locks);
     for (const bool isReacquired : { false, true }) {
         AssessedLocks next;
-        restart(locks, next, 10s);
+        next.continueFrom(locks, 10s);
         next.put("lock:x", firstToken, 26'000);
         if (isReacquired)
             next.put("lock:y", firstToken, 26'000);
@@ -159,7 +152,7 @@ void EvidenceLedgerTest::aRecurringTokenNeedsTheSameDeadline()
     for (const auto& [ttlMs, expected] :
         { std::pair(3'300'000, "blocking/silent/2"), { 3'599'000, "none/unknown/-1" } }) {
         AssessedLocks next;
-        restart(locks, next, 5min);
+        next.continueFrom(locks, 5min);
         next.put("lock:a", "web-1|4711", ttlMs);
         QCOMPARE(next.summary("lock:a"), QLatin1StringView(expected));
     }
@@ -170,7 +163,7 @@ void EvidenceLedgerTest::aRandomTokenKeepsOnlyItsHolderAcrossALongGap()
     AssessedLocks locks;
     traceDeadlock(locks);
     AssessedLocks next;
-    restart(locks, next, 2min);
+    next.continueFrom(locks, 2min);
     next.put("lock:x", firstToken, 26'000);
     next.put("lock:y", secondToken, 26'000);
     QCOMPARE(next.summary("lock:x"), u"none/alive/-1");

@@ -27,25 +27,27 @@ public:
         Evidence evidence = Evidence::SameToken;
     };
 
-    /// Every event, in order. `lock`: the record before the event, or null. Returns the streak of the event's key
+    /// Every event, in order. `hold`: the hold that the event ends, if any. Returns the streak of the event's key
     /// pattern if this event shows that an expiry counts.
-    [[nodiscard]] std::optional<Streak> take(const LockEvent& event, const LockRecord* lock, SteadyTime now);
+    [[nodiscard]] std::optional<Streak> take(const LockEvent& event, const HoldSummary& hold, SteadyTime now);
 
 private:
     struct Expiry {
         size_t token = 0; ///< hash
+        bool isTokenUnique = false;
         qint64 atMs = 0; ///< wall clock of the event
         Milliseconds ttl { 0 };
     };
     struct Pattern {
         qint64 releases = 0; ///< since the first expiry
         qint64 expiries = 0;
+        qint64 takeovers = 0; ///< expiries after which another client acquired the key at once
         int streak = 0;
         SteadyTime expiredAt {};
         SteadyTime countedAt {};
     };
 
-    [[nodiscard]] std::optional<Streak> noteExpiry(const LockEvent& event, const LockRecord* lock, SteadyTime now);
+    [[nodiscard]] std::optional<Streak> noteExpiry(const LockEvent& event, const HoldSummary& hold, SteadyTime now);
     [[nodiscard]] std::optional<Streak> noteAcquisition(const LockEvent& event, SteadyTime now);
     [[nodiscard]] Streak count(const LockEvent& event, Milliseconds ttl, Evidence evidence, SteadyTime now);
 
@@ -53,5 +55,8 @@ private:
     QHash<size_t, Expiry> m_expiredEarlier; // the previous m_expired, once that was full
     QHash<QByteArray, Pattern> m_patterns;
 };
+
+/// Expiries further apart than this are separate incidents.
+[[nodiscard]] Milliseconds expiryStreakWindow(Milliseconds ttl);
 
 } // namespace lockscope

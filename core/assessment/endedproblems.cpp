@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/endedproblems.h"
+
+#include "assessment/thresholds.h"
+#include "locks/names/keypattern.h"
+
+namespace lockscope {
+
+namespace {
+
+bool isHoldWarning(const Assessment& verdict)
+{
+    // A hold that has ended can no longer confirm an estimate of its age.
+    if (verdict.rule == Rule::NoHandover && verdict.heldFor < threshold::blockingHold)
+        return false;
+    return verdict.isWarning() && !verdict.isPresumed && (!verdict.finding || verdict.rule == Rule::WaitCycle);
+}
+
+} // namespace
+
+void EndedProblems::take(const LockDelta& delta)
+{
+    for (const LockEvent& event : delta.events) {
+        if (const std::optional<HoldEnd> ending = holdEndOf(event))
+            noteEnding(event, *ending);
+    }
+    for (const SharedLock& lock : delta.changed) {
+        const LockPlace place(lock->database, lock->key);
+        const bool isKnown = !m_suspects.isEmpty() && m_suspects.contains(place);
+        if (!isKnown && (!mayHaveProblem(*lock) || m_suspects.size() >= mostHolds))
+            continue;
+        Suspect& suspect = m_suspects[place];
+        suspect.latest = lock;
+        if (isHoldWarning(assess(*lock)))
+            suspect.lastWithProblem = lock;
+    }
+}
+
+void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
+{
+    const Suspect suspect = m_suspects.isEmpty() ? Suspect() : m_suspects.take({ event.database, event.key });
+    if (isLoss(event)) {
+        Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
+        problem.values.loss = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
+        problem.startedAtMs = event.atMs;
+        problem.ending = ending;
+        if (const LockRole role = knownRoleOf(event.key, event.family).role; role != LockRole::Throttle)
+            add(problem, QByteArray::number(int(problem.values.loss)), event);
+        return;
+    }
+    if (!suspect.latest || event.hold.heldMs < 0)
+        return;
+    const SteadyTime end
+        = std::max(suspect.latest->surelyHeldSince() + Milliseconds(event.hold.heldMs), suspect.latest->verifiedAt);
+    // A verdict that more observation has withdrawn was no problem.
+    const bool hasLostEvidence = suspect.lastWithProblem && !suspect.latest->extras->evidence
+        && end - evidenceIn(*suspect.lastWithProblem).reviewedAt <= threshold::currentEvidence;
+    const SharedLock& lock = hasLostEvidence ? suspect.lastWithProblem : suspect.latest;
+    const Assessment verdict = assess(*lock, end);
+    if (!isHoldWarning(verdict))
+        return;
+    // A holder that releases its lock in the end was only slow.
+    const bool wasReleased = ending == HoldEnd::Released || ending == HoldEnd::HandedOver;
+    const bool wasSlow = wasReleased && verdict.rule != Rule::WaitCycle;
+    if (wasSlow && !verdict.isContended)
+        return;
+    Problem problem = Problem::of(
+        wasSlow ? Rule::NoHandover : verdict.rule, wasSlow ? TraceSeverity::Info : verdict.severity, verdict.certainty);
+    problem.locks = { lock };
+    problem.verdict = verdict;
+    if (verdict.finding)
+        problem.finding = *verdict.finding;
+    problem.waiters = verdict.waiters;
+    problem.waiting = verdict.waiting;
+    problem.isWaiterCountExact = verdict.isWaiterCountExact;
+    problem.isContended = verdict.isContended;
+    problem.startedAtMs = event.atMs - verdict.heldFor.count();
+    problem.ending = ending;
+    const QByteArray what = verdict.finding ? verdict.finding->keys.join(' ')
+                                            : QByteArray(QByteArray::number(int(ending)) + keyPatternOf(event.key));
+    add(problem, QByteArray(ruleName(problem.rule).data()) + ' ' + what, event);
+}
+
+void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEvent& event)
+{
+    if (m_holds >= mostHolds) {
+        m_isCapped = true;
+        return;
+    }
+    Ended& ended = m_ended[{ event.database, cause }];
+    if (ended.keys.isEmpty()) {
+        ended.problem = std::move(problem);
+        ended.problem.database = event.database;
+    }
+    ended.problem.endedAtMs = event.atMs;
+    for (const QByteArray& key : ended.problem.finding ? ended.problem.finding->keys : QList { event.key }) {
+        m_holds += ended.keys.contains(key) ? 0 : 1;
+        ended.keys.insert(key);
+    }
+}
+
+std::vector<Problem> EndedProblems::problems(const LockAccount& account) const
+{
+    std::vector<Problem> problems;
+    for (const Ended& ended : m_ended) {
+        const LockAccount::Totals* group = account.totalsOf(ended.problem.database, *ended.keys.begin());
+        if (ended.problem.rule == Rule::NoHandover && group && group->isThrottle())
+            continue;
+        Problem& problem = problems.emplace_back(ended.problem);
+        problem.keys = ended.keys.values();
+        std::ranges::sort(problem.keys);
+        problem.isKeyCountExact = !m_isCapped;
+        // The values are those of the first hold.
+        problem.isWaiterCountExact = problem.isWaiterCountExact && problem.keys.size() == 1;
+    }
+    return problems;
+}
+
+} // namespace lockscope

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "locks/changes/lockdelta.h"
+
+#include <QSet>
+
+namespace lockscope {
+
+/// Keeps the holds that had a problem when they ended, and those that the server dropped, so that a diagnosis reports
+/// its whole period. No I/O and no clock; one thread.
+class EndedProblems {
+public:
+    static constexpr qsizetype mostHolds = 10'000;
+
+    /// Every delta of one watch, in order.
+    void take(const LockDelta& delta);
+    /// Holds of one group that had the same problem and the same ending form one problem. It omits the
+    /// expiries in groups that `account` has since found to be throttles.
+    [[nodiscard]] std::vector<Problem> problems(const LockAccount& account) const;
+    /// Whether holds were left out because of `mostHolds`.
+    [[nodiscard]] bool isCapped() const { return m_isCapped; }
+
+private:
+    struct Suspect {
+        SharedLock latest;
+        SharedLock lastWithProblem; ///< the ledger removes the evidence as soon as a trace sees the hold end
+    };
+    struct Ended {
+        Problem problem; ///< of the first hold
+        QSet<QByteArray> keys;
+    };
+
+    void noteEnding(const LockEvent& event, HoldEnd ending);
+    void add(Problem problem, const QByteArray& cause, const LockEvent& event);
+
+    QHash<LockPlace, Suspect> m_suspects;
+    QMap<LockPlace, Ended> m_ended; // by database and cause
+    qsizetype m_holds = 0;
+    bool m_isCapped = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/errortrend.h"
+
+#include "assessment/thresholds.h"
+
+namespace lockscope {
+
+void ErrorTrend::take(const WatchStatus& status)
+{
+    // A sample may be taken right after another, and would then end every run.
+    constexpr qint64 shortestSampleSeconds = 3;
+    for (const NodeStatus& server : status.nodes) {
+        const ErrorCounts& now = server.errors;
+        Node& node = m_nodes[server.name];
+        const qint64 seconds = now.uptimeSeconds - node.latest.uptimeSeconds;
+        const bool isFirst = node.latest.uptimeSeconds < 0 || seconds < 0;
+        if (now.uptimeSeconds < 0 || (!isFirst && seconds < shortestSampleSeconds))
+            continue;
+        const ErrorCounts before = std::exchange(node.latest, now);
+        const QMap<QByteArray, Run> earlier = std::exchange(node.runs, {});
+        for (auto it = now.byCode.begin(); !isFirst && it != now.byCode.end(); ++it) {
+            const qint64 added = *it - before.byCode.value(it.key());
+            // A client that falls back to EVAL adds its script to the cache.
+            if (added > 0 && !(it.key() == "NOSCRIPT" && now.scripts != before.scripts))
+                node.runs.insert(
+                    it.key(), { earlier.value(it.key()).samples + 1, earlier.value(it.key()).count + added });
+        }
+    }
+}
+
+QList<ErrorTrend::Failure> ErrorTrend::failures() const
+{
+    QMap<QByteArray, qint64> counts;
+    for (const Node& node : m_nodes) {
+        for (auto run = node.runs.begin(); run != node.runs.end(); ++run) {
+            if (run->samples >= threshold::failingSamples)
+                counts[run.key()] += run->count;
+        }
+    }
+    QList<Failure> result;
+    for (auto it = counts.cbegin(); it != counts.cend(); ++it)
+        result.append({ it.key(), *it });
+    return result;
+}
+
+bool ErrorTrend::isUndecided() const
+{
+    return std::ranges::any_of(m_nodes, [](const Node& node) {
+        return std::ranges::any_of(node.runs, [](const Run& run) { return run.samples < threshold::failingSamples; });
+    });
+}
+
+} // namespace lockscope

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdfacts.h"
+
+#include "assessment/thresholds.h"
+#include "families/leasedefaults.h"
+#include "locks/suspicion.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// 0 for an unknown or future time.
+Milliseconds elapsedSince(SteadyTime then, SteadyTime now)
+{
+    return then == unknownTime || then > now ? 0ms : std::chrono::duration_cast<Milliseconds>(now - then);
+}
+
+/// When the holder last set the TTL, assuming that it requests the same TTL as the lock's other clients.
+SteadyTime inferredWriteTime(const LockRecord& record, SteadyTime now)
+{
+    const Milliseconds lease = evidenceIn(record).lease;
+    if (!record.hasDeadline() || lease == 0ms || record.deadline - lease > now + threshold::slack)
+        return unknownTime;
+    return std::min(record.deadline - lease, now);
+}
+
+void findLastSign(HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (evidence.isExtendedByOthers) {
+        facts.quietFor = elapsedSince(evidence.quietSince, now);
+        return;
+    }
+    facts.lastSign = evidence.lastSign;
+    facts.isLastSignEstimated = evidence.isLastSignEstimated;
+    facts.wasRenewed = evidence.wasRenewed;
+    facts.renewalInterval = evidence.renewalInterval;
+    SteadyTime renewedAt = unknownTime;
+    bool isEstimated = false;
+    if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
+        renewedAt = rhythm->lastBeat;
+        if (rhythm->periodMs > 0)
+            facts.renewalInterval = Milliseconds(rhythm->periodMs);
+    } else if (record.hasDeadline() && evidence.deadline != noDeadline
+        && record.deadline > evidence.deadline + threshold::slack) {
+        // The deadline has moved since the evidence was collected, so the lock was renewed in between.
+        isEstimated = !evidence.isLeaseFromHolder;
+        renewedAt = std::max(evidence.observedUntil, isEstimated ? unknownTime : inferredWriteTime(record, now));
+    }
+    if (renewedAt > facts.lastSign) {
+        facts.lastSign = renewedAt;
+        facts.isLastSignEstimated = isEstimated;
+        facts.wasRenewed = true;
+    }
+    if (facts.lastSign != unknownTime) {
+        facts.quietFor = elapsedSince(facts.lastSign, now);
+    } else if (record.renewals == 0) {
+        facts.quietFor = std::max(elapsedSince(record.idleSince(), now), elapsedSince(evidence.quietSince, now));
+    }
+}
+
+/// The length of the current lease; 0 if the lock has no TTL.
+Milliseconds currentLease(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    if (!record.hasDeadline())
+        return 0ms;
+    const Milliseconds longest = std::max<Milliseconds>(record.lease, evidenceIn(record).lease);
+    const Milliseconds sinceSign = facts.quietFor + record.remaining(now);
+    return facts.lastSign == unknownTime ? sinceSign : std::min(longest, sinceSign);
+}
+
+/// The default lease of a library that always renews its locks, if this lock can have it.
+std::optional<LeaseDefaults> mandatoryRenewalOf(const LockRecord& record)
+{
+    if (!record.hasDeadline())
+        return {};
+    const std::optional<LeaseDefaults> defaults = leaseDefaultsOf(record.family);
+    const bool applies = defaults && !defaults->isRenewalOptional && Milliseconds(record.lease) <= defaults->ttl;
+    return applies ? defaults : std::nullopt;
+}
+
+bool haveRenewalsStopped(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    if (facts.lastSign == unknownTime) {
+        // The application may have chosen a shorter TTL, so a low TTL counts only after a period without renewals.
+        const std::optional<LeaseDefaults> defaults = mandatoryRenewalOf(record);
+        return defaults && record.remaining(now) < defaults->ttl / 2 && record.remaining(now) > 0ms
+            && facts.quietFor
+            > std::max(defaults->renewalInterval * 3 / 2 + threshold::slack, threshold::shortestSilence);
+    }
+    // The watch confirms a missed renewal by reading the lock, so its own reading decides.
+    if (record.extras->rhythm && record.extras->rhythm->periodMs > 0)
+        return isSuspectedOf(record, SuspicionKind::MissedBeats)
+            && facts.lastSign <= record.extras->rhythm->lastBeat + threshold::slack;
+    // A job that renews after each item has no fixed period. A pause matters once it has used half of the lease.
+    return facts.renewalInterval > 0ms && record.hasDeadline() && !facts.isLastSignEstimated
+        && facts.quietFor
+        > std::max(facts.renewalInterval * 3 / 2 + threshold::slack, currentLease(facts, record, now) / 2);
+}
+
+bool isHolderGone(const HoldFacts& facts, const LockRecord& record)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (evidence.isHolderGone && facts.lastSign <= evidence.observedUntil)
+        return true;
+    const LockDoubts* doubts = record.extras->doubts.get();
+    return doubts && doubts->link == HolderLink::Gone && facts.lastSign <= doubts->goneSince;
+}
+
+Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    if (isHolderGone(facts, record))
+        return Liveness::Gone;
+    if (facts.haveRenewalsStopped) {
+        // A closed connection alone may belong to a pool. It counts only if no other connection continues to renew.
+        const QList<TracedHolder>& holders = evidenceIn(record).holders;
+        const bool isClosed = holders.size() == 1 && holders.first().certainty == TraceCertainty::Observed
+            && !holders.first().isConnected.value_or(true);
+        return isClosed ? Liveness::Gone : Liveness::Silent;
+    }
+    const Milliseconds lease = currentLease(facts, record, now);
+    if (facts.lastSign != unknownTime) {
+        const bool isRegular = facts.renewalInterval > 0ms;
+        const Milliseconds usual = isRegular ? facts.renewalInterval * 3 / 2 + threshold::slack
+            : lease > 0ms                    ? std::min(lease, threshold::longestSignValidity)
+                                             : threshold::longestSignValidity;
+        // An estimated sign is more recent if the holder requests the same TTL as the other clients.
+        const SteadyTime probable = facts.isLastSignEstimated ? inferredWriteTime(record, now) : unknownTime;
+        return elapsedSince(std::max(facts.lastSign, probable), now) <= usual ? Liveness::Alive : Liveness::Unknown;
+    }
+    // Some libraries renew only just before the lease ends.
+    const auto expectedAfter = [](Milliseconds length) {
+        return length > 0ms ? std::clamp(length * 9 / 10, threshold::shortestSilence, threshold::longestExpectedRenewal)
+                            : threshold::longestExpectedRenewal;
+    };
+    // The estimate only says that a renewal is overdue. The silence itself must have been observed.
+    const Milliseconds estimated = record.renewals == 0 ? elapsedSince(inferredWriteTime(record, now), now) : 0ms;
+    const Milliseconds expected = expectedAfter(estimated > facts.quietFor ? evidenceIn(record).lease : lease);
+    const bool isOverdue = facts.quietFor >= threshold::shortestSilence && estimated >= expected;
+    return facts.quietFor >= expected || isOverdue ? Liveness::Silent : Liveness::Unknown;
+}
+
+/// Whether the waiters in the evidence still count.
+bool areEarlierWaitersValid(const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    const LockDoubts* doubts = record.extras->doubts.get();
+    if (evidence.waitersSeenAt == unknownTime)
+        return false;
+    const Milliseconds age = elapsedSince(evidence.waitersSeenAt, now);
+    if (evidence.waiterCount == 0 && !evidence.wasPolled)
+        return age <= threshold::freshWaiters;
+    if (doubts && doubts->isPolled())
+        return true;
+    const bool hasPollingStopped = doubts && doubts->isPollingKnown && (evidence.doWaitersPoll || evidence.wasPolled);
+    return age <= (hasPollingStopped ? threshold::freshWaiters : threshold::oldestWaiters);
+}
+
+void countWaiters(HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    const bool isValid = areEarlierWaitersValid(record, now);
+    // The library's own queue is more recent than a trace, but it omits clients that poll.
+    const qint32 queued = record.extras->evidence ? evidence.queuedWaiters : record.extras->waiters;
+    facts.waiters = std::max(queued, isValid ? evidence.waiterCount : -1);
+    facts.waiting = queued > 0 ? queued : -1;
+    if (isValid && evidence.waiterCount >= queued) {
+        const Milliseconds age = elapsedSince(evidence.waitersSeenAt, now);
+        facts.evidenceAge = age > threshold::currentEvidence ? age : 0ms;
+        facts.isWaiterCountExact = evidence.isWaiterCountExact;
+        facts.waiting = std::max(facts.waiting, evidence.waitingCount);
+        facts.refusals = evidence.refusals;
+    }
+    // Any client that reads the key looks like polling. A trace can tell them apart, so its recent count prevails.
+    const bool hasTraceSeenNone = evidence.waiterCount == 0 && evidence.isTraced()
+        && elapsedSince(evidence.tracedUntil, now) <= threshold::freshWaiters
+        && elapsedSince(evidence.quietSince, evidence.tracedUntil) >= threshold::blockingHold;
+    const bool isPolled = !hasTraceSeenNone
+        && ((record.extras->doubts && record.extras->doubts->isPolled()) || (isValid && evidence.wasPolled));
+    facts.isContended = facts.waiters > 0 || isPolled;
+    if (facts.isContended && facts.waiters == 0)
+        facts.waiters = -1;
+}
+
+void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    facts.heldFor = elapsedSince(evidence.heldSince, now);
+    // The key of a shared lock outlives its holders, so only a trace can tell that they did not change.
+    if (record.mode != LockMode::Exclusive && record.mode != LockMode::Write && evidence.isTraced())
+        return;
+    facts.heldFor = std::max(facts.heldFor, record.surelyHeldFor(now));
+    const Milliseconds inferred = elapsedSince(inferredWriteTime(record, now), now);
+    const bool isStartKnown = evidence.isStartKnown || record.heldBound(now) == HeldBound::Exact;
+    // An observed acquisition or the token's timestamp disproves an older age.
+    const bool isPlausible
+        = record.heldBound(now) != HeldBound::AtMost || inferred <= record.heldFor(now) + threshold::slack;
+    if (!isStartKnown && isPlausible && inferred > facts.heldFor + threshold::slack)
+        facts.estimatedAge = inferred;
+}
+
+} // namespace
+
+QLatin1StringView livenessName(Liveness liveness)
+{
+    static constexpr std::array names { "unknown", "alive", "silent", "gone" };
+    static_assert(names.size() == size_t(Liveness::Gone) + 1);
+    return QLatin1StringView(names[size_t(liveness)]);
+}
+
+const HoldEvidence& evidenceIn(const LockRecord& record)
+{
+    static const HoldEvidence none;
+    return record.extras->evidence ? *record.extras->evidence : none;
+}
+
+bool mustBeRenewed(const LockRecord& record) { return mandatoryRenewalOf(record).has_value(); }
+
+HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
+{
+    HoldFacts facts;
+    findLastSign(facts, record, now);
+    facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, now);
+    facts.liveness = livenessOf(facts, record, now);
+    countWaiters(facts, record, now);
+    measureHold(facts, record, now);
+    facts.isPresumed = evidenceIn(record).isPresumed();
+    return facts;
+}
+
+KnownRole roleOf(const LockRecord& record)
+{
+    KnownRole known = knownRoleOf(record.key, record.family);
+    // A renewal shows that this holder returns to its key, whatever the others do.
+    if (known.source == RoleSource::Observed && evidenceIn(record).isOfThrottle && record.renewals == 0)
+        known.role = LockRole::Throttle;
+    return known;
+}
+
+} // namespace lockscope

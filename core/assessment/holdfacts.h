@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "families/lockrole.h"
+#include "locks/evidence/holdevidence.h"
+
+// What is measured about one hold, before any rule judges it. Pure functions, for any thread.
+
+namespace lockscope {
+
+enum class Liveness : quint8 {
+    Unknown, ///< not watched long enough
+    Alive, ///< the holder renewed the lock or passed an ownership check within its usual interval
+    Silent, ///< a renewal was expected and did not come; the holder may still be working
+    Gone, ///< there is positive evidence that the holder no longer runs
+};
+/// `unknown`, `alive`, `silent`, `gone`
+[[nodiscard]] QLatin1StringView livenessName(Liveness liveness);
+
+/// A value without text. An estimate has a field or a flag of its own, so that no text can state it as a fact.
+struct HoldFacts {
+    Liveness liveness = Liveness::Unknown;
+    SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
+    bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
+    bool wasRenewed = false; ///< `lastSign` is a renewal
+    bool haveRenewalsStopped = false;
+    Milliseconds renewalInterval { 0 }; ///< 0: unknown
+    /// Without a sign of the holder. A lower bound, unless `isLastSignEstimated` makes it an upper bound.
+    Milliseconds quietFor { 0 };
+
+    qint32 waiters = -1; ///< those that wait or are refused; -1: unknown
+    bool isWaiterCountExact = true; ///< false: there may be more
+    qint32 waiting = -1; ///< of `waiters`, those that are known to wait; -1: unknown
+    qint64 refusals = 0; ///< refused attempts that traces saw during this hold; a lower bound
+    bool isContended = false; ///< clients wait or are refused, also if their number is unknown
+
+    Milliseconds heldFor { 0 }; ///< without a handover; a lower bound
+    /// The age if the holder requested the same TTL as the other clients; 0 unless that is greater than `heldFor`.
+    Milliseconds estimatedAge { 0 };
+
+    Milliseconds evidenceAge { 0 }; ///< of the waiters, if an earlier observation counted them; else 0
+    bool isPresumed = false; ///< the evidence may be about an earlier hold with the same token
+
+    /// Whether every client that a trace saw tried once and gave up.
+    [[nodiscard]] bool isOnlyRefused() const { return isContended && waiting == 0; }
+};
+[[nodiscard]] HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now);
+
+/// The record's evidence, or empty evidence.
+[[nodiscard]] const HoldEvidence& evidenceIn(const LockRecord& record);
+/// Whether the lock's library always renews its locks, and this lock can have that library's default lease.
+[[nodiscard]] bool mustBeRenewed(const LockRecord& record);
+
+/// The role of the lock's group: declared, known from the library, or else observed.
+[[nodiscard]] KnownRole roleOf(const LockRecord& record);
+
+} // namespace lockscope

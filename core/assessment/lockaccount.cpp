@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/lockaccount.h"
+
+#include "assessment/thresholds.h"
+#include "locks/holdend.h"
+#include "locks/names/keypattern.h"
+#include "locks/names/leadername.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace lockscope {
+
+namespace {
+
+using Totals = LockAccount::Totals;
+
+constexpr int accountBucketsPerOctave = 4;
+constexpr qsizetype mostShortLeaseKeys = 20;
+
+void noteReleasedHold(Totals& totals, const HoldSummary& hold)
+{
+    ++totals.releases;
+    totals.longestReleasedMs = std::max(totals.longestReleasedMs, hold.heldMs);
+    if (!hold.isStartKnown || hold.heldMs < 0)
+        return;
+    const auto bucket = size_t(std::log2(double(std::max<qint64>(hold.heldMs, 1))) * accountBucketsPerOctave);
+    ++totals.holds[std::min(bucket, totals.holds.size() - 1)];
+    totals.longestMeasuredMs = std::max(totals.longestMeasuredMs, hold.heldMs);
+}
+
+qint64 holdPercentile(const Totals& totals, double share)
+{
+    const double rank = share * std::accumulate(totals.holds.begin(), totals.holds.end(), 0.0);
+    double below = 0;
+    for (size_t bucket = 0; rank > 0 && bucket < totals.holds.size(); ++bucket) {
+        below += totals.holds[bucket];
+        if (below >= rank)
+            return std::min(qint64(std::exp2(double(bucket + 1) / accountBucketsPerOctave)), totals.longestMeasuredMs);
+    }
+    return -1;
+}
+
+void noteShortLease(LockAccount::ShortLease& lease, const ExpiryStreaks::Streak& streak, const LockEvent& event)
+{
+    if (streak.expiries < lease.streak.expiries || lease.keys.isEmpty())
+        lease = { .firstMs = event.atMs };
+    lease.streak = streak;
+    lease.lastMs = event.atMs;
+    if (lease.keys.contains(event.key))
+        return;
+    if (lease.keys.size() < mostShortLeaseKeys)
+        lease.keys.append(event.key);
+    else
+        lease.hasMoreKeys = true;
+}
+
+GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
+{
+    const KnownRole known = place.second.isEmpty() ? KnownRole() : knownRoleOf(totals.firstKey, totals.family);
+    GroupSummary group { place.second, place.first, known.role, known.source };
+    if (!totals.hasOtherKeys && !totals.firstKey.isEmpty() && !place.second.isEmpty() && known.pattern.isEmpty())
+        group.pattern = totals.firstKey;
+    if (known.source == RoleSource::Observed && totals.isThrottle())
+        group.role = LockRole::Throttle;
+    group.acquisitions = totals.acquisitions;
+    group.releases = totals.releases;
+    group.expiries = totals.expiries;
+    group.holdP50Ms = holdPercentile(totals, 0.5);
+    group.holdP99Ms = holdPercentile(totals, 0.99);
+    group.holdMaxMs = totals.longestMeasuredMs;
+    return group;
+}
+
+/// A trace also sees the holds that end before the watch can read them.
+void addTracedGroup(GroupSummary& group, const TracedGroup& traced)
+{
+    group.acquisitions = std::max(group.acquisitions, traced.acquisitions);
+    group.releases = std::max(group.releases, traced.releases);
+    group.expiries = std::max(group.expiries, traced.expiries);
+    group.refusals = traced.refusals;
+    group.waitTotalMs = traced.waitTotalMs;
+    group.waitMaxMs = traced.waitMaxMs;
+}
+
+void addToTracedGroup(TracedGroup& sum, const TracedGroup& part)
+{
+    sum.acquisitions += part.acquisitions;
+    sum.releases += part.releases;
+    sum.expiries += part.expiries;
+    sum.refusals += part.refusals;
+    sum.waitTotalMs += part.waitTotalMs;
+    sum.waitMaxMs = std::max(sum.waitMaxMs, part.waitMaxMs);
+}
+
+/// Time spent waiting comes first, then long holds, then traffic.
+bool isMoreNotable(const GroupSummary& one, const GroupSummary& other)
+{
+    const auto rank = [](const GroupSummary& group) {
+        const bool isLong = group.role != LockRole::Throttle && group.oldestHoldMs >= threshold::blockingHold.count();
+        return std::tuple(!group.pattern.isEmpty(), group.waitTotalMs / 1000, isLong ? group.oldestHoldMs / 1000 : 0,
+            group.acquisitions, group.held);
+    };
+    return rank(one) != rank(other) ? rank(one) > rank(other) : one.pattern < other.pattern;
+}
+
+LockPlace groupPlaceOf(qint32 database, const QByteArray& key, FamilyId family)
+{
+    const QByteArray declared = knownRoleOf(key, family).pattern;
+    return { database, declared.isEmpty() ? keyPatternOf(key) : declared };
+}
+
+} // namespace
+
+bool LockAccount::Totals::isThrottle() const
+{
+    return expiries >= threshold::conclusiveExpiries && expiries > releases * threshold::throttleExpiriesPerRelease
+        && shortLease.streak.expiries < threshold::conclusiveExpiries;
+}
+
+Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family)
+{
+    LockPlace place = groupPlaceOf(database, key, family);
+    if (m_groups.size() >= mostGroups && !m_groups.contains(place))
+        place = {};
+    Totals& totals = m_groups[place];
+    if (totals.firstKey.isEmpty())
+        totals.firstKey = key;
+    if (family != FamilyId::None)
+        totals.family = family;
+    totals.hasOtherKeys = totals.hasOtherKeys || key != totals.firstKey;
+    return totals;
+}
+
+void LockAccount::take(const LockEvent& event)
+{
+    const std::optional<HoldEnd> ending = holdEndOf(event);
+    const bool begins = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
+    if (!ending && !begins)
+        return;
+    Totals& totals = add(event.database, event.key, event.family);
+    totals.acquisitions += begins ? 1 : 0;
+    if (ending == HoldEnd::Released || ending == HoldEnd::HandedOver)
+        noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold);
+    totals.expiries += isExpiryUnderHolder(event) ? 1 : 0;
+    if (const auto streak = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs)))
+        noteShortLease(totals.shortLease, *streak, event);
+}
+
+const Totals* LockAccount::totalsOf(qint32 database, const QByteArray& key) const
+{
+    const auto found = m_groups.constFind(groupPlaceOf(database, key, FamilyId::None));
+    return found == m_groups.cend() ? nullptr : &*found;
+}
+
+QList<GroupSummary> LockAccount::groups(
+    const std::vector<SharedLock>& held, const TraceReport* trace, SteadyTime now) const
+{
+    LockAccount all;
+    all.m_groups = m_groups;
+    QHash<QByteArray, QByteArray> declared; // the declared pattern for the trace's pattern
+    for (const TracedLock& lock : trace ? trace->locks : QList<TracedLock>()) {
+        std::ignore = all.add(lock.database, lock.key, FamilyId::None);
+        declared.insert(keyPatternOf(lock.key), groupPlaceOf(lock.database, lock.key, FamilyId::None).second);
+    }
+    for (const SharedLock& lock : held)
+        std::ignore = all.add(lock->database, lock->key, lock->family);
+    QHash<LockPlace, TracedGroup> traced;
+    for (const TracedGroup& group : trace ? trace->groups : QList<TracedGroup>()) {
+        const LockPlace place(group.database, declared.value(group.pattern, group.pattern));
+        addToTracedGroup(
+            traced[all.m_groups.contains(place) || all.m_groups.size() < mostGroups ? place : LockPlace()], group);
+    }
+    QHash<LockPlace, GroupSummary> groups;
+    for (const LockPlace& place : all.m_groups.keys() + traced.keys()) {
+        GroupSummary& group = groups[place] = groupOfTotals(place, all.m_groups.value(place));
+        if (trace)
+            addTracedGroup(group, traced.value(place));
+    }
+    for (const SharedLock& lock : held) {
+        const auto found = groups.find(groupPlaceOf(lock->database, lock->key, lock->family));
+        GroupSummary& group = found == groups.end() ? groups[{}] : *found;
+        ++group.held;
+        group.oldestHoldMs = std::max<qint64>(group.oldestHoldMs, lock->surelyHeldFor(now).count());
+        if (group.roleSource == RoleSource::Observed && lock->renewals > 0 && isLeaderName(lock->key))
+            group.role = LockRole::Leader;
+    }
+    QList<GroupSummary> result = groups.values();
+    std::ranges::sort(result, isMoreNotable);
+    return result;
+}
+
+} // namespace lockscope

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/expirystreaks.h"
+#include "families/lockrole.h"
+#include "locks/evidence/tracereport.h"
+
+#include <array>
+
+namespace lockscope {
+
+using LockPlace = std::pair<qint32, QByteArray>; ///< database and key, or database and pattern
+
+/// What happened in one lock group during an observation. A value; -1 means that something was not observed.
+struct GroupSummary {
+    QByteArray pattern; ///< a glob, or the key if the group has only one; empty for all groups beyond the limit
+    qint32 database = 0;
+    LockRole role = LockRole::Mutex;
+    RoleSource roleSource = RoleSource::Observed;
+    qint64 held = 0; ///< at the end of the observation
+    qint64 oldestHoldMs = -1; ///< among the current holds; a lower bound
+    qint64 acquisitions = 0;
+    qint64 releases = 0;
+    qint64 expiries = 0;
+    qint64 refusals = -1;
+    // Of the holds whose acquisition and release were both seen. The percentiles are rounded up by at most a fifth.
+    qint64 holdP50Ms = -1;
+    qint64 holdP99Ms = -1;
+    qint64 holdMaxMs = -1;
+    qint64 waitTotalMs = -1;
+    qint64 waitMaxMs = -1;
+};
+
+/// Counts the events of a watch for each lock group. Its memory depends on the number of groups, not on keys or
+/// events. No I/O and no clock; one thread.
+class LockAccount {
+public:
+    static constexpr qsizetype mostGroups = 1000;
+
+    /// Consecutive expiries under their holders, in one group.
+    struct ShortLease {
+        ExpiryStreaks::Streak streak {};
+        QList<QByteArray> keys {}; ///< the first few that are affected
+        bool hasMoreKeys = false;
+        qint64 firstMs = 0; ///< wall clock
+        qint64 lastMs = 0;
+    };
+    struct Totals {
+        QByteArray firstKey {};
+        bool hasOtherKeys = false;
+        FamilyId family = FamilyId::None;
+        qint64 acquisitions = 0;
+        qint64 releases = 0;
+        qint64 expiries = 0;
+        qint64 longestReleasedMs = 0; ///< also of holds whose acquisition was not seen
+        qint64 longestMeasuredMs = -1;
+        std::array<quint32, 128> holds {}; ///< a histogram with four buckets for each doubling
+        ShortLease shortLease {};
+
+        /// Whether the keys are left to expire, and neither holders nor waiters act as if that were a surprise.
+        [[nodiscard]] bool isThrottle() const;
+    };
+
+    /// Every event, in order.
+    void take(const LockEvent& event);
+    /// The totals of the group of this key; null if it has had no event. Valid until the next call of take().
+    [[nodiscard]] const Totals* totalsOf(qint32 database, const QByteArray& key) const;
+    [[nodiscard]] const QHash<LockPlace, Totals>& totals() const { return m_groups; }
+
+    /// All groups, the most notable first. `held` are the current locks, and `trace` may be null.
+    [[nodiscard]] QList<GroupSummary> groups(
+        const std::vector<SharedLock>& held, const TraceReport* trace, SteadyTime now) const;
+
+private:
+    [[nodiscard]] Totals& add(qint32 database, const QByteArray& key, FamilyId family);
+
+    QHash<LockPlace, Totals> m_groups; // the group with an empty pattern has all those beyond the limit
+    ExpiryStreaks m_streaks;
+};
+
+} // namespace lockscope

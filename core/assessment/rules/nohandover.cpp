@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rules/rules.h"
+
+#include "assessment/thresholds.h"
+#include "locks/names/leadername.h"
+
+namespace lockscope::rules {
+
+namespace {
+
+bool isUsualHold(const Hold& hold)
+{
+    const HoldEvidence& evidence = hold.evidence();
+    // Refused clients lose nothing by a hold as long as others that ended normally. Waiting clients would.
+    const Milliseconds longest
+        = std::max(evidence.longestHold, hold.facts.isOnlyRefused() ? evidence.longestHoldOfGroup : Milliseconds(0));
+    return hold.length() == HoldLength::LikePeers
+        || std::max(hold.facts.heldFor, hold.facts.estimatedAge) < threshold::unusualHoldFactor * longest;
+}
+
+bool isLongHold(const Hold& hold)
+{
+    const HoldFacts& facts = hold.facts;
+    const HoldEvidence& evidence = hold.evidence();
+    // Nobody is known to wait, so there is time to measure the hold.
+    if (facts.heldFor >= threshold::blockingHold || facts.isOnlyRefused())
+        return facts.heldFor >= threshold::blockingHold;
+    if (facts.estimatedAge >= threshold::blockingHold)
+        return true;
+    if (facts.heldFor < threshold::blockingHoldOfUnknownAge || evidence.isStartKnown)
+        return false;
+    if (hold.record.heldBound(hold.now) != HeldBound::AtLeast)
+        return hold.record.heldFor(hold.now) >= threshold::oldToken;
+    // Neither the holder nor the TTL says how long the lock was held before the trace.
+    const bool hasAgeEstimate = hold.record.hasDeadline() && evidence.lease.count() > 0
+        && hold.record.remaining(hold.now) <= evidence.lease + threshold::slack;
+    return evidence.waiterCount > 0 && facts.lastSign == unknownTime && !hasAgeEstimate;
+}
+
+/// A trace that has just begun sees every waiter as new, so it must not cancel the polling that the watch has seen.
+bool hasOnlyNewWaiters(const Hold& hold)
+{
+    const HoldEvidence& evidence = hold.evidence();
+    const bool isPolled = hold.record.extras->doubts && hold.record.extras->doubts->isPolled();
+    return !isPolled && evidence.waiterCount > 0 && !hold.facts.isOnlyRefused()
+        && (evidence.waitingSince == unknownTime || hold.now - evidence.waitingSince < threshold::slack);
+}
+
+TraceSeverity handoverSeverity(const Hold& hold)
+{
+    const HoldFacts& facts = hold.facts;
+    const bool mayBeLeader = hold.role.source != RoleSource::Declared && facts.liveness == Liveness::Alive
+        && isLeaderName(hold.record.key);
+    if (mayBeLeader || isTakenOver(hold.record)
+        || (facts.isOnlyRefused() && facts.refusals < threshold::blockingRefusals))
+        return TraceSeverity::Info;
+    return facts.heldFor >= threshold::criticalBlockingHold ? TraceSeverity::Critical : TraceSeverity::Warning;
+}
+
+} // namespace
+
+/// Clients wait or are refused, and the lock has not changed hands for longer than is normal.
+std::optional<RuleFinding> noHandover(const Hold& hold)
+{
+    const HoldFacts& facts = hold.facts;
+    if (!facts.isContended || hasOnlyNewWaiters(hold) || !isLongHold(hold) || isUsualHold(hold))
+        return {};
+    // A take-over is deliberate, but the colleagues of its operator must be able to see why work has stopped.
+    if (!isTakenOver(hold.record) && isLongHoldNormal(hold))
+        return {};
+    const bool isObserved = facts.waiters > 0 && !hold.evidence().doWaitersOnlyRead
+        && facts.evidenceAge <= threshold::freshWaiters && facts.heldFor >= threshold::blockingHold;
+    return RuleFinding { Rule::NoHandover, handoverSeverity(hold),
+        isObserved ? TraceCertainty::Observed : TraceCertainty::Probable };
+}
+
+} // namespace lockscope::rules

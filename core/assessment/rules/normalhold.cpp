@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rules/rules.h"
+
+#include "assessment/thresholds.h"
+
+#include <QDateTime>
+
+namespace lockscope::rules {
+
+bool isTakenOver(const LockRecord& record)
+{
+    return record.hasToken && record.hasDeadline() && record.token.startsWith("lockscope-")
+        && record.token.contains('@');
+}
+
+bool isLongHoldNormal(const Hold& hold)
+{
+    const HoldFacts& facts = hold.facts;
+    if (isTakenOver(hold.record) || hold.role.role == LockRole::None)
+        return true;
+    // The holder of a queued job's lock is whichever process runs the job later.
+    if (hold.role.role != LockRole::QueuedJob && hold.role.role != LockRole::Throttle
+        && (facts.liveness == Liveness::Gone || facts.haveRenewalsStopped))
+        return false;
+    if (hold.role.role == LockRole::Leader)
+        return facts.liveness != Liveness::Silent;
+    if (hold.role.usualHold.count() > 0)
+        return facts.heldFor <= threshold::unusualHoldFactor * hold.role.usualHold;
+    switch (hold.role.role) {
+    case LockRole::Schedule:
+        return hold.record.hasDeadline() && hold.length() != HoldLength::LongerThanPeers;
+    case LockRole::Throttle:
+        return hold.record.hasDeadline();
+    case LockRole::QueuedJob:
+        return true;
+    default:
+        break;
+    }
+    const std::optional<qint64> deadlineMs = hold.record.hasDeadline() ? std::nullopt : storedDeadlineMs(hold.record);
+    return deadlineMs && !facts.isContended && *deadlineMs > QDateTime::currentMSecsSinceEpoch();
+}
+
+} // namespace lockscope::rules

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rules/rules.h"
+
+#include "assessment/assessment.h"
+
+namespace lockscope::rules {
+
+/// The lock has no TTL, and nobody has used it for a long time. If clients wait for it, it is blocking instead.
+std::optional<RuleFinding> noTtl(const Hold& hold)
+{
+    const HoldFacts& facts = hold.facts;
+    const SteadyTime oldFrom = oldWithoutTtlFrom(hold.record);
+    if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive || facts.isContended)
+        return {};
+    // Reading a key resets its idle time on some servers, so an earlier command may know a greater age.
+    const bool isOld = facts.heldFor >= oldFrom - hold.record.heldSince();
+    // A token's timestamp is only an upper bound on the age, so it counts only after a period of silence.
+    const bool mayBeOld = hold.now >= oldFrom && facts.liveness == Liveness::Silent;
+    if ((!isOld && !mayBeOld) || isLongHoldNormal(hold))
+        return {};
+    return hold.abandoned(Rule::NoTtl);
+}
+
+} // namespace lockscope::rules

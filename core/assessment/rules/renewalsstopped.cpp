@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rules/rules.h"
+
+namespace lockscope::rules {
+
+/// The holder used to renew the lock, or its library always does, and the renewals have stopped.
+std::optional<RuleFinding> renewalsStopped(const Hold& hold)
+{
+    if (!hold.facts.haveRenewalsStopped || isLongHoldNormal(hold))
+        return {};
+    return hold.abandoned(Rule::RenewalsStopped);
+}
+
+} // namespace lockscope::rules

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rules/periodrules.h"
+
+#include "assessment/thresholds.h"
+
+namespace lockscope::rules {
+
+/// Holds of one group keep expiring, and something shows that their holders were not finished.
+std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceReport* trace, qint64 nowMs)
+{
+    const bool isTraced = trace && trace->stop != TraceStop::MonitorRefused;
+    std::vector<Problem> problems;
+    for (auto group = account.totals().begin(); group != account.totals().end(); ++group) {
+        const LockAccount::ShortLease& lease = group->shortLease;
+        if (lease.streak.expiries < threshold::conclusiveExpiries || group.key().second.isEmpty()
+            || Milliseconds(nowMs - lease.lastMs) > expiryStreakWindow(lease.streak.ttl))
+            continue;
+        // Without a trace, a mutex that is used as a throttle cannot be told from one whose holders return too late.
+        if (isTraced && lease.streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
+            continue;
+        Problem& problem = problems.emplace_back(
+            Problem::of(Rule::RepeatedExpiry, TraceSeverity::Warning, TraceCertainty::Probable));
+        problem.database = group.key().first;
+        problem.keys = lease.keys;
+        problem.isKeyCountExact = !lease.hasMoreKeys;
+        problem.values = { .streak = lease.streak, .family = group->family };
+        problem.startedAtMs = lease.firstMs;
+    }
+    return problems;
+}
+
+} // namespace lockscope::rules

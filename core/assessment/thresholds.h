@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/clock.h"
+
+// Every threshold of a verdict, with its reason. docs/diagnosis.md states those that an operator can notice.
+
+namespace lockscope::threshold {
+
+/// Deadlines and renewal times come from different reads, so they agree only to about this much.
+inline constexpr Milliseconds slack { 1000 };
+
+// Liveness
+
+/// A holder whose lease is longer or unknown is called silent after this time without a sign.
+inline constexpr Milliseconds longestExpectedRenewal { 30'000 };
+/// A shorter pause can be a garbage collection or a slow request.
+inline constexpr Milliseconds shortestSilence { 5000 };
+/// How long a single renewal shows that the holder is alive, if the lease is longer or unknown.
+inline constexpr Milliseconds longestSignValidity { 60'000 };
+
+// Blocking
+
+/// A contended hold of this length is blocking. Requests usually time out before then.
+inline constexpr Milliseconds blockingHold { 15'000 };
+/// A shorter observation is enough if the hold may be much older.
+inline constexpr Milliseconds blockingHoldOfUnknownAge { 5000 };
+/// A token's time includes the wait for the lock, so the token must be this much older than a blocking hold.
+inline constexpr Milliseconds oldToken { 60'000 };
+inline constexpr Milliseconds criticalBlockingHold { 300'000 };
+/// A hold is unusual from this multiple of the longest hold that is known to be normal.
+inline constexpr int unusualHoldFactor = 2;
+/// One refusal is ordinary contention. A second one without a handover shows that work is being skipped.
+inline constexpr qint64 blockingRefusals = 2;
+
+// Waiters
+
+/// The slowest common retry interval. An observation must last for two of these to see a client wait.
+inline constexpr Milliseconds slowestRetry { 10'000 };
+/// Waiters that nothing has confirmed for this long are only probable.
+inline constexpr Milliseconds freshWaiters { 60'000 };
+/// After this, they are unknown.
+inline constexpr Milliseconds oldestWaiters { 3'600'000 };
+
+// Locks without a TTL
+
+/// Clients that set the TTL with a second command, and most critical sections, finish well within this time.
+inline constexpr Milliseconds oldWithoutTtl { 60'000 };
+/// A holder that is known to be connected can still release the lock.
+inline constexpr Milliseconds oldWithoutTtlIfConnected { 3'600'000 };
+
+// Groups
+
+/// One or two expiries can be crashes.
+inline constexpr int conclusiveExpiries = 3;
+/// A group is a throttle if it has more than this many expiries for each release.
+inline constexpr qint64 throttleExpiriesPerRelease = 20;
+/// The locks of one process expire within the time that it took to acquire or renew them all.
+inline constexpr Milliseconds commonDeadline { 3000 };
+/// Errors must occur between this many successive samples of INFO. One NOSCRIPT followed by EVAL is normal.
+inline constexpr int failingSamples = 2;
+
+// Memory
+
+/// A trace reports twice a second, so older evidence is from an observation that has ended.
+inline constexpr Milliseconds currentEvidence { 3000 };
+/// A long hold whose token recurs is presumed to continue across a gap of this length, and the display says so.
+inline constexpr Milliseconds longestPresumedGap { 60'000 };
+/// Presumed waiters and deadlocks are dropped after this time, because only a trace could confirm them.
+inline constexpr Milliseconds longestPresumption { 300'000 };
+/// A short lease or a misuse concerns every hold of the key for this long after it was seen.
+inline constexpr Milliseconds mistakeLifetime { 900'000 };
+
+} // namespace lockscope::threshold

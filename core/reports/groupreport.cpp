@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/groupreport.h"
+
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/cellwidth.h"
+#include "base/text/plural.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct GroupText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+constexpr qsizetype mostJsonGroups = 100;
+constexpr int widestGroupPattern = 40;
+
+QStringList groupCells(const GroupSummary& group)
+{
+    const auto span = [](qint64 ms, const char16_t* bound = u"") {
+        return ms < 0 ? QStringLiteral("-") : QString(bound + durationText(Milliseconds(ms)));
+    };
+    const auto count = [](qint64 number) { return number < 0 ? QStringLiteral("?") : QString::number(number); };
+    QString name = group.pattern.isEmpty() ? GroupText::tr("(other)") : displayText(group.pattern, widestGroupPattern);
+    if (group.database != 0)
+        name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
+    return { name, lockRoleName(group.role), count(group.held), count(group.acquisitions), span(group.holdP50Ms),
+        group.oldestHoldMs > group.holdMaxMs ? span(group.oldestHoldMs, u"\u2265") : span(group.holdMaxMs),
+        count(group.refusals), group.waitTotalMs > 0 ? span(group.waitTotalMs) : count(group.waitTotalMs) };
+}
+
+} // namespace
+
+void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups)
+{
+    const auto write = [&json](const char* name, qint64 value) {
+        json.field(name, value < 0 ? std::nullopt : std::optional(value));
+    };
+    json.beginArray("groups");
+    for (const GroupSummary& group : groups.mid(0, mostJsonGroups)) {
+        json.beginObject();
+        json.field("pattern",
+            group.pattern.isEmpty()     ? QStringLiteral("other")
+                : isUtf8(group.pattern) ? QString::fromUtf8(group.pattern)
+                                        : displayText(group.pattern));
+        write("db", group.database);
+        json.field("role", lockRoleName(group.role));
+        json.field("role_source", roleSourceName(group.roleSource));
+        write("held", group.held);
+        write("oldest_hold_ms", group.oldestHoldMs);
+        write("acquisitions", group.acquisitions);
+        write("releases", group.releases);
+        write("expiries", group.expiries);
+        write("refusals", group.refusals);
+        write("hold_p50_ms", group.holdP50Ms);
+        write("hold_p99_ms", group.holdP99Ms);
+        write("hold_max_ms", group.holdMaxMs);
+        write("wait_total_ms", group.waitTotalMs);
+        write("wait_max_ms", group.waitMaxMs);
+        json.endObject();
+    }
+    json.endArray();
+    write("group_count", groups.size());
+}
+
+QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most)
+{
+    if (groups.isEmpty())
+        return {};
+    QList<QStringList> rows { { GroupText::tr("GROUP"), GroupText::tr("ROLE"), GroupText::tr("HELD"),
+        GroupText::tr("ACQUIRED"), GroupText::tr("USUAL"), GroupText::tr("LONGEST"), GroupText::tr("REFUSED"),
+        GroupText::tr("WAITED") } };
+    for (const GroupSummary& group : groups.mid(0, most))
+        rows.append(groupCells(group));
+    QList<int> widths(rows.first().size());
+    for (const QStringList& row : std::as_const(rows)) {
+        for (qsizetype i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], cellWidth(row[i]));
+    }
+    QStringList lines;
+    for (const QStringList& row : std::as_const(rows)) {
+        QString line;
+        for (qsizetype i = 0; i < row.size(); ++i)
+            line += row[i] + QString(i + 1 < row.size() ? widths[i] - cellWidth(row[i]) + 2 : 0, u' ');
+        lines += line;
+    }
+    if (groups.size() > most)
+        lines += GroupText::tr("%n more groups are not shown.", nullptr, pluralCount(groups.size() - most));
+    if (groups.last().pattern.isEmpty())
+        lines
+            += GroupText::tr("Groups beyond the first %1 are counted together as other.").arg(LockAccount::mostGroups);
+    return lines;
+}
+
+} // namespace lockscope

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/lockaccount.h"
+#include "base/text/jsonwriter.h"
+
+#include <QStringList>
+
+// The lock groups of a diagnosis in each output format. Any thread.
+
+namespace lockscope {
+
+/// The fields `groups`, with at most 100 of them, and `group_count`.
+void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups);
+/// A table with aligned columns: the header, at most `most` groups, and a line about the rest. Empty without groups.
+[[nodiscard]] QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most);
+
+} // namespace lockscope

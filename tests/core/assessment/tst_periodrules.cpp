@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/problemtext.h"
+#include "base/diagnosis.h"
+#include "reports/diagnosisreport.h"
+#include "reports/groupreport.h"
+#include "support/assessedlocks.h"
+
+#include <QCryptographicHash>
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+QByteArray periodToken(int number)
+{
+    return QCryptographicHash::hash(QByteArray::number(number), QCryptographicHash::Md5).toHex();
+}
+
+/// `severity rule subject` for each problem, followed by `ended` if it has.
+QString periodProblems(AssessedLocks& locks, const TraceReport* trace = nullptr)
+{
+    locks.publish();
+    QStringList lines;
+    for (const Problem& problem : locks.finder.diagnose(trace, locks.now()).problems) {
+        lines += QStringLiteral("%1 %2 %3%4")
+                     .arg(traceSeverityName(problem.severity), ruleName(problem.rule), problemSubject(problem),
+                         problem.hasEnded() ? u" ended" : u"");
+    }
+    return lines.join(QStringLiteral("; "));
+}
+
+/// A trace in which clients tried the lock once each.
+TracedLock refusedLock(const AssessedLocks& locks, const QByteArray& key, qint64 observedMs, int refusals)
+{
+    TracedLock lock = locks.traced(key, observedMs, refusals);
+    lock.waitingCount = 0;
+    lock.refusalsOnHold = refusals;
+    return lock;
+}
+
+void sampleErrors(AssessedLocks& locks, qint64 seconds, qint64 missingScripts, qint64 scripts)
+{
+    locks.status.nodes.resize(1);
+    locks.status.nodes.first().errors = { seconds, { { "NOSCRIPT", missingScripts } }, scripts };
+    locks.publish();
+}
+
+} // namespace
+
+class PeriodRulesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anEndedProblemIsReported();
+    void aFlushIsOneLoss();
+    void eachShortLeaseIsReported();
+    void aThrottleIsQuiet();
+    void refusalsNeedASecondAttempt();
+    void refusalsBehindAUsualHoldAreNormal();
+    void errorsMustContinue();
+    void refusedWritesAreAProblem();
+    void aLongQueueIsWorthChecking();
+    void anUncertainCycleIsMentioned();
+    void locksThatExpireTogetherAreOneProblem();
+    void severityRanksAboveWaiters();
+    void aTakeOverIsNoWarning();
+    void groupsAreCounted();
+    void groupsBeyondTheLimitAreOther();
+};
+
+void PeriodRulesTest::anEndedProblemIsReported()
+{
+    for (const auto& [kind, expected] : { std::pair(LockEventKind::Expired, "warning no_handover lock:a ended"),
+             { LockEventKind::Released, "info no_handover lock:a ended" } }) {
+        AssessedLocks locks;
+        locks.finder.keepEndedProblems();
+        locks.put("lock:a", periodToken(1), 25'000);
+        locks.clock.advance(24s);
+        locks.ledger.add(locks.report({ locks.traced("lock:a", 24'000, 2) }));
+        QCOMPARE(periodProblems(locks), u"warning no_handover lock:a");
+        locks.clock.advance(1s);
+        locks.end("lock:a", kind);
+        locks.acquire("lock:a", periodToken(2), 25'000);
+        QCOMPARE(periodProblems(locks), QLatin1StringView(expected));
+        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, true);
+        QVERIFY2(text.contains(u"; ended when") && !text.contains(u"force-release"), qPrintable(text));
+    }
+}
+
+void PeriodRulesTest::aFlushIsOneLoss()
+{
+    AssessedLocks locks;
+    locks.finder.keepEndedProblems();
+    for (int i = 0; i < 3; ++i)
+        locks.put("lock:" + QByteArray::number(i), periodToken(i), 30'000);
+    locks.publish();
+    for (int i = 0; i < 3; ++i)
+        locks.end("lock:" + QByteArray::number(i), LockEventKind::Forgotten, LossCause::Flush);
+    QCOMPARE(periodProblems(locks), u"critical dropped_by_server 3 locks like lock:* ended");
+}
+
+void PeriodRulesTest::eachShortLeaseIsReported()
+{
+    AssessedLocks locks;
+    for (int round = 0; round < 4; ++round) {
+        locks.acquire("lock:invoices", periodToken(100), 1000);
+        locks.acquire("order.processing", "k7x2m9q4w1" + QByteArray::number(round), 1000);
+        locks.clock.advance(1s);
+        locks.end("lock:invoices", LockEventKind::Expired);
+        locks.end("order.processing", LockEventKind::Expired);
+    }
+    const QString expected
+        = QStringLiteral("warning repeated_expiry lock:invoices; warning repeated_expiry order.processing");
+    QCOMPARE(periodProblems(locks), expected);
+    // A trace only adds evidence.
+    locks.put("lock:other", periodToken(7), 1000);
+    const TraceReport trace = locks.report({ locks.traced("lock:other", 4000, 0) });
+    QCOMPARE(periodProblems(locks, &trace), expected);
+}
+
+void PeriodRulesTest::aThrottleIsQuiet()
+{
+    AssessedLocks locks;
+    locks.put("lock:touch:99", periodToken(99), 45'000);
+    for (int i = 0; i < 20; ++i) {
+        const QByteArray key = "lock:touch:" + QByteArray::number(i);
+        locks.put(key, periodToken(i), 1000);
+        locks.clock.advance(1s);
+        locks.end(key, LockEventKind::Expired);
+        if (i % 4 == 3) // a request happens to arrive right after the expiry
+            locks.acquire(key, periodToken(100 + i), 45'000);
+        if (i == 0) {
+            locks.ledger.add(locks.report({ refusedLock(locks, "lock:touch:99", 20'000, 6) }));
+            QCOMPARE(periodProblems(locks), u"warning no_handover lock:touch:99");
+        }
+    }
+    locks.publish(); // the next review applies the role
+    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(locks.finder.account().groups({}, nullptr, locks.clock.now()).first().role, LockRole::Throttle);
+    AssessedLocks next;
+    next.continueFrom(locks, 1s);
+    next.put("lock:touch:99", periodToken(99), 24'000);
+    QCOMPARE(periodProblems(next), u"");
+}
+
+void PeriodRulesTest::refusalsNeedASecondAttempt()
+{
+    for (const auto& [refusals, expected] :
+        { std::pair(1, "info no_handover lock:a"), { 2, "warning no_handover lock:a" } }) {
+        AssessedLocks locks;
+        locks.put("lock:a", periodToken(1), 3'600'000);
+        locks.ledger.add(locks.report({ refusedLock(locks, "lock:a", 40'000, refusals) }));
+        QCOMPARE(periodProblems(locks), QLatin1StringView(expected));
+        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+        QVERIFY2(text.contains(u"refused") && !text.contains(u"waiting"), qPrintable(text));
+        QCOMPARE(text.contains(u"force-release"), refusals == 2);
+    }
+}
+
+void PeriodRulesTest::refusalsBehindAUsualHoldAreNormal()
+{
+    AssessedLocks locks;
+    locks.put("SINGLETONLOCK_" + periodToken(1), periodToken(1), -1);
+    const QByteArray key = "SINGLETONLOCK_" + periodToken(2);
+    locks.put(key, periodToken(2), -1);
+    locks.clock.advance(20s);
+    locks.end("SINGLETONLOCK_" + periodToken(1), LockEventKind::Released);
+    locks.clock.advance(10s);
+    locks.ledger.add(locks.report({ refusedLock(locks, key, 30'000, 5) }));
+    QCOMPARE(periodProblems(locks), u"");
+    locks.clock.advance(15s);
+    locks.ledger.add(locks.report({ refusedLock(locks, key, 45'000, 7) }));
+    QCOMPARE(locks.verdict(key).severity, TraceSeverity::Warning);
+}
+
+void PeriodRulesTest::errorsMustContinue()
+{
+    AssessedLocks locks;
+    sampleErrors(locks, 100, 40, 1);
+    sampleErrors(locks, 105, 41, 1);
+    QVERIFY(locks.finder.isUndecided(true));
+    sampleErrors(locks, 110, 41, 1);
+    QVERIFY(!locks.finder.isUndecided(true));
+    // Clients that send each new script with EVAL after the error.
+    sampleErrors(locks, 115, 45, 5);
+    sampleErrors(locks, 120, 49, 9);
+    QCOMPARE(periodProblems(locks), u"");
+    sampleErrors(locks, 125, 60, 9);
+    sampleErrors(locks, 130, 72, 9);
+    QCOMPARE(periodProblems(locks), u"warning command_errors Server");
+    QVERIFY(incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false).contains(u"23 NOSCRIPT"));
+    sampleErrors(locks, 135, 72, 10);
+    QCOMPARE(periodProblems(locks), u"");
+}
+
+void PeriodRulesTest::refusedWritesAreAProblem()
+{
+    AssessedLocks locks;
+    locks.status.troubles = { makeTrouble(Trouble::ReadOnlyReplica, {}, QStringLiteral("redis:6379")) };
+    QCOMPARE(periodProblems(locks), u"");
+    locks.status.troubles = { makeTrouble(Trouble::TooFewReplicas, {}, QStringLiteral("redis:6379")) };
+    QCOMPARE(periodProblems(locks), u"critical writes_refused Server");
+    const Incident incident { locks.finder.diagnose(nullptr, locks.now()), {}, {} };
+    QVERIFY(incidentToJson(incident).contains(R"("kind":"failing")")
+        && incidentToText(incident, false).contains(u"replica"));
+}
+
+void PeriodRulesTest::aLongQueueIsWorthChecking()
+{
+    for (const auto& [waiting, expected] : { std::pair(2, ""), { 39, "info long_waits lock:a" } }) {
+        AssessedLocks locks;
+        locks.put("lock:a", periodToken(1), 30'000);
+        TracedLock lock = locks.traced("lock:a", 1000, waiting);
+        lock.waitingCount = waiting;
+        lock.acquisitions = lock.releases = 5;
+        TraceReport trace = locks.report({ lock });
+        trace.startedMs = locks.now().wallMs - (trace.durationMs = 10'000);
+        locks.ledger.add(trace);
+        QCOMPARE(periodProblems(locks, &trace), QLatin1StringView(expected));
+    }
+}
+
+void PeriodRulesTest::anUncertainCycleIsMentioned()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", periodToken(1), 30'000);
+    const TracedLock lock = locks.renewedBy(locks.traced("lock:a", 20'000, 1), "alice", 1000);
+    TraceFinding contention;
+    contention.keys = { "lock:a", "lock:b" };
+    contention.cycle = { { lock.holders.first().client, "lock:a", "lock:b" }, { {}, "lock:b", "lock:a" } };
+    const TraceReport trace = locks.report({ lock }, { contention });
+    locks.ledger.add(trace);
+    QCOMPARE(periodProblems(locks, &trace), u"warning no_handover lock:a");
+    QVERIFY(
+        incidentToText({ locks.finder.diagnose(&trace, locks.now()), {}, {} }, false).contains(u"may be a deadlock"));
+}
+
+void PeriodRulesTest::locksThatExpireTogetherAreOneProblem()
+{
+    AssessedLocks locks;
+    QList<TracedLock> traced;
+    for (int i = 0; i < 7; ++i) {
+        const QByteArray key = "lock:order:" + QByteArray::number(i);
+        locks.put(key, periodToken(i), i < 6 ? 560'000 + 100 * i : 300'000);
+        traced.append(locks.traced(key, 25'000, 1));
+    }
+    locks.ledger.add(locks.report(traced));
+    QCOMPARE(periodProblems(locks), u"warning no_handover 6 locks like lock:order:*; warning no_handover lock:order:6");
+}
+
+void PeriodRulesTest::severityRanksAboveWaiters()
+{
+    AssessedLocks locks;
+    locks.put("lock:relay", periodToken(1), 30'000);
+    TraceFinding overlap;
+    overlap.kind = TraceFinding::Kind::WorkOutlastsTtl;
+    overlap.severity = TraceSeverity::Critical;
+    overlap.keys = { "lock:payout" };
+    const TraceReport trace = locks.report({ locks.traced("lock:relay", 25'000, 3) }, { overlap });
+    locks.ledger.add(trace);
+    QCOMPARE(periodProblems(locks, &trace), u"critical work_outlasts_ttl lock:payout; warning no_handover lock:relay");
+}
+
+void PeriodRulesTest::aTakeOverIsNoWarning()
+{
+    AssessedLocks locks;
+    const LockFamily& plain = FamilyRegistry::instance().family(FamilyRegistry::instance().byName("plain"));
+    locks.put("lock:a", plain.operatorToken({}, "ada@laptop"), 1'800'000);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 3) }));
+    QCOMPARE(periodProblems(locks), u"info no_handover lock:a");
+    const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+    QVERIFY2(text.contains(u"operator") && !text.contains(u"force-release"), qPrintable(text));
+}
+
+void PeriodRulesTest::groupsAreCounted()
+{
+    AssessedLocks locks;
+    const SharedLock nightly = locks.put("lock:nightly", periodToken(0), 600'000);
+    for (int i = 1; i <= 200; ++i) {
+        const QByteArray key = "lock:order:" + QByteArray::number(i);
+        locks.acquire(key, periodToken(i), 30'000);
+        locks.clock.advance(i % 50 == 0 ? 2000ms : 50ms);
+        locks.end(key, LockEventKind::Released);
+    }
+    locks.publish();
+    const QList<GroupSummary> groups = locks.finder.account().groups({ nightly }, nullptr, locks.clock.now());
+    QCOMPARE(groups.size(), 2);
+    const GroupSummary& orders = groups.last();
+    QCOMPARE(orders.pattern, "lock:order:*");
+    QCOMPARE(std::tuple(orders.acquisitions, orders.releases, orders.holdP99Ms, orders.refusals),
+        std::tuple(200, 200, 2000, -1));
+    QVERIFY(orders.holdP50Ms >= 50 && orders.holdP50Ms <= 60);
+    const QStringList table = groupTable(groups, 5);
+    QCOMPARE(table.value(1).simplified(), u"lock:nightly mutex 1 0 - ≥17.8 s ? ?");
+    TraceReport trace;
+    trace.groups = { { "lock:order:*", 0, 230, 229, 0, 12, 900, 300 } };
+    const GroupSummary traced = locks.finder.account().groups({}, &trace, locks.clock.now()).first();
+    QCOMPARE(std::tuple(traced.acquisitions, traced.refusals, traced.waitTotalMs), std::tuple(230, 12, 900));
+}
+
+void PeriodRulesTest::groupsBeyondTheLimitAreOther()
+{
+    AssessedLocks locks;
+    for (int i = 0; i < LockAccount::mostGroups + 50; ++i) {
+        QByteArray name = QByteArray::number(i);
+        std::ranges::transform(name, name.begin(), [](char digit) { return char(digit - '0' + 'a'); });
+        locks.acquire("lock:" + name, "1", 1000);
+    }
+    locks.publish();
+    const QList<GroupSummary> groups = locks.finder.account().groups({}, nullptr, locks.clock.now());
+    QCOMPARE(groups.size(), LockAccount::mostGroups + 1);
+    QCOMPARE(groups.last().acquisitions, 50);
+    QVERIFY(groupTable(groups, 5).last().contains(u"other"));
+}
+
+QTEST_GUILESS_MAIN(PeriodRulesTest)
+#include "tst_periodrules.moc"
