@@ -205,10 +205,10 @@ Notice AlertGrouper::noticeOf(
     bool isSilenced = true;
     bool isUnknown = true;
     for (const AlertSubject* subject : group.members) {
-        isUnknown = isUnknown && subject->unknownSince;
         for (const AlertFinding& finding : subject->findings) {
             if (finding.group != &group)
                 continue;
+            isUnknown = isUnknown && !subject->canTell(finding);
             const Silence* silence = silenceOf(*subject, finding, moment);
             troubles.push_back(
                 { subject, &finding, silence != nullptr, namesJoined && !silence && !isAnnouncedIn(group, *subject) });
@@ -237,9 +237,9 @@ bool AlertGrouper::fires(AlertGroup& group, const AlertMoment& moment)
     else if (!group.firesAt)
         group.firesAt = moment.now + gatherTime;
     const auto isKnown = [&group](const AlertSubject* subject) {
-        return !subject->unknownSince
-            && std::any_of(subject->findings.begin(), subject->findings.end(),
-                [&group](const AlertFinding& finding) { return finding.group == &group && finding.isReady; });
+        return std::ranges::any_of(subject->findings, [&](const AlertFinding& finding) {
+            return finding.group == &group && finding.isReady && subject->canTell(finding);
+        });
     };
     if (!group.firesAt || moment.now < *group.firesAt
         || std::none_of(group.members.begin(), group.members.end(), isKnown))
@@ -299,7 +299,7 @@ bool AlertGrouper::hasJoinedLocks(AlertGroup& group, const AlertMoment& moment)
         for (const AlertFinding& finding : subject->findings) {
             if (finding.group != &group || isAnnouncedIn(group, *subject))
                 continue;
-            if (!subject->unknownSince && !silenceOf(*subject, finding, moment))
+            if (subject->canTell(finding) && !silenceOf(*subject, finding, moment))
                 return true;
             nextCheck = moment.now + gatherTime + restOfWords * qint64(group.members.size());
         }

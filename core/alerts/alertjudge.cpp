@@ -4,6 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/alertmemory.h"
 #include "alerts/alertremarks.h"
+#include "alerts/unobservedevidence.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"
 
@@ -20,6 +21,8 @@ using Sight = ServerVisibility::Sight;
 constexpr auto handOverTime = 2s;
 /// An age from a token includes the time spent waiting, so even a lock that seems old is observed this long first.
 constexpr Milliseconds shortestAgeObservation = 30s;
+/// A watch checks every lock for polling once a minute, and then needs several samples.
+constexpr auto pollingDiscoveryTime = 90s;
 
 } // namespace
 
@@ -153,6 +156,55 @@ void AlertJudge::follow(
         lookAt(found->readyAt);
 }
 
+/// Whether the finding of this rule cannot be evaluated, because its evidence has become unobservable. It then neither
+/// ends nor comes closer to firing.
+bool AlertJudge::suspendIfUnobserved(AlertSubject& subject, qsizetype rule, bool holds, const AlertMoment& moment)
+{
+    AlertFinding* finding = subject.find(rule);
+    if (!finding)
+        return false;
+    const bool isOpen = !holds && !finding->isOver() && !finding->endedHoldMs && finding->lock;
+    const std::optional<LockRecord> assumed = isOpen
+        ? withUnobservedEvidence(*subject.lock, *finding->lock, m_mayMissPollingUntil > moment.now)
+        : std::nullopt;
+    const bool isUnobserved = assumed && holdsFor(m_rules[rule], *assumed, moment.now);
+    if (isUnobserved == finding->unobservedSince.has_value())
+        return isUnobserved;
+    if (!isUnobserved && !finding->isReady)
+        finding->readyAt += moment.now - *finding->unobservedSince;
+    finding->unobservedSince = isUnobserved ? std::optional(moment.now) : std::nullopt;
+    finding->group->isChanged = true;
+    ++m_changes;
+    return isUnobserved;
+}
+
+void AlertJudge::notePollingSight(const WatchStatus& status, const AlertMoment& moment)
+{
+    if (status.pollingObstacle != PollingObstacle::None)
+        m_mayMissPollingUntil = SteadyTime::max();
+    else if (m_mayMissPollingUntil == SteadyTime::max() || !status.completeness.complete)
+        m_mayMissPollingUntil = moment.now + pollingDiscoveryTime;
+}
+
+/// Once the watch has had the time to find polling again, a lock without that evidence counts as not polled.
+void AlertJudge::judgeUnobserved(const AlertMoment& moment)
+{
+    if (m_mayMissPollingUntil > moment.now)
+        return lookAt(*m_mayMissPollingUntil);
+    if (!std::exchange(m_mayMissPollingUntil, {}))
+        return;
+    std::vector<SharedLock> locks;
+    for (const auto& [name, subject] : m_subjects) {
+        const bool isSuspended = !subject.unknownSince
+            && std::ranges::any_of(
+                subject.findings, [](const AlertFinding& finding) { return finding.unobservedSince.has_value(); });
+        if (const SharedLock* lock = isSuspended && subject.isLive ? m_locks.find(subject.lock->id) : nullptr)
+            locks.push_back(*lock);
+    }
+    for (const SharedLock& lock : locks)
+        judge(lock, moment);
+}
+
 void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
 {
     AlertSubject* subject = m_subjects.isEmpty() ? nullptr : m_subjects.find(told->database, told->key);
@@ -185,7 +237,7 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
             subject->lock = lock;
             subject->isLive = true;
         }
-        if (subject)
+        if (subject && !suspendIfUnobserved(*subject, rule, holds, moment))
             follow(*subject, rule, holds, isOtherHolder, moment);
     }
     if (subject)
@@ -214,6 +266,7 @@ void AlertJudge::endLock(AlertSubject& subject, const AlertMoment& moment)
     for (AlertFinding& finding : subject.findings) {
         const AlertRule& rule = m_rules[finding.rule];
         finding.group->isChanged = true;
+        finding.unobservedSince.reset();
         if (finding.isOver())
             continue;
         if (rule.condition == AlertCondition::WaitersPile)
@@ -326,6 +379,8 @@ bool AlertJudge::advance(AlertSubject& subject, const AlertMoment& moment)
     if (subject.isRule() || m_visibility.isSeen(subject.node()))
         end(subject, [&moment](const AlertFinding& finding) { return finding.endsAt <= moment.now; });
     for (AlertFinding& finding : subject.findings) {
+        if (finding.unobservedSince)
+            continue;
         if (!finding.isReady && !finding.isOver() && finding.readyAt <= moment.now)
             m_grouper.makeReady(subject, finding, moment);
         const SteadyTime next = finding.isReady || finding.isOver() ? finding.endsAt : finding.readyAt;
@@ -349,6 +404,7 @@ void AlertJudge::advance(const AlertMoment& moment)
 void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment)
 {
     m_locks.noteStatus(status);
+    notePollingSight(status, moment);
     const ServerVisibility::Change change = m_visibility.take(status, moment);
     m_grouper.upheavals().noteStatus(status, m_visibility, moment);
     m_changes += change.ofBlindness ? 1 : 0;
@@ -388,7 +444,7 @@ void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
     const SteadyTime::duration unknown = moment.now - *subject.unknownSince;
     subject.unknownSince.reset();
     for (AlertFinding& finding : subject.findings) {
-        if (!finding.isReady)
+        if (!finding.isReady && !finding.unobservedSince)
             finding.readyAt += unknown;
         lookAt(finding.isReady ? finding.endsAt : finding.readyAt);
         finding.group->isChanged = true;
@@ -440,6 +496,7 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     for (const LockEvent& event : delta.events)
         noteEvent(event, moment);
     if (delta.reset) {
+        m_mayMissPollingUntil = std::max(m_mayMissPollingUntil, std::optional(moment.now + pollingDiscoveryTime));
         for (auto& [name, subject] : m_subjects) {
             if (subject.isRule())
                 continue;
@@ -459,7 +516,8 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     }
     settle(moment);
     m_countsChanged = m_countsChanged || delta.reset || !delta.removed.empty() || !delta.changed.empty();
-    lookAt(nextSweep());
+    lookAt(std::min(
+        nextSweep(), m_subjects.isEmpty() ? SteadyTime::max() : m_mayMissPollingUntil.value_or(SteadyTime::max())));
     return look(moment);
 }
 
@@ -470,6 +528,8 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
         if (moment.now >= nextSweep())
             sweep(moment);
         lookAt(nextSweep());
+        if (!m_subjects.isEmpty())
+            judgeUnobserved(moment);
         advance(moment);
         m_mayAdvanceAt = moment.now + std::chrono::microseconds(10 * m_subjects.size()); // some percent of a core
     }

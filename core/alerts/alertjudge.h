@@ -59,6 +59,10 @@ public:
 private:
     void judge(const SharedLock& told, const AlertMoment& moment);
     void follow(AlertSubject& subject, qsizetype rule, bool holds, bool isOtherHolder, const AlertMoment& moment);
+    [[nodiscard]] bool suspendIfUnobserved(
+        AlertSubject& subject, qsizetype rule, bool holds, const AlertMoment& moment);
+    void notePollingSight(const WatchStatus& status, const AlertMoment& moment);
+    void judgeUnobserved(const AlertMoment& moment);
     void begin(AlertSubject& subject, AlertFinding finding, const AlertMoment& moment);
     template <typename Predicate> void end(AlertSubject& subject, const Predicate& isEnded);
     void noteRemoved(LockId id, const AlertMoment& moment);
@@ -97,6 +101,7 @@ private:
     LockIncidents m_incidents;
     AlertGrouper m_grouper;
     SteadyTime m_eventsDroppedUntil = SteadyTime::min(); // how long the remarks mention that events were dropped
+    std::optional<SteadyTime> m_mayMissPollingUntil; // max(): the server hides polling at present
     SteadyTime m_nextLook = SteadyTime::max();
     SteadyTime m_nextSweep {};
     SteadyTime m_nextOldWithoutTtl = SteadyTime::max(); // when the next lock meets that condition by time alone

@@ -92,7 +92,7 @@ void MemoryWriter::lock(const LockRecord& record)
 void MemoryWriter::finding(const AlertSubject& subject, const AlertFinding& finding, const QString& rule, qint64 group)
 {
     // What is not known now has stopped the time of what waits for its time.
-    const SteadyTime known = subject.unknownSince.value_or(m_moment.now);
+    const SteadyTime known = finding.unobservedSince.value_or(subject.unknownSince.value_or(m_moment.now));
     json.beginObject();
     json.field("rule", rule);
     writeMoment(json, "since", finding.sinceMs);

@@ -25,6 +25,8 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
         if (spot.kind != BlindSpot::Kind::UnreadableKeys && spot.kind != BlindSpot::Kind::DatabasesLeftOut)
             found.lines += spot.message;
     }
+    if (const std::optional<BlindSpot> unseen = waitersUnseenSpot(status))
+        found.lines += unseen->message;
     qint64 stuck = 0;
     qint64 longHeld = 0;
     const LockRecord* oldest = nullptr;

@@ -25,6 +25,8 @@ struct AlertFinding {
     AlertGroup* group = nullptr;
     bool isAnnounced = false; ///< a message about its group has counted this lock
     std::optional<qint64> endedHoldMs {}; ///< set once the hold of `lock` has ended: its duration, or -1 if unknown
+    /// The lock is visible, but the evidence for the condition cannot be observed.
+    std::optional<SteadyTime> unobservedSince {};
 
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };
@@ -42,6 +44,7 @@ struct AlertSubject {
 
     static constexpr qint32 countingDatabase = -1;
     [[nodiscard]] bool isRule() const { return database == countingDatabase; }
+    [[nodiscard]] bool canTell(const AlertFinding& finding) const { return !unknownSince && !finding.unobservedSince; }
     [[nodiscard]] AlertFinding* find(qsizetype rule)
     {
         const auto found = std::find_if(

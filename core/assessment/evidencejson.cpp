@@ -45,6 +45,7 @@ template <typename Archive> void storedFields(Archive& field, TracedClient& clie
     field("library", client.library);
     field("host", client.host);
     field("thread", client.thread);
+    field("pod", client.pod);
 }
 
 template <typename Archive> void storedFields(Archive& field, TracedHolder& holder)

@@ -2,6 +2,7 @@
 #include "assessment/evidenceledger.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/holderpods.h"
 #include "assessment/thresholds.h"
 
 #include <algorithm>
@@ -264,20 +265,9 @@ void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
 void EvidenceLedger::applyNames(const HostNames& names)
 {
     for (auto it = m_entries.begin(); it != m_entries.end(); ++it) {
-        bool hasChanged = false;
-        const auto name = [&](TracedClient& client) {
-            if (const QString host = names.nameOf(client.address); !host.isEmpty())
-                hasChanged = std::exchange(client.host, host) != host || hasChanged;
-        };
-        for (TracedHolder& holder : it->hold.holders)
-            name(holder.client);
-        std::ranges::for_each(it->hold.waiters, name);
-        const auto isGone = [&names](const TracedHolder& holder) {
-            return holder.certainty == TraceCertainty::Observed && !holder.isConnected.value_or(false)
-                && names.isGone(holder.client.address);
-        };
-        if (!it->hold.holders.isEmpty() && it->hold.holders.size() == it->tokenIds.size()
-            && std::ranges::all_of(std::as_const(it->hold.holders), isGone))
+        bool hasChanged = nameClients(it->hold, names);
+        const bool isTraceCurrent = it->traceStartedMs != 0 && it->hold.tracedUntil > m_clock.now() - 20s;
+        if (it->hold.holders.size() == it->tokenIds.size() && areHolderPodsGone(it->hold, names, isTraceCurrent))
             hasChanged = !std::exchange(it->hold.isHolderGone, true) || hasChanged;
         if (hasChanged)
             touch(it.key(), *it);

@@ -417,6 +417,8 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     diagnosis.databases = m_status.databases.isEmpty() ? QList<qint32> { m_status.database } : m_status.databases;
     diagnosis.lockCount = std::max(m_status.locks, quint64(locks.size()));
     diagnosis.wasTraced = trace && trace->stop != TraceStop::MonitorRefused;
+    if (const std::optional<BlindSpot> unseen = waitersUnseenSpot(m_status); unseen && !diagnosis.wasTraced)
+        diagnosis.coverage.add(*unseen);
     diagnosis.duration = Milliseconds(trace ? trace->durationMs : 0);
     diagnosis.takenAt = now.steady;
     diagnosis.takenAtMs = now.wallMs;

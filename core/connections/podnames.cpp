@@ -4,6 +4,8 @@
 #include "base/async/workerpool.h"
 #include "redis/kube/kubectl.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -16,40 +18,90 @@ struct PodListJob {
     Result<KubeInventory> inventory;
 };
 
+constexpr qsizetype mostPodsOfAddress = 4;
+
+bool hasAnyNamePart(const QString& name, std::initializer_list<QStringView> words)
+{
+    const QStringList parts = QString(name).replace(u'_', u'-').split(u'-');
+    return std::ranges::any_of(words, [&parts](QStringView word) { return parts.contains(word); });
+}
+
+/// Whether connections from the pod's address can belong to other pods. That is so for the address of a node, for a pod
+/// that accepts Redis connections itself, and for a pod that runs nothing but proxies. An application with a sidecar
+/// keeps its own address.
+bool isRelayPod(const KubePod& pod)
+{
+    const auto isRedisPort = [](const KubePort& port) {
+        return port.number == 6379 || port.number == 26379
+            || (hasAnyNamePart(port.name, { u"redis", u"valkey", u"sentinel" })
+                && !hasAnyNamePart(port.name, { u"exporter", u"metrics", u"http" }));
+    };
+    const auto isProxyImage = [](const QString& image) {
+        return image.contains(u"proxy")
+            || hasAnyNamePart(
+                image, { u"envoy", u"nginx", u"nutcracker", u"predixy", u"socat", u"stunnel", u"traefik", u"ztunnel" });
+    };
+    const auto isHelperImage = [&](const QString& image) { return isProxyImage(image) || image.contains(u"exporter"); };
+    return pod.usesHostNetwork || std::ranges::any_of(pod.ports, isRedisPort)
+        || (std::ranges::any_of(pod.images, isProxyImage) && std::ranges::all_of(pod.images, isHelperImage));
+}
+
+void notePodOwner(QList<HostNames::Pod>& owners, const HostNames::Pod& pod, bool isClusterWide)
+{
+    const auto known = std::ranges::find(owners, pod.id, &HostNames::Pod::id);
+    if (known != owners.end()) {
+        known->state = pod.state;
+        return;
+    }
+    if (pod.state == HostNames::Pod::State::Running)
+        owners.append(pod);
+    else if (isClusterWide)
+        owners.prepend(pod);
+    if (owners.size() > mostPodsOfAddress)
+        owners.removeFirst();
+}
+
 } // namespace
 
-PodHistory::PodHistory(QString space)
+PodHistory::PodHistory(QString space, QString context)
     : m_space(std::move(space))
+    , m_context(std::move(context))
 {
 }
 
 HostNames PodHistory::update(const QList<KubePod>& pods, bool isClusterWide)
 {
+    using State = HostNames::Pod::State;
+    // A list of one namespace says nothing about the pods of the others. No context name contains a space.
+    const QString scope = m_context + u' ' + (isClusterWide ? QString() : QString(m_space + u'/'));
+    for (QList<HostNames::Pod>& owners : m_owners) {
+        for (HostNames::Pod& owner : owners)
+            owner.state = owner.id.startsWith(scope) ? State::Deleted : State::Unknown;
+    }
     HostNames names;
+    names.setListedScope(scope);
     for (const KubePod& pod : pods) {
-        const bool isLocal = pod.space.isEmpty() || pod.space == m_space;
-        const QString name = isLocal ? pod.name : QString(pod.space + u'/' + pod.name);
+        const QString space = pod.space.isEmpty() ? m_space : pod.space;
+        const QString path = space + u'/' + pod.name;
+        const QString name = space == m_space ? pod.name : path;
+        const HostNames::Pod owner { m_context + u' ' + path + u'/' + pod.uid, pod.isFinished ? QString() : name,
+            pod.isFinished ? State::Finished : State::Running, pod.createdMs, isRelayPod(pod) };
         for (const QString& address : pod.addresses) {
-            if (!pod.isFinished)
+            if (!pod.isFinished && !owner.isRelay)
                 names.add(address, name);
-            // The address of a node outlives its pods.
-            if (pod.usesHostNetwork)
-                continue;
-            if (!pod.isFinished || (isClusterWide && !m_lastOwners.contains(address)))
-                m_lastOwners.insert(address, name);
+            notePodOwner(m_owners[address], owner, isClusterWide);
         }
     }
-    for (auto owner = m_lastOwners.cbegin(); owner != m_lastOwners.cend(); ++owner) {
-        // A list of one namespace says nothing about the pods of the others.
-        if (isClusterWide || !owner.value().contains(u'/'))
-            names.addFormer(owner.key(), owner.value());
+    for (auto owners = m_owners.cbegin(); owners != m_owners.cend(); ++owners) {
+        for (const HostNames::Pod& owner : owners.value())
+            names.addPod(owners.key(), owner);
     }
     return names;
 }
 
 PodNames::PodNames(KubeTarget target)
     : m_target(std::move(target))
-    , m_history(m_target.space)
+    , m_history(m_target.space, m_target.context)
 {
 }
 

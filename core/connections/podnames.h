@@ -15,15 +15,17 @@ namespace lockscope {
 /// Turns successive pod lists into names for client addresses, and notices pods that have disappeared. No I/O.
 class PodHistory {
 public:
-    /// Pods outside the namespace `space` are named `NAMESPACE/POD`.
-    explicit PodHistory(QString space);
+    /// Pods outside the namespace `space` are named `NAMESPACE/POD`. A pod that can relay the connections of others
+    /// gives its address no name.
+    explicit PodHistory(QString space, QString context = {});
     /// `isClusterWide`: the list covers all namespaces. Only then does it prove that nobody has reused the address of a
     /// finished pod.
     [[nodiscard]] HostNames update(const QList<KubePod>& pods, bool isClusterWide);
 
 private:
     QString m_space;
-    QHash<QString, QString> m_lastOwners; ///< by address: the last pod that was seen running there
+    QString m_context;
+    QHash<QString, QList<HostNames::Pod>> m_owners; ///< by address: the latest pods that were seen there
 };
 
 /// Reads the names of the pods that may be clients of a target. One thread; destroying it kills kubectl.

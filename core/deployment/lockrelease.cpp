@@ -11,7 +11,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr auto turn = 1000ms;
+/// Not a whole second, so that the reads do not always fall into the windows of a PollWatch.
+constexpr auto turn = 1150ms;
 constexpr qsizetype looksATurn = 10;
 
 bool areSame(const QList<ForceReleaseTarget>& one, const QList<ForceReleaseTarget>& other)

@@ -34,13 +34,18 @@ struct LockDoubts {
     QByteArray pattern; ///< the names that were compared
 
     /// Polling: other clients keep accessing the key while its value and deadline do not change, as waiters do when
-    /// they retry. Both times are cleared when the accesses stop or the hold ends.
+    /// they retry. Both times are cleared when the accesses stop or the hold ends. Only `polledSince` is cleared when
+    /// the accesses can no longer be observed.
     SteadyTime polledSince {}; ///< the first evidence of polling; the polling may have begun earlier
     SteadyTime lastPolled {}; ///< the latest evidence of polling
     /// The watch has checked this hold for long enough to tell whether it is polled. False means unknown, not "no".
     bool isPollingKnown = false;
 
     [[nodiscard]] bool isPolled() const { return polledSince != SteadyTime {}; }
+    /// The lock was polled, and the watch cannot tell whether it still is.
+    [[nodiscard]] bool isPollingUnobserved() const { return !isPolled() && lastPolled != SteadyTime {}; }
+    /// The holder's connection was identified, and the watch cannot tell whether it exists now.
+    [[nodiscard]] bool isLinkUnobserved() const { return link == HolderLink::Unknown && !identity.isEmpty(); }
     [[nodiscard]] HoldLength holdLength() const
     {
         if (usualHoldMs == 0)
@@ -49,7 +54,8 @@ struct LockDoubts {
     }
     [[nodiscard]] bool isEmpty() const
     {
-        return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown && !isPolled() && !isPollingKnown;
+        return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown && !isPolled() && !isPollingKnown
+            && !isPollingUnobserved() && !isLinkUnobserved();
     }
     friend bool operator==(const LockDoubts&, const LockDoubts&) = default;
 };

@@ -117,6 +117,8 @@ void HolderWatch::read()
 {
     m_readAt = m_listing->answeredAt;
     m_evidence = m_listing->evidence;
+    if (!m_listing->clients)
+        forgetLinks();
     if (m_evidence == ClientEvidence::Refused) {
         m_timer.stop(); // asking again would only fill the server's log of refusals
         return;
@@ -131,6 +133,19 @@ void HolderWatch::read()
     const Milliseconds interval = m_joins.isEmpty() ? idleInterval : shortestInterval;
     m_timer.start(std::max(interval, m_listing->rest));
     if (followed || joined)
+        Q_EMIT changed();
+}
+
+/// Without a list, a connection is neither present nor gone. The joins stay, so that a later list can decide.
+void HolderWatch::forgetLinks()
+{
+    bool isNews = false;
+    for (auto it = m_joins.begin(); it != m_joins.end(); ++it) {
+        it->misses = 0;
+        if (std::exchange(it->found.link, HolderLink::Unknown) != HolderLink::Unknown)
+            isNews = setHolderLink(m_tracker.store(), it.key(), it->token, it->found) || isNews;
+    }
+    if (isNews)
         Q_EMIT changed();
 }
 

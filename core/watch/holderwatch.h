@@ -48,6 +48,7 @@ private:
     void askForList();
     void answer(ClientEvidence evidence, QByteArrayView list = {});
     void read();
+    void forgetLinks();
     [[nodiscard]] bool follow(const ClientIndex& clients);
     [[nodiscard]] bool joinMore(const ClientIndex& clients);
 

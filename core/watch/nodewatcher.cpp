@@ -115,6 +115,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     connect(&m_passes, &PassRunner::failed, this, &NodeWatcher::handlePassFailed);
     connect(&m_verifier, &LockVerifier::readFailed, this, &NodeWatcher::handleReadFailure);
     connect(&m_verifier, &LockVerifier::refused, this, &NodeWatcher::handleRefusal);
+    connect(&m_verifier.polls(), &PollWatch::obstacleChanged, this, &NodeWatcher::statusChanged);
     connect(&m_verifier, &LockVerifier::changed, this, [this] {
         m_barrier.update();
         if (m_tracker.hasUnexplained() && !m_isClockAsked && m_connection.isReady())
@@ -393,7 +394,7 @@ void NodeWatcher::updateReadEffect()
 {
     const ServerFacts& facts = m_roleCheck.facts();
     m_passes.setReadEffect(m_isNoTouchOn ? ReadEffect::None : readEffectOf(facts), facts.memoryPolicy.endsWith("lfu"));
-    m_verifier.polls().setServer(m_isNoTouchOn, facts.role == "slave");
+    m_verifier.polls().setServer(m_isNoTouchOn, facts.role == "slave", facts.memoryPolicy);
 }
 
 void NodeWatcher::refresh(bool deep)
@@ -564,6 +565,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.budgetKeysPerSecond = m_verifier.budget().keysPerSecond();
     status.budgetBytesPerSecond = m_verifier.budget().bytesPerSecond();
     status.clientEvidence = m_verifier.clientEvidence();
+    status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
     status.unreadable = m_tracker.unreadable().count();

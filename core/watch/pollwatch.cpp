@@ -2,11 +2,13 @@
 #include "watch/pollwatch.h"
 
 #include "locks/lockage.h"
+#include "redis/serverfacts.h"
 #include "watch/state/lockannotations.h"
 
 #include <QPointer>
 
 #include <algorithm>
+#include <array>
 
 namespace lockscope {
 
@@ -36,7 +38,18 @@ constexpr Milliseconds earliestCheckAfterRenewal = 1500ms;
 constexpr auto activeAge = 25s;
 /// A watch that polls for changes reads the value once more within this time after an acquisition or renewal.
 constexpr auto secondReadDelay = 3s;
-constexpr auto announceInterval = 1s;
+/// One announcement covers the reads of this period.
+constexpr auto announceInterval = 50ms;
+/// How long before a tick the counters must be known.
+constexpr Milliseconds windowLead = announceInterval + 40ms;
+/// Short windows fit between other accesses, and long ones catch clients that poll rarely.
+constexpr std::array<Milliseconds, 6> windowLengths { 30ms, 180ms, 30ms, 400ms, 30ms, 620ms };
+constexpr auto shortestWindow = 300ms;
+constexpr auto disturbanceMemory = 5s;
+/// Between renewals that are more frequent, an idle time of the usual precision proves no access.
+constexpr Milliseconds frequentRenewal = 2500ms;
+constexpr Milliseconds frequentRenewalCheck = 1min;
+constexpr auto saveCheckInterval = 2s;
 constexpr auto countersRest = 100ms;
 constexpr auto baselineAge = 2s;
 /// Two accesses could be an operator's commands.
@@ -51,6 +64,30 @@ qint64 callsOfRefCount(QByteArrayView info)
 }
 
 bool isPolledLock(const LockRecord& record) { return record.extras->doubts && record.extras->doubts->isPolled(); }
+
+bool isUndecidedLock(const LockRecord& record)
+{
+    return record.extras->doubts && record.extras->doubts->isPollingUnobserved();
+}
+
+Milliseconds renewalPeriodOf(const LockRecord& record)
+{
+    return Milliseconds(record.extras->rhythm ? record.extras->rhythm->periodMs : 0);
+}
+
+bool isRenewedFrequently(const LockRecord& record)
+{
+    return renewalPeriodOf(record) > 0ms && renewalPeriodOf(record) < frequentRenewal;
+}
+
+/// Routine reads cannot show an access between frequent renewals, so such a lock is followed from time to time.
+bool isDueBetweenRenewals(const LockRecord& record)
+{
+    constexpr quint32 firstCheckedRenewal = 5;
+    return isRenewedFrequently(record) && record.renewals >= firstCheckedRenewal
+        && (record.renewals - firstCheckedRenewal) * renewalPeriodOf(record) % frequentRenewalCheck
+        < 2 * frequentRenewal;
+}
 
 bool hasIntegerToken(const LockRecord& record)
 {
@@ -71,6 +108,9 @@ PollWatch::PollWatch(Connection& connection, const Clock& clock, LockTracker& tr
     , m_queue(queue)
     , m_isEager(isEager)
 {
+    m_windowTimer.setSingleShot(true);
+    m_windowTimer.setTimerType(Qt::PreciseTimer);
+    connect(&m_windowTimer, &QTimer::timeout, this, &PollWatch::advanceWindow);
 }
 
 void PollWatch::reset()
@@ -78,12 +118,42 @@ void PollWatch::reset()
     m_followed.clear();
     m_otherAnnouncements.reset();
     m_hasCounters = true;
-    m_isNoTouchOn = m_isInfoRefused = m_isRefCountRefused = m_sharesIntegers = false;
+    m_isNoTouchOn = m_isInfoRefused = m_isRefCountRefused = m_sharesIntegers = m_isSaving = false;
+    if (m_isEager)
+        checkForSave();
+}
+
+void PollWatch::setServer(bool isNoTouchOn, bool isReplica, const QByteArray& evictionPolicy)
+{
+    m_isNoTouchOn = isNoTouchOn;
+    m_isReplica = isReplica;
+    if (std::exchange(m_evictionPolicy, evictionPolicy).endsWith("lfu") && !evictionPolicy.endsWith("lfu"))
+        m_queue.retryIdleTime();
+}
+
+PollingObstacle PollWatch::obstacle() const
+{
+    if (m_evictionPolicy.endsWith("lfu") || m_evictionPolicy.endsWith("lrm"))
+        return PollingObstacle::EvictionPolicy;
+    if (m_queue.isIdleTimeRefused())
+        return PollingObstacle::IdleTimeRefused;
+    if (m_isReplica)
+        return PollingObstacle::Replica;
+    if (m_isSaving)
+        return PollingObstacle::Save;
+    const bool isCrowdedOut = m_disturbedAt - m_pausedAt > disturbanceMemory && isDisturbed(m_clock.now());
+    return isCrowdedOut ? PollingObstacle::OtherReader : PollingObstacle::None;
+}
+
+bool PollWatch::isDisturbed(SteadyTime now) const
+{
+    return m_disturbedAt != SteadyTime() && now - m_disturbedAt < disturbanceMemory;
 }
 
 bool PollWatch::canObserve(const LockRecord& record) const
 {
-    if (m_isReplica || m_queue.isIdleTimeRefused() || verdictAt(record.confidence) != Verdict::Lock
+    if (m_isReplica || m_queue.isIdleTimeRefused() || m_evictionPolicy.endsWith("lrm")
+        || verdictAt(record.confidence) != Verdict::Lock
         || m_tracker.registry().family(record.family).storesOtherData())
         return false;
     if (hasIntegerToken(record) && (m_sharesIntegers || m_isRefCountRefused))
@@ -133,10 +203,13 @@ void PollWatch::observe(const LockRecord& record, const KeyReading& reading, con
         return consider(record, reading);
     Followed& followed = found->second;
     const bool hasChanged = std::exchange(followed.renewals, record.renewals) != record.renewals || hints.byEvent;
+    const Milliseconds precision = std::exchange(followed.isInWindow, false)
+        ? std::min(idleClock().precisionAt(reading.sentAt), PollEvidence::usualPrecision)
+        : PollEvidence::usualPrecision;
     if (hasChanged || hasTouched)
         followed.evidence.noteOwnAccess(reading.receivedAt);
     else if (reading.probedIdleSeconds >= 0 && !followed.awaitsRefCount)
-        followed.evidence.noteIdleTime(reading.sentAt, reading.receivedAt, reading.probedIdleSeconds);
+        followed.evidence.noteIdleTime(reading.sentAt, reading.receivedAt, reading.probedIdleSeconds, precision);
     if (followed.evidence.unattributed() && m_clock.now() - m_countedAt >= countersRest)
         readCounters();
 }
@@ -144,7 +217,7 @@ void PollWatch::observe(const LockRecord& record, const KeyReading& reading, con
 void PollWatch::announceRead(const QByteArray& key)
 {
     const SteadyTime now = m_clock.now();
-    if (now - m_announcedAt < announceInterval || m_isRefCountRefused || m_queue.isIdleTimeRefused())
+    if (now - m_announcedAt < announceInterval || m_isNoTouchOn || m_isRefCountRefused || m_queue.isIdleTimeRefused())
         return;
     m_announcedAt = now;
     ++m_ownAnnouncements;
@@ -159,6 +232,9 @@ void PollWatch::consider(const LockRecord& record, const KeyReading& reading)
 {
     if (isPolledLock(record)) // on an earlier connection
         return follow(record, reading.receivedAt, false);
+    if ((isUndecidedLock(record) || (isDueBetweenRenewals(record) && m_followed.size() < mostFollowedLocks))
+        && canObserve(record))
+        return follow(record, reading.receivedAt, false);
     const qint64 idle
         = m_isEager ? std::max(reading.probedIdleSeconds, reading.idleSeconds) : reading.probedIdleSeconds;
     if ((idle < 0 && !m_isEager) || !canObserve(record))
@@ -171,7 +247,7 @@ void PollWatch::consider(const LockRecord& record, const KeyReading& reading)
         = isRecent && (reading.idleSeconds >= 0 || PollEvidence::isAccessAfter(explained, reading.sentAt, idle));
     const bool isOpen = m_isEager && m_quietLocks < mostQuietLocks
         && !(record.extras->doubts && record.extras->doubts->isPollingKnown);
-    if (isOpen && idle >= 0 && !isRecent) {
+    if (isOpen && idle >= 0 && !isRecent && !m_isSaving) {
         ++m_quietLocks;
         setPolling(m_tracker.store(), record.id, {}, {}, true);
     } else if ((hadAccess || isOpen) && m_followed.size() < mostFollowedLocks) {
@@ -185,6 +261,7 @@ void PollWatch::follow(const LockRecord& record, SteadyTime now, bool hadAccess)
         hasIntegerToken(record) };
     if (followed.wasPolled)
         followed.evidence.assumePolled(record.extras->doubts->polledSince, record.extras->doubts->lastPolled);
+    followed.wasPolled = followed.wasPolled || isUndecidedLock(record);
     m_followed.insert_or_assign(record.id.slot, std::move(followed));
     m_followedHint.set(record.id.slot % m_followedHint.size());
     if (hasIntegerToken(record) && canObserve(record))
@@ -236,9 +313,37 @@ void PollWatch::receiveCounters(const Result<ReplyView>& reply, SteadyTime sentA
     // Before Redis 7.0, all subcommands share one counter.
     m_hasCounters = reply->bytes().contains("cmdstat_") && !reply->bytes().contains("cmdstat_object:");
     const qint64 others = callsOfRefCount(reply->bytes()) - ownAnnouncements;
-    if (std::exchange(m_otherAnnouncements, others) != others)
-        m_undisturbedSince = m_clock.now();
+    const std::optional<qint64> before = std::exchange(m_otherAnnouncements, others);
+    const SteadyTime now = m_clock.now();
+    if (!isDisturbed(now) || (before == others && now - m_undisturbedSince >= shortestWindow))
+        m_pausedAt = now;
+    if (before != others)
+        m_undisturbedSince = now;
+    if (before && before != others)
+        m_disturbedAt = now;
     attribute(sentAt);
+}
+
+/// The server does not update idle times while a child process runs, so every lock seems to fall silent.
+void PollWatch::checkForSave()
+{
+    if (m_isInfoRefused)
+        return;
+    m_saveCheckedAt = m_clock.now();
+    m_queue.budget().charge(1);
+    m_connection.send({ "INFO", "persistence" }, [self = QPointer(this)](const Result<ReplyView>& reply) {
+        if (!self)
+            return;
+        self->m_isInfoRefused = self->m_isInfoRefused || (!reply && isRefusal(reply.error()));
+        self->m_hasCounters = self->m_hasCounters && !self->m_isInfoRefused;
+        const auto isSet = [&reply](const char* field) { return reply && infoNumber(reply->bytes(), field) > 0; };
+        const bool wasSaving = std::exchange(self->m_isSaving,
+            isSet("rdb_bgsave_in_progress") || isSet("aof_rewrite_in_progress") || isSet("module_fork_in_progress"));
+        if (!wasSaving && !self->m_isSaving)
+            return;
+        for (auto& [slot, followed] : self->m_followed)
+            followed.evidence.noteUnobservedUntil(self->m_clock.now());
+    });
 }
 
 void PollWatch::attribute(SteadyTime countedAt)
@@ -272,12 +377,29 @@ void PollWatch::publish(Followed& followed, const LockRecord& record)
     bool isNews = false;
     if (evidence.isPolled()) {
         isNews = setPolling(m_tracker.store(), followed.id, evidence.firstAccess(), evidence.lastAccess(), true);
-    } else if (isPolledLock(record) || (evidence.isQuiet() && (m_isEager || followed.wasPolled))) {
+    } else if (evidence.isQuiet() && (m_isEager || followed.wasPolled)) {
         m_quietLocks += before && before->isPollingKnown ? 0 : 1;
-        isNews = setPolling(m_tracker.store(), followed.id, {}, {}, evidence.isQuiet());
+        isNews = setPolling(m_tracker.store(), followed.id, {}, {}, true);
+    } else if (isPolledLock(record)) {
+        isNews = setPolling(m_tracker.store(), followed.id, {}, before->lastPolled, false);
     }
     if (isNews)
         Q_EMIT changed();
+}
+
+Milliseconds PollWatch::sampleInterval(const PollEvidence& evidence, SteadyTime now) const
+{
+    const PollLimits& limits = m_isEager ? eagerPollLimits : usualPollLimits;
+    const bool isConfirmed = evidence.isPolled() && now - evidence.lastAccess() < PollEvidence::quietTime;
+    return isConfirmed ? limits.polledInterval : limits.suspectInterval;
+}
+
+void PollWatch::requestSample(const LockRecord& record)
+{
+    m_nextSlot = record.id.slot + 1;
+    ChangeHints hints;
+    hints.routine = m_routine;
+    m_queue.request(record.key, VerifyQueue::Priority::Visible, hints);
 }
 
 bool PollWatch::review(Followed& followed, SteadyTime now, int& allowance)
@@ -286,23 +408,91 @@ bool PollWatch::review(Followed& followed, SteadyTime now, int& allowance)
     if (!record)
         return false;
     if (!canObserve(*record)) {
-        if (isPolledLock(*record) && setPolling(m_tracker.store(), followed.id, {}, {}, false))
+        if (isPolledLock(*record)
+            && setPolling(m_tracker.store(), followed.id, {}, record->extras->doubts->lastPolled, false))
             Q_EMIT changed();
         return false;
     }
     PollEvidence& evidence = followed.evidence;
-    const PollLimits& limits = m_isEager ? eagerPollLimits : usualPollLimits;
-    const Milliseconds interval = evidence.isPolled() ? limits.polledInterval : limits.suspectInterval;
-    if (allowance > 0 && now - evidence.sampledAt() >= interval) {
+    const Milliseconds interval = sampleInterval(evidence, now);
+    // A sample says most when it is taken just before the next renewal.
+    const Milliseconds rest = renewalPeriodOf(*record) == 0ms
+        ? std::min(interval, earliestCheckAfterRenewal)
+        : std::clamp<Milliseconds>(
+            renewalPeriodOf(*record) - 600ms, earliestCheckAfterRenewal, std::max(interval, earliestCheckAfterRenewal));
+    if (needsWindow(followed, *record, now)) {
+        m_wantsWindow = true;
+    } else if (allowance > 0 && now - evidence.sampledAt() >= interval && now - evidence.ownAccess() >= rest) {
         --allowance;
-        m_nextSlot = followed.id.slot + 1;
-        ChangeHints hints;
-        hints.routine = m_routine;
-        m_queue.request(record->key, VerifyQueue::Priority::Visible, hints);
+        requestSample(*record);
     }
     evidence.expire(now);
     publish(followed, *record);
-    return !evidence.isExhausted(now);
+    // Publishing may have replaced the record.
+    record = recordOf(followed);
+    return record && (!evidence.isExhausted(now) || isUndecidedLock(*record));
+}
+
+bool PollWatch::needsWindow(const Followed& followed, const LockRecord& record, SteadyTime now) const
+{
+    const bool isStarved = now - followed.evidence.sampledAt() > PollEvidence::quietTime;
+    return (isDisturbed(now) || isRenewedFrequently(record) || isStarved) && m_queue.serverClock().offset();
+}
+
+IdleClock PollWatch::idleClock() const
+{
+    const ServerClock& server = m_queue.serverClock();
+    const SteadyTime now = m_clock.now();
+    return { now, server.msAt(now), std::chrono::ceil<Milliseconds>(server.error()) };
+}
+
+/// Reads the counters just before a tick of the idle clock, and the idle times soon after it.
+void PollWatch::advanceWindow()
+{
+    if (std::exchange(m_isWindowOpen, false)) {
+        sampleInWindow();
+        if (m_wantsWindow)
+            m_windowTimer.start(idleClock().untilBeforeTick(m_clock.now(), windowLead));
+        return;
+    }
+    if (isDisturbed(m_clock.now()))
+        readCounters();
+    m_isWindowOpen = true;
+    m_windowTimer.start(idleClock().untilAfterTick(windowLead) + windowLengths[m_windows++ % windowLengths.size()]);
+}
+
+void PollWatch::sampleInWindow()
+{
+    const SteadyTime now = m_clock.now();
+    int allowance = sampleAllowance();
+    auto next = m_followed.lower_bound(m_nextSlot);
+    for (size_t left = m_followed.size(); left > 0 && allowance > 0; --left, ++next) {
+        if (next == m_followed.end())
+            next = m_followed.begin();
+        Followed& followed = next->second;
+        const PollEvidence& evidence = followed.evidence;
+        const LockRecord* record = recordOf(followed);
+        if (!record || !needsWindow(followed, *record, now)
+            || (evidence.isPolled() && now - evidence.lastAccess() < sampleInterval(evidence, now)))
+            continue;
+        --allowance;
+        followed.isInWindow = true;
+        requestSample(*record);
+    }
+}
+
+/// At most a quarter of the budget.
+int PollWatch::budgetShare() const
+{
+    const LoadBudget& budget = m_queue.budget();
+    return budget.isLimited() ? std::max(1, int(budget.keysPerSecond() / 8)) : std::numeric_limits<int>::max();
+}
+
+/// Nothing while the previous samples are still waiting.
+int PollWatch::sampleAllowance() const
+{
+    return std::min((m_isEager ? eagerPollLimits : usualPollLimits).samplesPerRound, budgetShare())
+        - int(m_queue.waiting(VerifyQueue::Priority::Visible));
 }
 
 void PollWatch::sample()
@@ -311,18 +501,19 @@ void PollWatch::sample()
     if (now - m_sampledAt < pollRound)
         return;
     m_sampledAt = now;
-    const PollLimits& limits = m_isEager ? eagerPollLimits : usualPollLimits;
-    // At most a quarter of the budget, and nothing while the previous samples are still waiting.
-    const LoadBudget& budget = m_queue.budget();
-    const int share = budget.isLimited() ? std::max(1, int(budget.keysPerSecond() / 8)) : limits.samplesPerRound;
-    int allowance = std::min(limits.samplesPerRound, share) - int(m_queue.waiting(VerifyQueue::Priority::Visible));
-    m_earlyChecks = std::min(limits.earlyChecksPerRound, share);
+    int allowance = sampleAllowance();
+    m_earlyChecks = std::min((m_isEager ? eagerPollLimits : usualPollLimits).earlyChecksPerRound, budgetShare());
+    m_wantsWindow = false;
     bool isUnattributed = false;
+    bool mayBeSaving = m_isEager || m_isSaving;
     auto next = m_followed.lower_bound(m_nextSlot);
     for (size_t left = m_followed.size(); left > 0; --left) {
         if (next == m_followed.end())
             next = m_followed.begin();
-        isUnattributed = isUnattributed || next->second.evidence.unattributed();
+        const PollEvidence& evidence = next->second.evidence;
+        isUnattributed = isUnattributed || evidence.unattributed();
+        mayBeSaving
+            = mayBeSaving || (next->second.wasPolled && now - evidence.lastAccess() > PollEvidence::quietTime / 2);
         next = review(next->second, now, allowance) ? std::next(next) : m_followed.erase(next);
     }
     m_followedHint.reset();
@@ -332,6 +523,14 @@ void PollWatch::sample()
         attribute(now);
     else if (isUnattributed || (m_isEager && (!m_followed.empty() || !m_otherAnnouncements)))
         readCounters();
+    if (mayBeSaving && now - m_saveCheckedAt >= saveCheckInterval)
+        checkForSave();
+    if (m_wantsWindow && !m_windowTimer.isActive()) {
+        m_isWindowOpen = false;
+        m_windowTimer.start(idleClock().untilBeforeTick(now, windowLead));
+    }
+    if (const PollingObstacle current = obstacle(); std::exchange(m_reportedObstacle, current) != current)
+        Q_EMIT obstacleChanged();
 }
 
 } // namespace lockscope

@@ -112,9 +112,11 @@ bool WaiterWatch::askFor(LockId id)
         if (!self)
             return;
         --self->m_unanswered;
-        self->m_wasRefused = self->m_wasRefused || (reading.error && reading.error->kind == ErrorKind::Permission);
-        if (!reading.error
-            && setWaiters(self->m_tracker.store(), id, qint32(std::min<qint64>(reading.count, INT32_MAX))))
+        const bool isRefused = reading.error && reading.error->kind == ErrorKind::Permission;
+        self->m_wasRefused = self->m_wasRefused || isRefused;
+        // A count that cannot be repeated must not pass for a current one.
+        const qint32 count = isRefused ? -1 : qint32(std::min<qint64>(reading.count, INT32_MAX));
+        if ((isRefused || !reading.error) && setWaiters(self->m_tracker.store(), id, count))
             Q_EMIT self->changed();
     });
     return true;

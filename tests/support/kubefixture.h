@@ -24,6 +24,16 @@ inline QJsonObject kubePod(const QString& name, const QString& address, quint16 
     return QJsonDocument::fromJson(filled.toUtf8()).object();
 }
 
+/// The pod of an application, which accepts no Redis connections.
+inline QJsonObject kubeClientPod(const QString& name, const QString& address,
+    const QString& phase = QStringLiteral("Running"), const QString& space = QStringLiteral("shop"),
+    const char* spec = R"({"containers":[{"image":"example.org/app:1"}]})")
+{
+    QJsonObject pod = kubePod(name, address, 0, phase, space);
+    pod.insert(u"spec", QJsonDocument::fromJson(spec).object());
+    return pod;
+}
+
 /// A service in `shop` that maps port 6379 to the port `redis` of the pods of one app.
 inline QJsonObject kubeService(const QString& app, const QString& address = QStringLiteral("None"))
 {

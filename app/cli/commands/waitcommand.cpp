@@ -24,7 +24,8 @@ namespace {
 
 // A look is a few small reads of one key.
 constexpr Milliseconds firstPause { 50 };
-constexpr Milliseconds longestPause { 500 };
+/// Not a fraction of a second, so that the reads do not always fall into the windows of a PollWatch.
+constexpr Milliseconds longestPause { 570 };
 
 bool isHeld(const LockInspection& seen) { return seen.exists && seen.held && lookedState(seen) != LockState::Minority; }
 

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
 
 #include <QCoreApplication>
@@ -21,8 +22,7 @@ namespace {
 constexpr const char* timeUuidRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the timestamp and node ID in a version 1 UUID");
 constexpr const char* hostAndPidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the host and process ID in the token");
-constexpr const char* epochRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix timestamp (in milliseconds) in the token");
+constexpr const char* epochRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix timestamp in the token");
 constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
 constexpr const char* shedLockRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
@@ -56,16 +56,6 @@ void append(QList<OwnerHint>& hints, const char* name, const QByteArray& value, 
         hints.append({ name, displayText(value, 80), rule });
 }
 
-/// Thirteen digits are a time between 2001 and 2286 rather than a thread.
-std::optional<QDateTime> epochTime(const QByteArray& digits)
-{
-    bool isNumber = false;
-    const qint64 ms = digits.toLongLong(&isNumber);
-    if (!isNumber || digits.size() != 13)
-        return {};
-    return QDateTime::fromMSecsSinceEpoch(ms);
-}
-
 QList<OwnerHint> fromJson(const QByteArray& token)
 {
     QList<OwnerHint> hints;
@@ -75,6 +65,10 @@ QList<OwnerHint> fromJson(const QByteArray& token)
         const bool repeated
             = std::any_of(hints.cbegin(), hints.cend(), [&](const OwnerHint& hint) { return hint.name == known.name; });
         if (repeated)
+            continue;
+        // In application data, `pid` is as often a product's or a parent's ID.
+        const QByteArray text = value.toVariant().toString().toUtf8();
+        if (qstrcmp(known.name, "pid") == 0 && (!isDecimal(text) || text.size() > 8))
             continue;
         if (value.isString())
             append(hints, known.name, value.toString().toUtf8(), jsonRule);
@@ -140,10 +134,9 @@ QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
         append(hints, "user", decoded->user, hostAndPidRule);
         append(hints, "host", decoded->host, hostAndPidRule);
         append(hints, "pid", decoded->pid, hostAndPidRule);
-        if (const std::optional<QDateTime> time = epochTime(decoded->thread))
-            hints.append({ "created_at", rfc3339(*time), epochRule });
-        else
-            append(hints, "thread", decoded->thread, hostAndPidRule);
+        append(hints, "thread", decoded->thread, hostAndPidRule);
+        if (decoded->timeMs > 0)
+            hints.append({ "created_at", rfc3339(QDateTime::fromMSecsSinceEpoch(decoded->timeMs)), epochRule });
         return hints;
     }
     case TokenShape::Json:

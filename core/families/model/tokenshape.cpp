@@ -18,6 +18,36 @@ bool isPid(QByteArrayView bytes)
     return !bytes.isEmpty() && bytes.size() <= 8 && bytes[0] != '0' && std::all_of(bytes.begin(), bytes.end(), isDigit);
 }
 
+/// Whether `NAME:NUMBER:REST` is serialized data, in which the number is a length: PHP's `a:2:{…}` or `O:3:"Job":…`.
+bool isSerializedData(QByteArrayView name, QByteArrayView rest)
+{
+    return name.size() == 1 && (rest.startsWith('{') || rest.startsWith('"'));
+}
+
+/// A thread's name or number, as opposed to a fraction or a piece of structured data.
+bool isThreadWord(QByteArrayView bytes)
+{
+    const qsizetype point = bytes.indexOf('.');
+    if (isDecimal(bytes.first(point < 0 ? 0 : point)) && isDecimal(bytes.sliced(point + 1)))
+        return false;
+    return std::ranges::all_of(
+        bytes, [](char c) { return c >= ' ' && c <= '~' && !QByteArrayView("{}\";=").contains(c); });
+}
+
+/// Reads a Unix time between 2017 and 2039 in seconds, milliseconds, microseconds or nanoseconds. Thread
+/// IDs of 64-bit systems have 14 or 15 digits, or begin with other digits.
+std::optional<qint64> unixTimeMs(QByteArrayView text)
+{
+    const qsizetype point = text.indexOf('.');
+    const QByteArrayView whole = point < 0 ? text : text.first(point);
+    const bool hasTimeLength = whole.size() >= 10 && whole.size() <= 19 && whole.size() % 3 == 1;
+    if (!hasTimeLength || !isDecimal(whole) || (point >= 0 && !isDecimal(text.sliced(point + 1))))
+        return {};
+    const QByteArray digits = whole.toByteArray() + (point < 0 ? QByteArray() : text.sliced(point + 1).toByteArray());
+    const qint64 ms = digits.leftJustified(13, '0', true).toLongLong();
+    return ms >= 1'500'000'000'000 && ms < 2'200'000'000'000 ? std::optional(ms) : std::nullopt;
+}
+
 /// A host name or an IPv4 address: something that nobody would take for a random string or a plain word with a number.
 bool isHost(QByteArrayView bytes)
 {
@@ -136,11 +166,14 @@ std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)
     if (next < 0)
         return result;
     QByteArrayView thread = rest.sliced(next + 1);
+    if (isSerializedData(host, thread))
+        return {};
     if (const qsizetype end = thread.indexOf(':'); end >= 0)
         thread = thread.first(end);
     // What follows the process may be its thread or just random: only a short, readable word is worth showing.
     const bool random = tokenShape(thread) != TokenShape::None || thread.size() > 40;
-    if (!random)
+    result.timeMs = unixTimeMs(thread).value_or(0);
+    if (!random && result.timeMs == 0 && isThreadWord(thread))
         result.thread = thread.toByteArray();
     return result;
 }

@@ -41,6 +41,7 @@ struct HostAndPid {
     QByteArray host;
     QByteArray pid;
     QByteArray thread; ///< may be empty
+    qint64 timeMs = 0; ///< of `HOST:PID:TIME`, since the epoch; else 0
 };
 [[nodiscard]] std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token);
 

@@ -94,6 +94,19 @@ bool beginsAsData(QByteArrayView value)
         [value](QByteArrayView beginning) { return value.startsWith(beginning); });
 }
 
+/// PHP's serialized list of a number and a name, as ninja-mutex stores a process ID and a host. Other data has the same
+/// form, so it shows that the value may be a token, but names no holder.
+bool mayBeSerializedProcess(QByteArrayView value)
+{
+    constexpr QByteArrayView first = ":{i:0;i:";
+    constexpr qsizetype start = 3 + first.size();
+    if (!(value.startsWith("a:2") || value.startsWith("a:3")) || !value.sliced(3).startsWith(first))
+        return false;
+    const qsizetype end = value.indexOf(';', start);
+    return end > start && end - start <= 7 && isDecimal(value.sliced(start, end - start))
+        && value.sliced(end).startsWith(";i:1;s:");
+}
+
 bool isObjectOrList(QByteArrayView value)
 {
     return value.size() >= 2
@@ -275,6 +288,7 @@ ValueSense valueSenseOf(QByteArrayView value)
         sense.recordsLock
             = fields.namesLock && fields.count <= mostNamelessFields && !fields.namesOtherData && !fields.isEntity();
     }
+    sense.namesHolder = sense.namesHolder || (text.size() <= maximumShapeBytes && mayBeSerializedProcess(text));
     if (text.size() <= maximumShapeBytes && sense.kind != ValueKind::Data) {
         const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
         sense.isProcess = sense.kind == ValueKind::Holder && isProcessName(text);

@@ -27,6 +27,7 @@ struct TracedClient {
     QByteArray library; ///< from CLIENT SETINFO; may be empty
     QString host; ///< from the names file; may be empty
     QByteArray thread; ///< thread id, if the library puts one in its tokens (Redisson)
+    QString pod {}; ///< HostNames::Pod::id of the pod that had the address when the client was seen; may be empty
 
     friend bool operator==(const TracedClient&, const TracedClient&) = default;
 };

@@ -70,17 +70,19 @@ void HostNames::add(const QString& ip, const QString& name)
         names += name;
 }
 
-void HostNames::addFormer(const QString& ip, const QString& name)
+void HostNames::addPod(const QString& ip, const Pod& pod)
 {
     if (const QString address = normalizedIp(ip.toLatin1()); !address.isEmpty())
-        m_former.insert(address, name);
+        m_pods[address] += pod;
 }
 
 void HostNames::complete(const HostNames& other)
 {
     HostNames merged = other;
     merged.m_names.insert(m_names);
-    merged.m_former.insert(m_former);
+    merged.m_pods.insert(m_pods);
+    if (merged.m_listedScope.isEmpty())
+        merged.m_listedScope = m_listedScope;
     *this = merged;
 }
 
@@ -94,10 +96,18 @@ QString HostNames::nameOf(const QByteArray& address) const
     return QCoreApplication::translate("lockscope::Trace", "ambiguous: %1").arg(names.join(u", "));
 }
 
-QString HostNames::goneName(const QByteArray& address) const
+QList<HostNames::Pod> HostNames::podsAt(const QByteArray& address) const
 {
-    const QString ip = clientIp(address);
-    return m_names.contains(ip) ? QString() : m_former.value(ip);
+    return m_pods.isEmpty() ? QList<Pod>() : m_pods.value(clientIp(address));
+}
+
+bool HostNames::isGone(const QString& podId, const QByteArray& address) const
+{
+    const QList<Pod> pods = podsAt(address);
+    const auto pod = std::ranges::find(pods, podId, &Pod::id);
+    if (pod != pods.end())
+        return pod->state == Pod::State::Finished || pod->state == Pod::State::Deleted;
+    return !m_listedScope.isEmpty() && podId.startsWith(m_listedScope);
 }
 
 } // namespace lockscope

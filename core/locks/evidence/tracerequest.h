@@ -14,6 +14,17 @@ namespace lockscope {
 /// Maps client IP addresses to host or pod names. A value.
 class HostNames {
 public:
+    /// A pod that has or had an address.
+    struct Pod {
+        enum class State : quint8 { Running, Finished, Deleted, Unknown };
+
+        QString id; ///< `CONTEXT NAMESPACE/NAME/UID`
+        QString name; ///< empty if it was never seen running
+        State state = State::Running;
+        qint64 createdMs = 0; ///< since the epoch; 0: unknown
+        bool isRelay = false; ///< the address can stand for the clients of other pods
+    };
+
     /// Parses the hosts format: an address and a name on each line; `#` starts a comment. Lines whose address is
     /// `<none>`, as kubectl prints for a pending pod, are skipped. Errors: Usage, with the line number.
     [[nodiscard]] static Result<HostNames> parse(const QByteArray& text);
@@ -22,8 +33,10 @@ public:
 
     /// Adds a name for an IP address. Anything else is ignored.
     void add(const QString& ip, const QString& name);
-    /// Records the pod that last had this IP address. It counts as gone unless add() gives the address a name.
-    void addFormer(const QString& ip, const QString& name);
+    /// Records a pod for podsAt(). It does not give the address a name.
+    void addPod(const QString& ip, const Pod& pod);
+    /// States that every existing pod whose ID begins with `prefix` has been added.
+    void setListedScope(const QString& prefix) { m_listedScope = prefix; }
     /// Takes over what `other` knows about the addresses that have no name here.
     void complete(const HostNames& other);
     [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
@@ -31,15 +44,15 @@ public:
     /// The name for `IP:PORT` or `[IP]:PORT`; empty if there is none. For an address with several names, a translated
     /// text that calls it ambiguous and lists them.
     [[nodiscard]] QString nameOf(const QByteArray& address) const;
-    /// Whether the address belonged to a pod that has finished or was deleted, and no listed pod has it now. False
-    /// whenever that is unknown.
-    [[nodiscard]] bool isGone(const QByteArray& address) const { return !goneName(address).isEmpty(); }
-    /// The name of that pod; empty unless isGone().
-    [[nodiscard]] QString goneName(const QByteArray& address) const;
+    /// The pods that are known to have had the IP address of a client, in the order of their addition.
+    [[nodiscard]] QList<Pod> podsAt(const QByteArray& address) const;
+    /// Whether this pod, which had the address, has finished or was deleted. False whenever that is unknown.
+    [[nodiscard]] bool isGone(const QString& podId, const QByteArray& address) const;
 
 private:
     QHash<QString, QStringList> m_names; // by normalized IP address
-    QHash<QString, QString> m_former; // likewise
+    QHash<QString, QList<Pod>> m_pods; // likewise
+    QString m_listedScope;
 };
 
 inline constexpr Milliseconds defaultTraceDuration { 10'000 };

@@ -17,7 +17,7 @@ namespace {
 constexpr std::array blindSpotNames { "not_assessed", "unreachable_node", "partial_deployment", "replica", "failover",
     "slot_move", "scan_unfinished", "gap", "unreadable_keys", "sampled_keys", "long_keys", "databases_left_out",
     "unknown_ages", "unparsed_input", "stalled_consumer", "trace_not_run", "trace_stopped", "not_recorded",
-    "not_checked" };
+    "not_checked", "waiters_unseen" };
 static_assert(blindSpotNames.size() == BlindSpot::kindCount);
 
 void addUnreachableNodes(Coverage& coverage, const WatchStatus& status)
@@ -61,6 +61,30 @@ BlindSpot unfinishedScanSpot(const WatchStatus& status)
                 "lockscope::Coverage", "changes may have been missed, and the keys have not been rescanned yet") };
     return { BlindSpot::Kind::ScanUnfinished,
         QCoreApplication::translate("lockscope::Coverage", "the scan has not finished") };
+}
+
+QString pollingObstacleText(PollingObstacle obstacle)
+{
+    switch (obstacle) {
+    case PollingObstacle::OtherReader:
+        return QCoreApplication::translate("lockscope::Coverage",
+            "clients that poll a lock cannot be detected while another Lockscope reads locks continuously");
+    case PollingObstacle::Save:
+        return QCoreApplication::translate(
+            "lockscope::Coverage", "clients that poll a lock cannot be detected during a background save");
+    case PollingObstacle::Replica:
+        return QCoreApplication::translate(
+            "lockscope::Coverage", "clients that poll a lock cannot be detected on a replica");
+    case PollingObstacle::IdleTimeRefused:
+        return QCoreApplication::translate("lockscope::Coverage",
+            "clients that poll a lock cannot be detected because the server refuses OBJECT IDLETIME");
+    case PollingObstacle::EvictionPolicy:
+        return QCoreApplication::translate(
+            "lockscope::Coverage", "clients that poll a lock cannot be detected under an LFU or LRM eviction policy");
+    case PollingObstacle::None:
+        break;
+    }
+    return {};
 }
 
 } // namespace
@@ -156,6 +180,13 @@ Coverage coverageOf(const WatchStatus& status)
     if (status.sampledOut > 0)
         coverage.add(sampledKeysSpot(status.sampledOut));
     return coverage;
+}
+
+std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status)
+{
+    if (status.pollingObstacle == PollingObstacle::None)
+        return {};
+    return BlindSpot { BlindSpot::Kind::WaitersUnseen, pollingObstacleText(status.pollingObstacle) };
 }
 
 BlindSpot sampledKeysSpot(quint64 keys)

@@ -33,8 +33,9 @@ struct BlindSpot {
         TraceStopped, ///< the trace ended early
         NotRecorded, ///< the recording does not include that period or those locks
         NotChecked, ///< a check could not get the facts that it needs
+        WaitersUnseen, ///< no client that polls a lock could be detected
     };
-    static constexpr int kindCount = int(Kind::NotChecked) + 1;
+    static constexpr int kindCount = int(Kind::WaitersUnseen) + 1;
 
     Kind kind = Kind::NotAssessed;
     QString message; ///< translated; one sentence without a final period
@@ -82,6 +83,9 @@ private:
 
 /// What the lock table of a watch or a listing does not include.
 [[nodiscard]] Coverage coverageOf(const WatchStatus& status);
+
+/// Why the watch cannot detect any client that polls a lock; empty if it can. It applies to results without a trace.
+[[nodiscard]] std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status);
 
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);

@@ -34,6 +34,16 @@ enum class ClientEvidence : quint8 {
     TooMany, ///< so many clients that listing them would hold up the others
 };
 
+/// Why the idle times of a server cannot show clients that poll a lock. Later values last longer.
+enum class PollingObstacle : quint8 {
+    None,
+    OtherReader, ///< another Lockscope reads locks without a pause
+    Save, ///< the server does not update idle times while a child process runs
+    Replica,
+    IdleTimeRefused,
+    EvictionPolicy, ///< LFU keeps no idle times, and LRM updates them only on writes
+};
+
 /// How complete and how old the picture is. Travels with every delta, list, count and export: a partial list must not
 /// be shown as a whole one.
 struct Completeness {
@@ -157,6 +167,7 @@ struct WatchStatus : ServerStatus {
     bool isEvidenceCapped = false; ///< the evidence ledger had no room for some holds
     bool fingerprintsRefused = false; ///< SCRIPT EXISTS is not permitted
     ClientEvidence clientEvidence = ClientEvidence::Unknown;
+    PollingObstacle pollingObstacle = PollingObstacle::None; ///< of several servers, the one that lasts longest
     quint64 verifyBacklog = 0; ///< keys known to have changed and not yet read
     Milliseconds pollInterval { 0 }; ///< Polling: the time between passes, hence the shortest hold that is surely seen
 

@@ -61,6 +61,11 @@ private:
         if (error.serverCode != "WRONGTYPE" && !m_error)
             m_error = error;
     }
+    /// Every round of reads needs its own announcement to the watches (watch/pollwatch.h).
+    void announceRead()
+    {
+        m_connection.send({ "OBJECT", "REFCOUNT", m_sample.key }, [](const Result<ReplyView>& /*reply*/) {});
+    }
     void readElements(KeyType type);
     void checkIdleTime();
     void conclude();
@@ -165,6 +170,7 @@ void Inspection::readElements(KeyType type)
         }
         self->conclude();
     };
+    announceRead();
     readStructure(m_connection, m_sample.key, type, std::move(read), false, m_bytes);
 }
 
@@ -265,6 +271,7 @@ void Inspection::readHolders()
     if (sampled.holderCount == 0 || sampled.holderCount > quint64(maximumInspectedHolders)
         || m_bytes > maximumLockBytes)
         return readAround();
+    announceRead();
     readAllElements(m_connection, m_sample.key, m_sample.type, maximumInspectedHolders,
         [self = shared_from_this()](Result<std::vector<KeyElement>> elements) {
             if (elements && elements->size() > self->m_sample.elements.size()) {

@@ -4,6 +4,7 @@
 #include "redis/kube/kubetarget.h"
 #include "redis/redistext.h"
 
+#include <QDateTime>
 #include <QHostAddress>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -47,8 +48,13 @@ KubePod readKubePod(const QJsonValue& item)
         pod.dnsName = spec[u"hostname"].toString(pod.name) + u'.' + subdomain;
     pod.usesHostNetwork = spec[u"hostNetwork"].toBool();
     const QJsonArray containers = spec[u"containers"].toArray();
-    for (const QJsonValue& container : containers)
+    for (const QJsonValue& container : containers) {
         addKubePorts(pod.ports, container[u"ports"], u"containerPort");
+        pod.images += container[u"image"].toString().section(u'/', -1).section(u'@', 0, 0).section(u':', 0, 0);
+    }
+    pod.uid = metadata[u"uid"].toString();
+    const QDateTime created = QDateTime::fromString(metadata[u"creationTimestamp"].toString(), Qt::ISODate);
+    pod.createdMs = created.isValid() ? created.toMSecsSinceEpoch() : 0;
     addKubeAddress(pod.addresses, status[u"podIP"]);
     const QJsonArray addresses = status[u"podIPs"].toArray();
     for (const QJsonValue& address : addresses)

@@ -28,6 +28,9 @@ struct KubePod {
     bool isFinished = false; ///< Succeeded or Failed
     bool isReady = false; ///< and not being deleted
     bool usesHostNetwork = false;
+    QString uid {};
+    qint64 createdMs = 0; ///< since the epoch; 0: unknown
+    QStringList images {}; ///< of its containers, without registry, path and tag
 };
 
 struct KubeService {

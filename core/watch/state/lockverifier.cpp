@@ -99,6 +99,7 @@ void LockVerifier::stop()
     m_lossCheck.stop();
     m_queue.clear();
     m_turnTimer.stop();
+    m_polls.stop();
     m_waiters.stop();
     m_holders.stop();
     m_deadlineTimer.stop();

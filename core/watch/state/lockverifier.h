@@ -48,6 +48,7 @@ public:
     /// While the connection is not ready, the key waits for start(), because this node's own scan may not return it.
     void verifyMoved(const QByteArray& key, const ChangeHints& hints, bool asking);
     void setVisibleLocks(const std::vector<LockId>& ids);
+    [[nodiscard]] PollingObstacle pollingObstacle() const { return m_polls.obstacle(); }
     [[nodiscard]] ClientEvidence clientEvidence() const { return m_holders.evidence(); }
     /// Before start().
     void shareClientListing(std::shared_ptr<ClientListing> listing) { m_holders.shareListing(std::move(listing)); }

@@ -10,8 +10,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// One second, plus the lag of the server's cached clock at the default `hz`.
-constexpr auto idleTimePrecision = 1250ms;
+constexpr auto idleTimePrecision = PollEvidence::usualPrecision;
 constexpr auto longestUnobservedPolling = 1min;
 
 } // namespace
@@ -41,16 +40,22 @@ void PollEvidence::assumePolled(SteadyTime since, SteadyTime last)
 void PollEvidence::noteOwnAccess(SteadyTime at)
 {
     m_earlierQuiet += std::exchange(m_quiet, {});
-    m_reference = m_ownAccess = m_sampledAt = at;
+    m_reference = m_ownAccess = at;
 }
 
-void PollEvidence::noteIdleTime(SteadyTime sentAt, SteadyTime receivedAt, qint64 idleSeconds)
+void PollEvidence::noteUnobservedUntil(SteadyTime at)
+{
+    m_earlierQuiet = m_quiet = {};
+    m_reference = m_ownAccess = at;
+}
+
+void PollEvidence::noteIdleTime(SteadyTime sentAt, SteadyTime receivedAt, qint64 idleSeconds, Milliseconds precision)
 {
     const std::chrono::seconds idle(idleSeconds);
     // A server that stalls, or whose clock is set back, understates an old idle time but does not reset it.
-    const bool isRecent = idle <= receivedAt - m_sampledAt + 2 * idleTimePrecision;
-    if (isRecent && isAccessAfter(m_reference, sentAt, idleSeconds)) {
-        m_unattributed = Access { sentAt - idle - idleTimePrecision, receivedAt };
+    const bool isRecent = idle <= receivedAt - std::max(m_sampledAt, m_ownAccess) + 2 * idleTimePrecision;
+    if (const SteadyTime earliest = sentAt - idle - precision; isRecent && earliest >= m_reference) {
+        m_unattributed = Access { earliest, sentAt - idle, receivedAt };
         m_reference = receivedAt - idle;
         m_earlierQuiet = {};
     }
@@ -68,7 +73,7 @@ void PollEvidence::attribute(bool mayBeLockscope, int needed)
         m_hadAccess = true;
         return;
     }
-    const SteadyTime at = access->earliest + idleTimePrecision;
+    const SteadyTime at = access->estimate;
     if (m_accesses == 0)
         m_first = at;
     else

@@ -18,6 +18,9 @@ public:
     /// Accesses that are further apart are unrelated.
     static constexpr Milliseconds longestGap { 25'000 };
 
+    /// One second, plus the lag of the server's cached clock at the default `hz`.
+    static constexpr Milliseconds usualPrecision { 1250 };
+
     /// Whether a sample that was requested at `sentAt` proves an access later than `reference`.
     [[nodiscard]] static bool isAccessAfter(SteadyTime reference, SteadyTime sentAt, qint64 idleSeconds);
 
@@ -28,17 +31,23 @@ public:
 
     /// An access that is no polling: a renewal, or a read by this watch.
     void noteOwnAccess(SteadyTime at);
-    void noteIdleTime(SteadyTime sentAt, SteadyTime receivedAt, qint64 idleSeconds);
+    /// `precision`: an idle time of 0 proves an access at most this long before `sentAt`.
+    void noteIdleTime(
+        SteadyTime sentAt, SteadyTime receivedAt, qint64 idleSeconds, Milliseconds precision = usualPrecision);
+    /// The server has not recorded accesses until `at`, so the idle time shows no silence before then.
+    void noteUnobservedUntil(SteadyTime at);
 
     /// An access was seen, and it is not known yet whether another Lockscope made it.
     struct Access {
         SteadyTime earliest;
+        SteadyTime estimate;
         SteadyTime seenAt;
     };
     [[nodiscard]] const std::optional<Access>& unattributed() const { return m_unattributed; }
     /// Counts that access, unless it `mayBeLockscope`. The lock is polled after `needed` accesses.
     void attribute(bool mayBeLockscope, int needed);
-    /// Ends the polling if the key is quiet, or if nothing could be observed for a long time.
+    /// Ends the polling if the key is quiet. If nothing could be observed for a long time, the lock is afterwards
+    /// neither polled nor quiet.
     void expire(SteadyTime now);
 
     [[nodiscard]] bool isPolled() const { return m_isPolled; }
@@ -48,7 +57,7 @@ public:
     [[nodiscard]] SteadyTime firstAccess() const { return m_first; } ///< if isPolled()
     [[nodiscard]] SteadyTime lastAccess() const { return m_last; } ///< if isPolled()
     [[nodiscard]] SteadyTime ownAccess() const { return m_ownAccess; }
-    [[nodiscard]] SteadyTime sampledAt() const { return m_sampledAt; }
+    [[nodiscard]] SteadyTime sampledAt() const { return m_sampledAt; } ///< by noteIdleTime()
 
 private:
     using Duration = SteadyTime::duration;

@@ -22,6 +22,8 @@ public:
 
     /// Called for routine reads only.
     [[nodiscard]] virtual ReadPlan plan(QByteArrayView key, Routine routine) = 0;
+    /// Called just before the commands that read the value are sent, unless a change event has caused the read.
+    virtual void prepareValueRead(const QByteArray& /*key*/, const ChangeHints& /*hints*/, const ReadPlan& /*plan*/) { }
     /// Whether the TTL in `reading` fits the known lock.
     [[nodiscard]] virtual bool hasExpectedTtl(const KeyReading& reading) = 0;
     /// Whether the idle time of this key could become the age of a lock.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/routinereads.h"
 
+#include "families/heuristics/plainfamily.h"
 #include "watch/pollwatch.h"
 #include "watch/state/locktracker.h"
 
@@ -22,7 +23,7 @@ constexpr Milliseconds quietIdlePeriod = 1min;
 
 } // namespace
 
-RoutineReads::RoutineReads(const Clock& clock, LockTracker& tracker, const PollWatch& polls)
+RoutineReads::RoutineReads(const Clock& clock, LockTracker& tracker, PollWatch& polls)
     : m_clock(clock)
     , m_tracker(tracker)
     , m_polls(polls)
@@ -51,6 +52,14 @@ ReadPlan RoutineReads::plan(QByteArrayView key, Routine routine)
     if (isTooYoung || isNewPeriod(slot->verifiedAt, isAnnounced ? announcedValuePeriod : polledValuePeriod))
         return {};
     return { .checksTtlFirst = true, .asksIdleTime = m_polls.canObserve(record), .isRepeat = !showsChanges };
+}
+
+void RoutineReads::prepareValueRead(const QByteArray& key, const ChangeHints& hints, const ReadPlan& plan)
+{
+    // A watch reads each new lock only once, but a single scan may be run in a loop.
+    if (plan.isRepeat || (hints.routine == Routine::Polled && m_tracker.knows(key))
+        || (m_polls.isSingleScan() && hasLockLikeName(key)))
+        m_polls.announceRead(key);
 }
 
 bool RoutineReads::hasExpectedTtl(const KeyReading& reading) { return m_tracker.hasExpectedTtl(reading); }

@@ -13,9 +13,10 @@ class PollWatch;
 class RoutineReads final : public ReadPlanner {
 public:
     /// All arguments outlive this object.
-    RoutineReads(const Clock& clock, LockTracker& tracker, const PollWatch& polls);
+    RoutineReads(const Clock& clock, LockTracker& tracker, PollWatch& polls);
 
     [[nodiscard]] ReadPlan plan(QByteArrayView key, Routine routine) override;
+    void prepareValueRead(const QByteArray& key, const ChangeHints& hints, const ReadPlan& plan) override;
     [[nodiscard]] bool hasExpectedTtl(const KeyReading& reading) override;
     [[nodiscard]] bool needsIdleTime(const KeyReading& reading) override;
     [[nodiscard]] JobSource jobSource(const KeyReading& reading) override;
@@ -26,7 +27,7 @@ private:
 
     const Clock& m_clock;
     LockTracker& m_tracker;
-    const PollWatch& m_polls;
+    PollWatch& m_polls;
 };
 
 } // namespace lockscope

@@ -123,6 +123,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.eventsMerged += part.eventsMerged;
     total.eventsDeferred += part.eventsDeferred;
     total.verifyBacklog += part.verifyBacklog;
+    total.pollingObstacle = std::max(total.pollingObstacle, part.pollingObstacle);
     total.pollInterval = std::max(total.pollInterval, part.pollInterval);
     if (part.gapOpen)
         total.gapSinceMs = total.gapOpen ? std::min(total.gapSinceMs, part.gapSinceMs) : part.gapSinceMs;

@@ -341,6 +341,8 @@ void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
     // A key that an event has named was accessed a moment ago.
     if (m_isKnown && !m_idleRefused && !entry.hints.byEvent && !m_isKnown(entry.reading.sample.key))
         sendIdleRead(index, &KeyReading::idleSeconds);
+    if (m_planner && !entry.hints.byEvent && !entry.asking)
+        m_planner->prepareValueRead(entry.reading.sample.key, entry.hints, entry.plan);
     if (type == KeyType::String || type == KeyType::Other)
         sendStringRead(index);
     else

@@ -64,6 +64,7 @@ public:
     void setPlanner(ReadPlanner* planner) { m_planner = planner; }
     /// Whether OBJECT IDLETIME has failed on this connection: an LFU policy, an ACL or a proxy.
     [[nodiscard]] bool isIdleTimeRefused() const { return m_idleRefused; }
+    void retryIdleTime() { m_idleRefused = false; }
     [[nodiscard]] LoadBudget& budget() { return m_budget; }
     /// The key that tells what this one is (FamilyRegistry::tellingKey()), empty for most.
     using TellingKey = UniqueFunction<QByteArray(const KeySample&)>;

@@ -56,6 +56,7 @@ public:
         m_delta.status.completeness.complete = m_delta.status.nodes[0].completeness.complete = isRead;
     }
     void setError(const Error& error) { m_delta.status.error = error; }
+    void setPollingObstacle(PollingObstacle obstacle) { m_delta.status.pollingObstacle = obstacle; }
     void setUnreadable(quint64 keys) { m_delta.status.unreadable = keys; }
     void nameServer(const QString& name) { m_delta.status.nodes[0].name = name; }
 
@@ -207,6 +208,9 @@ class TestAlertJudge : public QObject {
 private Q_SLOTS:
     void healthyLocksAreSilent();
     void pollingFiresUnlessItIsNormal();
+    void unobservedPollingCannotBeTold();
+    void aRestartWhilePollingIsHiddenResolvesNothing();
+    void aRefusedListOrCountResolvesNothing();
     void stormOfOneHolderIsOneNotice();
     void conditionWithTimeIsPendingFirst();
     void shortTroubleIsNotTold();
@@ -304,6 +308,82 @@ void TestAlertJudge::pollingFiresUnlessItIsNormal()
     found.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(quiet));
     watch.change(found);
     QCOMPARE(watch.wait(1min).value(0).state, NoticeState::Resolved);
+}
+
+void TestAlertJudge::unobservedPollingCannotBeTold()
+{
+    ToldWatch watch;
+    LockRecord record = watch.lock("lock:billing");
+    const auto show = [&](bool isPolled, bool isKnown) {
+        LockDoubts doubts;
+        record.verifiedAt = watch.moment().now;
+        doubts.polledSince = isPolled ? record.firstSeen : SteadyTime();
+        doubts.lastPolled = isPolled || !isKnown ? record.verifiedAt : SteadyTime();
+        doubts.isPollingKnown = isKnown;
+        record.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+        watch.change(record);
+    };
+    show(true, true);
+    watch.wait(1min);
+    // The unobserved hour does not count toward the rule's two minutes.
+    show(false, false);
+    QVERIFY(watch.wait(1h).isEmpty());
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::CannotTell);
+    show(true, true);
+    QVERIFY(watch.wait(50s).isEmpty());
+    QCOMPARE(watch.wait(30s).value(0).state, NoticeState::Firing);
+    show(false, false);
+    QVERIFY(watch.wait(1h).isEmpty());
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::CannotTell);
+    show(false, true);
+    QCOMPARE(watch.wait(1min).value(0).state, NoticeState::Resolved);
+}
+
+void TestAlertJudge::aRestartWhilePollingIsHiddenResolvesNothing()
+{
+    ToldWatch watch;
+    LockRecord record = watch.lock("lock:billing");
+    LockDoubts doubts;
+    doubts.polledSince = doubts.lastPolled = record.verifiedAt = watch.moment().now;
+    doubts.isPollingKnown = true;
+    record.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    watch.change(record);
+    QCOMPARE(watch.wait(3min).value(0).state, NoticeState::Firing);
+    watch.restart();
+    watch.setLink(LinkState::Ready, false);
+    watch.setPollingObstacle(PollingObstacle::EvictionPolicy);
+    record.extras.set(&LockExtras::doubts, {});
+    record.verifiedAt = watch.moment().now;
+    watch.change(record);
+    QVERIFY(watch.wait(20min).isEmpty());
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::CannotTell);
+    QVERIFY(watch.judge().remarks(watch.moment()).lines.join(u' ').contains(u"LFU"));
+    watch.setPollingObstacle(PollingObstacle::None);
+    QVERIFY(watch.wait(1min).isEmpty());
+    QCOMPARE(watch.wait(2min).value(0).state, NoticeState::Resolved);
+}
+
+void TestAlertJudge::aRefusedListOrCountResolvesNothing()
+{
+    ToldWatch watch;
+    LockRecord orphan = watch.orphan("lock:orphan");
+    LockRecord wanted = watch.lock("lock:wanted", "worker-8:1");
+    wanted.extras.set(&LockExtras::waiters, 50);
+    watch.change(orphan);
+    watch.change(wanted);
+    QCOMPARE(watch.wait(4min).size(), 2);
+    LockDoubts doubts = *orphan.extras->doubts;
+    doubts.link = HolderLink::Unknown;
+    orphan.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    wanted.extras.set(&LockExtras::waiters, -1);
+    watch.change(orphan);
+    watch.change(wanted);
+    QVERIFY(watch.wait(2min).isEmpty());
+    QCOMPARE(noticeOfRule(watch, "holder-gone").state, NoticeState::CannotTell);
+    QCOMPARE(noticeOfRule(watch, "waiters").state, NoticeState::CannotTell);
+    watch.remove(orphan);
+    watch.remove(wanted);
+    QCOMPARE(watch.wait(2min).size(), 2);
 }
 
 void TestAlertJudge::healthyLocksAreSilent()

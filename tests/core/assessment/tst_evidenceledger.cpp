@@ -48,7 +48,6 @@ private Q_SLOTS:
     void rotatingPermitsAreNotBlocking();
     void aShortTraceDoesNotCallALiveHolderSilent();
     void aShortLeaseOutlastsItsHold();
-    void aDeletedPodIsGone();
     void readsTheSampleFile();
     void aClientWithoutAnAddressIsUnknown();
     void survivesDamagedFiles();
@@ -246,22 +245,6 @@ void EvidenceLedgerTest::aShortLeaseOutlastsItsHold()
     corrected.releases = 5;
     locks.ledger.add(locks.report({ corrected }));
     QVERIFY(!locks.verdict("lock:a").problem);
-}
-
-void EvidenceLedgerTest::aDeletedPodIsGone()
-{
-    AssessedLocks locks;
-    locks.put("lock:a", firstToken, 600'000);
-    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 20'000, 2), "", 9000) }));
-    HostNames names;
-    names.add(QStringLiteral("10.0.3.7"), QStringLiteral("billing-7d9f"));
-    locks.ledger.applyNames(names);
-    QVERIFY(holderName(locks.shown("lock:a")).startsWith(u"billing-7d9f (10.0.3.7:"));
-    QCOMPARE(locks.summary("lock:a"), u"blocking/alive/2");
-    names = {};
-    names.addFormer(QStringLiteral("10.0.3.7"), QStringLiteral("billing-7d9f"));
-    locks.ledger.applyNames(names);
-    QCOMPARE(locks.summary("lock:a"), u"abandoned/gone/2");
 }
 
 void EvidenceLedgerTest::readsTheSampleFile()

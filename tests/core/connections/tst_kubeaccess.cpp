@@ -220,19 +220,21 @@ void KubeAccessTest::suggestedCommandsCarryTheContext()
 
 void KubeAccessTest::finishedAndDeletedPodsNameNoClient()
 {
-    const QJsonObject finished = kubePod(u"backup-1"_s, u"10.0.0.1"_s, 0, u"Failed"_s);
-    const QJsonObject elsewhere = kubePod(u"web-1"_s, u"10.0.0.3"_s, 0, u"Running"_s, u"front"_s);
+    const QJsonObject finished = kubeClientPod(u"backup-1"_s, u"10.0.0.1"_s, u"Failed"_s);
+    const QJsonObject elsewhere = kubeClientPod(u"web-1"_s, u"10.0.0.3"_s, u"Running"_s, u"front"_s);
     // In a list of one namespace, a pod of another namespace may have reused the address.
-    QVERIFY(!PodHistory(u"shop"_s).update(podsOf({ finished }), false).isGone("10.0.0.1:1"));
+    QVERIFY(PodHistory(u"shop"_s).update(podsOf({ finished }), false).podsAt("10.0.0.1:1").isEmpty());
     PodHistory history(u"shop"_s);
-    HostNames names = history.update(podsOf({ finished, kubePod(u"billing-1"_s, u"10.0.0.2"_s), elsewhere }), true);
-    QVERIFY(names.nameOf("10.0.0.1:1").isEmpty() && names.isGone("10.0.0.1:1"));
+    HostNames names
+        = history.update(podsOf({ finished, kubeClientPod(u"billing-1"_s, u"10.0.0.2"_s), elsewhere }), true);
+    const auto isGone
+        = [&names](const QByteArray& address) { return names.isGone(names.podsAt(address).value(0).id, address); };
+    QVERIFY(names.nameOf("10.0.0.1:1").isEmpty() && isGone("10.0.0.1:1"));
     QCOMPARE(names.nameOf("10.0.0.3:1"), u"front/web-1"_s);
-    QVERIFY(!names.isGone("10.0.0.2:1") && !names.isGone("10.0.0.9:1"));
-    names = history.update(podsOf({ finished, kubePod(u"billing-2"_s, u"10.0.0.1"_s) }), false);
+    QVERIFY(!isGone("10.0.0.2:1") && !isGone("10.0.0.9:1"));
+    names = history.update(podsOf({ finished, kubeClientPod(u"billing-2"_s, u"10.0.0.1"_s) }), false);
     QCOMPARE(names.nameOf("10.0.0.1:1"), u"billing-2"_s);
-    QCOMPARE(names.goneName("10.0.0.2:1"), u"billing-1"_s);
-    QVERIFY(!names.isGone("10.0.0.1:1") && !names.isGone("10.0.0.3:1"));
+    QVERIFY(isGone("10.0.0.2:1") && !isGone("10.0.0.3:1"));
 }
 
 void KubeAccessTest::aSharedAddressIsAmbiguous()

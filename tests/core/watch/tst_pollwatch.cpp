@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/watchengine.h"
 
+#include "locks/status/coverage.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 
@@ -69,6 +70,17 @@ public:
             [this] { m_fixture.watch({ .matches = {}, .families = {}, .databases = {}, .follow = false }); });
         timer.start(interval);
     }
+    /// As a Force-release dialog or a repeated `show` does.
+    void inspectRepeatedly(const QByteArray& key, Milliseconds interval)
+    {
+        QTimer& timer = m_clients.emplace_back();
+        connect(&timer, &QTimer::timeout, this, [this, key] {
+            run({ "OBJECT", "REFCOUNT", key });
+            run({ "GETRANGE", key, "0", "99" });
+        });
+        timer.start(interval);
+    }
+    [[nodiscard]] WatchStatus status() const { return m_watches.front().engine->status(); }
     /// As the first watch knows them.
     [[nodiscard]] LockDoubts doubts(const QByteArray& key) const
     {
@@ -122,6 +134,8 @@ class PollWatchTest : public QObject {
 private Q_SLOTS:
     void pollingIsFoundAndEnds();
     void otherAccessesAreNoPolling();
+    void pollingIsFoundBetweenOtherAccesses();
+    void obstaclesAreReported();
     void manyLocksAreNotProbedOneByOne();
 };
 
@@ -204,6 +218,51 @@ void PollWatchTest::otherAccessesAreNoPolling()
     QVERIFY(!frequency.doubts("lock:quiet").isPollingKnown);
     // The watches have left the idle time alone, unless they had to read the value once more.
     QVERIFY(usual.callsOf("getrange") < 60);
+}
+
+void PollWatchTest::pollingIsFoundBetweenOtherAccesses()
+{
+    std::deque<PolledServer> servers;
+    for (const bool isEager : { true, false }) {
+        for (const bool isInspected : { true, false }) {
+            PolledServer& server = servers.emplace_back();
+            server.hold("lock:polled");
+            server.hold("lock:other");
+            server.poll("lock:polled", 100ms);
+            if (isInspected)
+                server.inspectRepeatedly("lock:other", 730ms);
+            for (const char* key : { "lock:polled", "lock:other" }) {
+                if (!isInspected)
+                    server.repeat(1130ms, { "PEXPIRE", key, "600000" });
+            }
+            server.watch(listeningBy(ListenChoice::Tracking, isEager));
+        }
+    }
+    for (PolledServer& server : servers)
+        QTRY_VERIFY_WITH_TIMEOUT(server.doubts("lock:polled").isPolled(), pollPatienceMs);
+    for (PolledServer& server : servers)
+        QCOMPARE(server.everPolled(), QSet<QByteArray> { "lock:polled" });
+}
+
+void PollWatchTest::obstaclesAreReported()
+{
+    PolledServer refusing;
+    PolledServer saving({ QStringLiteral("--rdb-key-save-delay"), QStringLiteral("30000000") });
+    PolledServer counting({ QStringLiteral("--maxmemory-policy"), QStringLiteral("volatile-lfu") });
+    for (PolledServer* server : { &refusing, &saving, &counting }) {
+        server->hold("lock:polled");
+        server->watch(listeningBy(ListenChoice::Tracking, true));
+    }
+    refusing.poll("lock:polled", 100ms);
+    saving.run({ "BGSAVE" });
+    QTRY_COMPARE(counting.status().pollingObstacle, PollingObstacle::EvictionPolicy);
+    QTRY_COMPARE_WITH_TIMEOUT(saving.status().pollingObstacle, PollingObstacle::Save, pollPatienceMs);
+    saving.run({ "FLUSHALL" }); // ends the child process
+    QTRY_VERIFY_WITH_TIMEOUT(refusing.doubts("lock:polled").isPolled(), pollPatienceMs);
+    QVERIFY(!waitersUnseenSpot(refusing.status()));
+    refusing.run({ "ACL", "SETUSER", "default", "-object" });
+    QTRY_VERIFY_WITH_TIMEOUT(refusing.doubts("lock:polled").isPollingUnobserved(), pollPatienceMs);
+    QVERIFY(waitersUnseenSpot(refusing.status()).value_or(BlindSpot()).message.contains(u"OBJECT IDLETIME"));
 }
 
 void PollWatchTest::manyLocksAreNotProbedOneByOne()

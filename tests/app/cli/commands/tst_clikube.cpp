@@ -375,8 +375,8 @@ void CliKubeTest::aReplicaNamesItsMaster()
 void CliKubeTest::aTraceNamesTheRunningPod()
 {
     QJsonArray objects = shop(0);
-    objects += kubePod(u"backup-1"_s, u"127.0.0.1"_s, 0, u"Succeeded"_s);
-    objects += kubePod(u"billing-1"_s, u"127.0.0.1"_s, 0, u"Running"_s, u"billing"_s);
+    objects += kubeClientPod(u"backup-1"_s, u"127.0.0.1"_s, u"Succeeded"_s);
+    objects += kubeClientPod(u"billing-1"_s, u"127.0.0.1"_s, u"Running"_s, u"billing"_s);
     m_kube->setCluster(objects);
     // The lock never expires during the trace, because a free lock has no clients to name.
     m_servers->run(0, { "SET", "lock:traced", "0c5e8a367f0b4d0e9d572f6f3a1f6c11", "PX", "600000" });

@@ -4,6 +4,7 @@
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
+#include "families/model/valuekind.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/ruleexamples.h"
@@ -17,6 +18,7 @@ class TestPlainFamily : public QObject {
 private Q_SLOTS:
     void shapes_data();
     void shapes();
+    void aSerializedProcessMayBeAToken();
     void recognises_data();
     void recognises();
     void classifiesRuleExamples_data();
@@ -62,6 +64,12 @@ void TestPlainFamily::shapes_data()
     row("12:34", TokenShape::None);
     row("WIN-HOST_4711_00112233445566778899aabbccddeeff", TokenShape::HostAndPid);
     row("{\"host\":\"a\"}", TokenShape::Json);
+}
+
+void TestPlainFamily::aSerializedProcessMayBeAToken()
+{
+    QVERIFY(valueSenseOf(R"(a:2:{i:0;i:31877;i:1;s:5:"web-1";})").namesHolder);
+    QVERIFY(!valueSenseOf(R"(a:2:{s:2:"id";i:7;s:4:"name";s:3:"Ann";})").namesHolder);
 }
 
 void TestPlainFamily::shapes()
@@ -229,6 +237,14 @@ void TestPlainFamily::ownerHints_data()
         << QByteArrayList { "host", "pid", "created_at" };
     QTest::newRow("thread") << QByteArray("build-7:4711:main") << QStringLiteral("build-7 · pid 4711 · thread main")
                             << QByteArrayList { "host", "pid", "thread" };
+    for (const char* time : { "1795383564", "1795383564.359", "1795383564359000", "1795383564359000000" })
+        QTest::newRow(time) << QByteArray("api-8:7768:" + QByteArray(time)) << QStringLiteral("api-8 · pid 7768")
+                            << QByteArrayList { "host", "pid", "created_at" };
+    QTest::newRow("Python thread") << QByteArray("h1:7:140230471186240")
+                                   << QStringLiteral("h1 · pid 7 · thread 140230471186240")
+                                   << QByteArrayList { "host", "pid", "thread" };
+    for (const char* data : { R"(a:2:{i:0;i:31877;i:1;s:5:"web-1";})", R"(O:3:"Job":0:{})", R"({"pid":"sku-12"})" })
+        QTest::newRow(data) << QByteArray(data) << QString() << QByteArrayList();
     QTest::newRow("random behind") << QByteArray("build-7:4711:00112233445566778899aabbccddeeff")
                                    << QStringLiteral("build-7 · pid 4711") << QByteArrayList { "host", "pid" };
     QTest::newRow("uuid1") << QByteArray("c232ab00-9414-11ec-b3c8-9e6bdeced846")

@@ -2,6 +2,7 @@
 #include "locks/names/namevocabulary.h"
 
 #include "base/config/confreader.h"
+#include "locks/names/leadername.h"
 #include "locks/names/wordset.h"
 #include "support/testsupport.h"
 
@@ -15,7 +16,18 @@ class NameVocabularyTest : public QObject {
 private Q_SLOTS:
     void everyWordOfTheFileIsRead();
     void listsMatchWholeWordsInAnyCase();
+    void leadersAreNamedByWholeWords();
 };
+
+void NameVocabularyTest::leadersAreNamedByWholeWords()
+{
+    for (const char* key : { "leader", "cron:leader:7", "cronLeader", "LEADER_KEY", "leaderelection", "leaderlock",
+             "app/election/2", "redbeat::lock", "jobSchedulerLock", "leadership" })
+        QVERIFY2(isLeaderName(key), key);
+    for (const char* key : { "", "lock", "lock:leaderboard:rebuild", "lock:seat-selection:42", "LeaderBoardLock",
+             "leader_board:7", "cheerleader:3", "lock:rescheduler", "ELECTIONEERING" })
+        QVERIFY2(!isLeaderName(key), key);
+}
 
 // The program skips a list whose name it does not know, so only this test finds a misspelled one.
 void NameVocabularyTest::everyWordOfTheFileIsRead()

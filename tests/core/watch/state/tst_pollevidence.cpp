@@ -3,6 +3,7 @@
 
 #include "support/testseed.h"
 #include "support/testsupport.h"
+#include "watch/state/idleclock.h"
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -75,6 +76,9 @@ private Q_SLOTS:
     void pollingIsFoundBetweenRenewals();
     void doubtfulAccessesLeaveItUnknown();
     void anUnderstatedOldIdleTimeIsNoAccess();
+    void aBackgroundSaveIsNoSilence();
+    void renewalsDoNotPostponeSamples();
+    void theIdleClockNeverOverstatesItsPrecision();
 
 private:
     QRandomGenerator m_random;
@@ -126,6 +130,46 @@ void PollEvidenceTest::anUnderstatedOldIdleTimeIsNoAccess()
     evidence.noteIdleTime(start + 20s, start + 20s, 20);
     evidence.noteIdleTime(start + 22s, start + 22s, 20); // the server's clock has stalled
     QVERIFY(!evidence.unattributed());
+}
+
+void PollEvidenceTest::aBackgroundSaveIsNoSilence()
+{
+    const SteadyTime start(1h);
+    PollEvidence evidence(start, false);
+    evidence.assumePolled(start, start);
+    for (auto elapsed = 2s; elapsed <= 2min; elapsed += 2s) {
+        evidence.noteUnobservedUntil(start + elapsed - 1s);
+        evidence.noteIdleTime(start + elapsed, start + elapsed, elapsed.count());
+        evidence.expire(start + elapsed);
+        QVERIFY(!evidence.isQuiet());
+        QCOMPARE(evidence.isPolled(), elapsed <= 1min);
+    }
+    evidence.noteIdleTime(start + 135s, start + 135s, 135);
+    QVERIFY(evidence.isQuiet());
+}
+
+void PollEvidenceTest::renewalsDoNotPostponeSamples()
+{
+    const SteadyTime start(1h);
+    PollEvidence evidence(start, false);
+    evidence.noteOwnAccess(start + 3s);
+    QCOMPARE(evidence.sampledAt(), start);
+}
+
+void PollEvidenceTest::theIdleClockNeverOverstatesItsPrecision()
+{
+    for (int round = 0; round < 10'000; ++round) {
+        const SteadyTime now(1h);
+        const int errorMs = m_random.bounded(60);
+        const qint64 serverMs = 1'800'000'000'000 + m_random.bounded(1000);
+        const IdleClock clock(now, serverMs + m_random.bounded(-errorMs, errorMs + 1), Milliseconds(errorMs));
+        const Milliseconds anyTime(m_random.bounded(3000));
+        const qint64 tickMs = (serverMs + anyTime.count() - m_random.bounded(200)) / 1000 * 1000;
+        QVERIFY(serverMs + (anyTime - clock.precisionAt(now + anyTime)).count() <= tickMs);
+        const SteadyTime opened = now + clock.untilBeforeTick(now, 90ms);
+        const SteadyTime sampled = opened + clock.untilAfterTick(90ms);
+        QVERIFY(sampled - clock.precisionAt(sampled) >= opened + Milliseconds(90 + 2 * errorMs));
+    }
 }
 
 QTEST_GUILESS_MAIN(PollEvidenceTest)
