@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/recordingplace.h"
 
+#include "alerts/alertstate.h"
+#include "base/files/textfile.h"
+#include "base/logging.h"
 #include "base/platform/hostsystem.h"
 #include "deployment/markfile.h"
+#include "watch/holds/holdhistory.h"
 
 #include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 
 namespace lockscope {
@@ -24,6 +30,22 @@ QString standardRecording(const QList<ConnectionSpec>& specs)
         file = file.left(longestName) + QLatin1Char('-')
             + QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).toHex().left(8));
     return dataFolder() + QStringLiteral("/recordings/%1.lockrec").arg(file);
+}
+
+QString holdsFileOf(const QList<ConnectionSpec>& masters)
+{
+    return AlertFiles::beside(standardRecording(masters)).holds;
+}
+
+bool loadHoldTimes(const QList<ConnectionSpec>& masters, HoldHistory& history)
+{
+    constexpr qint64 mostBytes = 8LL * 1024 * 1024;
+    const QString file = holdsFileOf(masters);
+    const Result<QByteArray> text = readText(file, mostBytes);
+    if (!text || history.addFromJson(*text))
+        return true;
+    qCWarning(logDeployment).noquote() << file << "cannot be read; usual hold times are learned again";
+    return QJsonDocument::fromJson(*text).object().value(u"version").toInt() <= HoldHistory::jsonVersion;
 }
 
 } // namespace lockscope

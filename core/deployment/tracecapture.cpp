@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/tracecapture.h"
 
+#include "families/familyregistry.h"
+#include "families/nonlockfilter.h"
 #include "trace/capturefilter.h"
 #include "trace/traceanalysis.h"
 
@@ -82,6 +84,7 @@ Result<TraceReport> analyseCapture(
             "The capture is sorted with the newest command first. Reverse its lines, for example with tac."));
     }
     TraceReport report = analysis.report();
+    removeNonLocks(report, {}, FamilyRegistry::instance());
     report.bytes = capture.size;
     if (!*isAtEnd) {
         report.setStop(

@@ -3,6 +3,7 @@
 
 #include "deployment/evidencekeeper.h"
 #include "deployment/tracerun.h"
+#include "families/nonlockfilter.h"
 #include "redis/topology/servertopology.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -157,12 +158,12 @@ void TraceService::trace(
         m_trace = std::make_unique<TraceRun>(request, setting(request));
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
         const auto onProgress = [this, progress](TraceReport report) {
-            m_evidence.add(report);
+            addEvidence(report);
             progress(std::move(report));
         };
         m_trace->start(onProgress, [this, completion = std::move(completion)](Result<TraceReport> result) mutable {
             if (result)
-                m_evidence.add(*result);
+                addEvidence(*result);
             completion.finish(std::move(result));
             m_trace.release()->deleteLater();
         });
@@ -188,6 +189,13 @@ std::function<void(TraceReport)> latestTraceProgress(std::shared_ptr<AnswerBox> 
                 Q_EMIT deployment.traceProgressed(latest->exchange({}).value_or(TraceReport()));
             });
     };
+}
+
+void TraceService::addEvidence(TraceReport& report)
+{
+    const WatchOptions& watch = m_options.watch;
+    removeNonLocks(report, watch.marks, watch.registry ? *watch.registry : FamilyRegistry::instance());
+    m_evidence.add(report);
 }
 
 void TraceService::stop(TraceStop reason)

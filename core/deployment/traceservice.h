@@ -27,6 +27,7 @@ public:
 private:
     void startWaiting();
     void collectSeeds();
+    void addEvidence(TraceReport& report);
     [[nodiscard]] TraceSetting setting(const TraceRequest& request) const;
 
     ServerTopology& m_topology;

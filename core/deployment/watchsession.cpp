@@ -15,7 +15,6 @@
 #include "watch/watchoptions.h"
 
 #include <QDeadlineTimer>
-#include <QJsonDocument>
 
 namespace lockscope {
 
@@ -25,7 +24,6 @@ using namespace std::chrono_literals;
 
 /// As many as a first scan may find at once; about ten megabytes.
 constexpr size_t mostSessionEvents = 100'000;
-constexpr qint64 mostHoldsFileBytes = 8LL * 1024 * 1024;
 /// The first holds teach the most, so saves start frequent and slow down.
 constexpr Milliseconds firstHoldsSave = 2s;
 constexpr Milliseconds longestHoldsSave = 1min;
@@ -33,11 +31,6 @@ constexpr Milliseconds longestHoldsSave = 1min;
 bool isSandboxSession(const WatchSession::Options& options)
 {
     return options.masters.first().topology == Topology::Sandbox;
-}
-
-QString holdsFileOf(const WatchSession::Options& options)
-{
-    return AlertFiles::beside(standardRecording(options.masters)).holds;
 }
 
 /// Passes on the locks that the recording knew last before `openedMs`. Blocks.
@@ -146,14 +139,9 @@ Status WatchSession::startAlerts()
 
 bool WatchSession::loadHolds()
 {
-    const QString file = holdsFileOf(m_options);
-    const Result<QByteArray> text = readText(file, mostHoldsFileBytes);
-    if (text && !m_holds->addFromJson(*text)) {
-        qCWarning(logDeployment).noquote() << file << "cannot be read; usual hold times are learned again";
-        return QJsonDocument::fromJson(*text).object().value(u"version").toInt() <= HoldHistory::jsonVersion;
-    }
+    const bool maySave = loadHoldTimes(m_options.masters, *m_holds);
     m_savedHolds = m_holds->changes();
-    return true;
+    return maySave;
 }
 
 void WatchSession::saveHolds(bool inBackground)
@@ -162,7 +150,7 @@ void WatchSession::saveHolds(bool inBackground)
         return;
     m_savedHolds = m_holds->changes();
     m_holdsSave.start(std::min(2 * m_holdsSave.intervalAsDuration(), longestHoldsSave));
-    const auto save = [holds = m_holds, file = holdsFileOf(m_options)] {
+    const auto save = [holds = m_holds, file = holdsFileOf(m_options.masters)] {
         const Status saved = makeFolderOf(file).and_then([&] { return saveFile(file, holds->toJson() + '\n'); });
         if (!saved)
             qCWarning(logDeployment).noquote() << errorMessage(saved.error());

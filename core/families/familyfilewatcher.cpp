@@ -62,7 +62,7 @@ void FamilyFileWatcher::take(const QByteArray& text)
     m_doubts = contents.doubts;
     if (!m_faults.isEmpty())
         return;
-    const auto registry = FamilyRegistry::instance().withDeclared(contents.families, contents.owners);
+    const auto registry = FamilyRegistry::instance().withDeclared(contents.families, contents.owners, contents.groups);
     if (!registry) {
         m_error = registry.error();
         return;

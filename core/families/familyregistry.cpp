@@ -30,6 +30,8 @@ constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "th
 constexpr const char* lacksOnlyTtl
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key looks like a lock but has no TTL, so it may be ordinary data");
 constexpr const char* lostTtlRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name and value, but no TTL");
+constexpr const char* declaredGroupRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the families file declares a lock group with this name");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 
@@ -164,6 +166,16 @@ void FamilyRegistry::indexNames()
     m_declaredNames = {};
     for (size_t i = 0; i < m_declared.size(); ++i)
         add(m_declaredNames, i, *m_declared[i]);
+    m_groupNames = {};
+    for (size_t i = 0; i < m_groups->size(); ++i) {
+        for (const NamePattern& pattern : (*m_groups)[i].keys)
+            m_groupNames.add(quint8(i), pattern);
+    }
+    m_roles.clear();
+    for (const auto& known : m_families) {
+        const auto* family = dynamic_cast<const DeclaredFamily*>(known.get());
+        m_roles.push_back(family ? family->declaration().role : std::nullopt);
+    }
     m_withAuxiliaries.clear();
     const auto addIfAny = [this](const LockFamily* family) {
         if (family->hasAuxiliaries())
@@ -196,12 +208,14 @@ void FamilyRegistry::install(std::shared_ptr<const FamilyRegistry> registry)
 }
 
 Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
-    const std::vector<FamilyDeclaration>& declarations, const QList<OwnerPattern>& owners) const
+    const std::vector<FamilyDeclaration>& declarations, const QList<OwnerPattern>& owners,
+    const std::vector<GroupDeclaration>& groups) const
 {
     std::shared_ptr<FamilyRegistry> result(new FamilyRegistry(*this));
     result->m_declared.clear();
     result->m_declaredIds.clear();
     result->m_owners = owners;
+    result->m_groups = std::make_shared<const std::vector<GroupDeclaration>>(groups);
     const auto firstShipped = result->m_families.begin() + qsizetype(m_builtIn - m_shipped.size());
     std::copy(m_shipped.begin(), m_shipped.end(), firstShipped);
     for (const FamilyDeclaration& declaration : declarations) {
@@ -230,7 +244,7 @@ FamilyMatch FamilyRegistry::recogniseWithLostTtl(const KeySample& sample, const 
     constexpr qint64 usualTtlMs = 30'000;
     constexpr double longestStoredTtlMs = 3'600'000;
     constexpr qsizetype longestTime = 20;
-    if (sample.ttlMs >= 0)
+    if (sample.ttlMs >= 0 || isDeclaredAsData(sample.key))
         return {};
     KeySample timed = sample;
     timed.explicitMatch = false;
@@ -250,9 +264,15 @@ FamilyMatch FamilyRegistry::recogniseWithLostTtl(const KeySample& sample, const 
 
 FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& served) const
 {
+    if (const GroupDeclaration* group = groupOf(sample.key).group) {
+        if (group->role == LockRole::None)
+            return {};
+        if (isDeclaredAsLock(sample.key, sample.type) && !countedBy(sample))
+            return recogniseInGroup(sample, served);
+    }
     FamilyMatch match = bestMatch(sample, served);
-    if (match.id == FamilyId::None)
-        return match;
+    if (match.id == FamilyId::None || roleOf(match.id) == LockRole::None)
+        return {};
     // Of most strings the operator's word changes one confidence, which tells what it was before.
     const bool isSimple
         = sample.type == KeyType::String && !isWholeNumber(sample.value) && textInside(sample.value).isEmpty();
@@ -263,6 +283,21 @@ FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& 
     }
     match.own = verdictAt(match.recognition.ownConfidence());
     return match;
+}
+
+FamilyMatch FamilyRegistry::recogniseInGroup(const KeySample& sample, const FamilySet& served) const
+{
+    constexpr float declaredConfidence = 0.9F;
+    KeySample named = sample;
+    named.explicitMatch = true;
+    FamilyMatch match = bestMatch(named, served);
+    if (match.id == FamilyId::None && sample.type != KeyType::String)
+        return {};
+    const bool isSure = match.recognition.ownConfidence() >= likely && !match.recognition.byCompany;
+    return { match.id == FamilyId::None ? FamilyId(1) : match.id,
+        { std::max(match.recognition.confidence, declaredConfidence),
+            isSure ? match.recognition.rule : declaredGroupRule },
+        Verdict::Lock };
 }
 
 FamilyMatch FamilyRegistry::bestMatch(const KeySample& sample, const FamilySet& served) const
@@ -466,7 +501,51 @@ const DeclaredFamily* FamilyRegistry::declared(FamilyId id) const
 
 bool FamilyRegistry::isDeclaredName(QByteArrayView key) const
 {
-    return !m_declared.empty() && m_declaredNames.ownersOf(key).any();
+    const GroupDeclaration* group = groupOf(key).group;
+    return (group && group->declaresLocks()) || (!m_declared.empty() && m_declaredNames.ownersOf(key).any());
+}
+
+std::optional<LockRole> FamilyRegistry::roleOf(FamilyId id) const
+{
+    return id == FamilyId::None || size_t(id) > m_roles.size() ? std::nullopt : m_roles[size_t(id) - 1];
+}
+
+GroupMatch FamilyRegistry::groupOf(QByteArrayView key) const
+{
+    GroupMatch best;
+    if (m_groups->empty())
+        return best;
+    const NameIndex::Owners named = m_groupNames.ownersOf(key);
+    int mostLiteral = -1;
+    for (size_t i = 0, left = named.count(); left > 0; ++i) {
+        if (!named.test(i))
+            continue;
+        --left;
+        const GroupDeclaration& group = (*m_groups)[i];
+        for (size_t k = 0; k < group.keys.size(); ++k) {
+            if (const int literal = group.keys[k].literalBytes(); literal > mostLiteral && group.keys[k].matches(key)) {
+                best = { &group, qsizetype(k) };
+                mostLiteral = literal;
+            }
+        }
+    }
+    return best;
+}
+
+bool FamilyRegistry::isDeclaredAsData(QByteArrayView key) const
+{
+    if (const GroupDeclaration* group = groupOf(key).group; group && group->role)
+        return group->role == LockRole::None;
+    const auto names = [key](const NamePattern& pattern) { return pattern.literalBytes() > 0 && pattern.matches(key); };
+    return std::ranges::any_of(m_declared, [&names](const DeclaredFamily* family) {
+        return family->declaration().role == LockRole::None && std::ranges::any_of(family->declaration().keys, names);
+    });
+}
+
+bool FamilyRegistry::isDeclaredAsLock(QByteArrayView key, KeyType type) const
+{
+    const GroupDeclaration* group = groupOf(key).group;
+    return group && group->declaresLocks() && !isAuxiliary(key, type);
 }
 
 } // namespace lockscope

@@ -25,6 +25,11 @@ struct FamilyMatch {
     Verdict own = Verdict::None; ///< without what the operator said of the key's name; None without a match
 };
 
+struct GroupMatch {
+    const GroupDeclaration* group = nullptr; ///< lives as long as the registry; null: none
+    qsizetype key = 0; ///< index of the pattern that matched
+};
+
 struct FamilyFingerprint {
     FamilyId family = FamilyId::None;
     ScriptFingerprint fingerprint;
@@ -46,7 +51,8 @@ public:
     static void install(std::shared_ptr<const FamilyRegistry> registry);
     /// This one with these declarations instead of those that it has. Errors: Usage, where the ids do not suffice.
     [[nodiscard]] Result<std::shared_ptr<const FamilyRegistry>> withDeclared(
-        const std::vector<FamilyDeclaration>& declarations, const QList<OwnerPattern>& owners) const;
+        const std::vector<FamilyDeclaration>& declarations, const QList<OwnerPattern>& owners,
+        const std::vector<GroupDeclaration>& groups = {}) const;
 
     /// The best match, or FamilyId::None. Families whose scripts the server knows (`served`) are believed more easily.
     [[nodiscard]] FamilyMatch recognise(const KeySample& sample, const FamilySet& served = {}) const;
@@ -82,7 +88,17 @@ public:
     [[nodiscard]] const QList<FamilyId>& declaredIds() const { return m_declaredIds; }
     /// Null for a built-in family, and for one that is declared no longer.
     [[nodiscard]] const DeclaredFamily* declared(FamilyId id) const;
-    /// Whether a key of this name may be a lock of a declared family.
+    /// The role of all locks of a family that a file describes; no value if the file states none.
+    [[nodiscard]] std::optional<LockRole> roleOf(FamilyId id) const;
+    /// In the order of the file.
+    [[nodiscard]] const std::vector<GroupDeclaration>& groups() const { return *m_groups; }
+    /// Of several groups that match, the one whose pattern has the most literal bytes, and then the first.
+    [[nodiscard]] GroupMatch groupOf(QByteArrayView key) const;
+    /// Whether `role = none` applies to this key name. For a family, only patterns with literal bytes count.
+    [[nodiscard]] bool isDeclaredAsData(QByteArrayView key) const;
+    /// Whether a group declares this key a lock, and no family claims it as a part of another lock.
+    [[nodiscard]] bool isDeclaredAsLock(QByteArrayView key, KeyType type) const;
+    /// Whether a key of this name may be a lock of a declared family or group.
     [[nodiscard]] bool isDeclaredName(QByteArrayView key) const;
     /// Whether a shipped family names such keys and accepts tokens longer than maximumShapeBytes.
     [[nodiscard]] bool acceptsLongToken(QByteArrayView key) const { return m_longTokenNames.ownersOf(key).any(); }
@@ -92,6 +108,7 @@ private:
     FamilyRegistry(const FamilyRegistry& other) = default;
     void indexByType();
     void indexNames();
+    [[nodiscard]] FamilyMatch recogniseInGroup(const KeySample& sample, const FamilySet& served) const;
     [[nodiscard]] FamilyMatch bestMatch(const KeySample& sample, const FamilySet& served) const;
     [[nodiscard]] FamilyMatch recogniseBuiltIn(const KeySample& sample, const FamilySet& served) const;
     [[nodiscard]] FamilyMatch recogniseDeclared(const KeySample& sample, const FamilySet& served) const;
@@ -103,6 +120,9 @@ private:
     std::vector<const DeclaredFamily*> m_declared; // of these those that are declared now
     QList<FamilyId> m_declaredIds; // theirs
     QList<OwnerPattern> m_owners;
+    std::shared_ptr<const std::vector<GroupDeclaration>> m_groups = std::make_shared<std::vector<GroupDeclaration>>();
+    NameIndex m_groupNames; // by their place in m_groups
+    std::vector<std::optional<LockRole>> m_roles; // parallel to m_families
     // Indices of the built-in families but the fallback: by KeyType, and those of strings by the value's size.
     std::array<std::vector<quint8>, 6> m_byType;
     std::array<std::vector<quint8>, 66> m_bySize; // the last: all larger ones

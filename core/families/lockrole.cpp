@@ -1,16 +1,83 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/lockrole.h"
 
+#include "base/text/letters.h"
+#include "families/familyregistry.h"
+#include "families/model/bytetests.h"
+#include "families/model/serialisedtext.h"
+#include "families/model/tokenshape.h"
+
+#include <algorithm>
 #include <array>
 
 namespace lockscope {
 
-QLatin1StringView lockRoleName(LockRole role)
+namespace {
+
+struct RoleOfName {
+    QByteArrayView part;
+    LockRole role;
+};
+
+/// Parts of key names that only one feature of one library writes. They tell the role whatever the token looks like.
+constexpr RoleOfName rolesOfNames[] = {
+    { "laravel_unique_job:", LockRole::QueuedJob }, // acquired by the dispatcher and released by the worker
+    { "laravel-queue-overlap:", LockRole::Mutex }, { "SINGLETONLOCK_", LockRole::QueuedJob }, // celery-singleton
+    { "activejob_uniqueness:", LockRole::QueuedJob }, { "gitlab:duplicate:", LockRole::QueuedJob },
+    { "exclusive_lease:el:throttle:", LockRole::Throttle }, // GitLab never releases these
+    { "machinery_lock_", LockRole::Schedule }, // kept until the next run of the periodic task
+};
+
+/// Laravel's `withoutOverlapping` releases `framework/schedule-SHA1` after the job. Its `onOneServer` appends the
+/// minute as HHMM and lets that key expire.
+std::optional<LockRole> laravelScheduleRoleOf(QByteArrayView key)
 {
-    static constexpr std::array names { "mutex", "leader", "schedule", "queued_job", "throttle", "none" };
-    static_assert(names.size() == size_t(LockRole::None) + 1);
-    return QLatin1StringView(names[size_t(role)]);
+    constexpr QByteArrayView prefix = "framework/schedule-";
+    constexpr qsizetype digestAndMinute = 44;
+    const qsizetype at = key.indexOf(prefix);
+    if (at < 0)
+        return {};
+    const QByteArrayView rest = key.sliced(at + prefix.size());
+    return rest.size() == digestAndMinute && isLowerHex(rest) ? LockRole::Schedule : LockRole::Mutex;
 }
+
+std::optional<LockRole> libraryRoleOf(const FamilyRegistry& registry, QByteArrayView key, FamilyId family)
+{
+    const std::optional<LockRole> ofFamily = registry.roleOf(family);
+    if (ofFamily && registry.declared(family))
+        return ofFamily;
+    // The runtime locks of both libraries are held only while the job runs.
+    const QLatin1StringView name = registry.name(family);
+    if (name == QLatin1StringView("sidekiq-unique-jobs"))
+        return key.endsWith(":RUN:LOCKED") ? LockRole::Mutex : LockRole::QueuedJob;
+    for (const RoleOfName& known : rolesOfNames) {
+        if (key.size() >= known.part.size() && key.contains(known.part))
+            return key.endsWith(":runtime") ? LockRole::Mutex : known.role;
+    }
+    if (ofFamily)
+        return ofFamily;
+    const bool isJobLock = name == QLatin1StringView("bull") || name == QLatin1StringView("bullmq")
+        || name == QLatin1StringView("huey") || name == QLatin1StringView("nextcloud");
+    return isJobLock ? LockRole::Mutex : laravelScheduleRoleOf(key);
+}
+
+QByteArray groupNameOf(QByteArrayView pattern)
+{
+    constexpr qsizetype longestName = 40;
+    QByteArray name;
+    for (const char c : pattern) {
+        if (isLetter(c) || isDigit(c))
+            name += c;
+        else if (!name.isEmpty() && !name.endsWith('-'))
+            name += '-';
+    }
+    name = name.right(longestName);
+    while (name.endsWith('-'))
+        name.chop(1);
+    return name.isEmpty() ? QByteArray("keys") : name;
+}
+
+} // namespace
 
 QLatin1StringView roleSourceName(RoleSource source)
 {
@@ -19,10 +86,51 @@ QLatin1StringView roleSourceName(RoleSource source)
     return QLatin1StringView(names[size_t(source)]);
 }
 
-KnownRole knownRoleOf(QByteArrayView /*key*/, FamilyId /*family*/) { return {}; }
+KnownRole knownRoleOf(QByteArrayView key, FamilyId family)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    const GroupMatch match = registry.groupOf(key);
+    KnownRole known;
+    if (match.group) {
+        known.pattern = match.group->globs[match.key];
+        known.usualHold = match.group->usualHold;
+    }
+    if (const std::optional<LockRole> declared = match.group ? match.group->role : std::nullopt) {
+        known.role = *declared;
+        known.source = RoleSource::Declared;
+    } else if (const std::optional<LockRole> role = libraryRoleOf(registry, key, family)) {
+        known.role = *role;
+        known.source = RoleSource::Family;
+    }
+    return known;
+}
 
-std::optional<qint64> storedDeadlineMs(const LockRecord& /*record*/) { return {}; }
+std::optional<qint64> storedDeadlineMs(const LockRecord& record)
+{
+    if (record.type != KeyType::String || !record.hasToken)
+        return {};
+    const QByteArrayView inside = textInside(record.token);
+    const std::optional<qint64> timeMs = unixTimeMs(inside.isEmpty() ? QByteArrayView(record.token) : inside);
+    // No lock was acquired in the future, unless the holder's clock is ahead.
+    constexpr qint64 clockSkewMs = 5000;
+    const bool isDeadline = timeMs
+        && (record.key.contains("machinery_lock_") || *timeMs > QDateTime::currentMSecsSinceEpoch() + clockSkewMs);
+    return isDeadline ? timeMs : std::nullopt;
+}
 
-QString groupDeclaration(QByteArrayView /*pattern*/, LockRole /*role*/) { return {}; }
+QString groupDeclaration(QByteArrayView pattern, LockRole role)
+{
+    QByteArray key;
+    for (const char c : pattern) {
+        if (c <= ' ' || c > '~' || QByteArrayView("#;\"'").contains(c) || (c == '/' && key.isEmpty()))
+            key += "\\x" + QByteArray(1, c).toHex();
+        else if (QByteArrayView("?[]\\<").contains(c))
+            key += QByteArray(1, '\\') + c;
+        else
+            key += c;
+    }
+    return QStringLiteral("[group %1]\nkey = %2\nrole = %3")
+        .arg(QLatin1StringView(groupNameOf(pattern)), QLatin1StringView(key), lockRoleName(role));
+}
 
 } // namespace lockscope

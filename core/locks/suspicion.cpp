@@ -128,7 +128,7 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
         return SuspicionText::tr("The lock has been held for %1 without a renewal. It expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
     return SuspicionText::tr(
-        "The lock has been held for %1. The p99 hold time for locks matching %3 is %4 (sample size: %2).")
+        "The lock has been held for %1. Locks matching %3 are usually held for at most %4 (sample size: %2).")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));

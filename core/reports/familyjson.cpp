@@ -29,6 +29,21 @@ void writeFamily(JsonWriter& json, const FamilyRegistry& registry, FamilyId id)
     writeFamilyText(json, "afterwards", facts.afterwards);
     json.field("danger", *facts.danger ? std::optional(QByteArrayView(facts.danger)) : std::nullopt);
     json.field("gentler", facts.gentler ? std::optional(lockActName(*facts.gentler)) : std::nullopt);
+    const std::optional<LockRole> role = registry.roleOf(id);
+    json.field("role", role ? std::optional(lockRoleName(*role)) : std::nullopt);
+    json.endObject();
+}
+
+void writeDeclaredGroup(JsonWriter& json, const GroupDeclaration& group)
+{
+    json.beginObject();
+    json.field("name", QLatin1StringView(group.name));
+    json.field("line", group.line);
+    json.field("keys", QString::fromUtf8(group.keyTexts.join(", ")));
+    json.field("role", group.role ? std::optional(lockRoleName(*group.role)) : std::nullopt);
+    json.field(
+        "usual_hold_ms", group.usualHold.count() > 0 ? std::optional<qint64>(group.usualHold.count()) : std::nullopt);
+    json.field("about", QString::fromUtf8(group.about));
     json.endObject();
 }
 
@@ -93,6 +108,10 @@ QByteArray familiesToJson(const FamilyOverview& overview)
     json.beginArray("families");
     for (const QByteArray& name : overview.registry->names())
         writeFamily(json, *overview.registry, overview.registry->byName(name));
+    json.endArray();
+    json.beginArray("groups");
+    for (const GroupDeclaration& group : overview.registry->groups())
+        writeDeclaredGroup(json, group);
     json.endArray();
     json.field("file", overview.file);
     json.field("file_exists", overview.fileExists);

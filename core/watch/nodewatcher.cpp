@@ -487,6 +487,8 @@ void NodeWatcher::handlePassCompleted()
     }
     m_readError.reset();
     m_tracker.completePass();
+    if (!m_options.follow)
+        m_tracker.reviewAllHolds();
     m_isDeepWanted = false;
     const quint64 deferred = m_verifier.deferred();
     if (m_options.follow)

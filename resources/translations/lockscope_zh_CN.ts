@@ -7491,6 +7491,26 @@ are recorded here before any command is sent to the server.</source>
         <source>specify --expect-expiry once for all keys or once per key</source>
         <translation>请为所有键指定一次 --expect-expiry，或为每个键各指定一次</translation>
     </message>
+    <message>
+        <source>GROUP</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>ROLE</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>USUAL HOLD</source>
+        <translation>通常持有时间</translation>
+    </message>
+    <message>
+        <source>a mark is not a pattern: it applies only to a key that is named exactly %1. For all keys that match, add these lines to %2:</source>
+        <translation>标记不是模式：它只适用于名称恰好为 %1 的键。如需应用于所有匹配的键，请将以下几行添加到 %2：</translation>
+    </message>
+    <message>
+        <source>lock groups declared: %1</source>
+        <translation>已声明的锁分组：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -8702,6 +8722,10 @@ are recorded here before any command is sent to the server.</source>
         <source>not a lock: this key marks a semaphore as initialized. If the key is deleted, the next client recreates the semaphore with one extra permit</source>
         <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个许可</translation>
     </message>
+    <message>
+        <source>not a lock: the families file declares role = none for this key</source>
+        <translation>不是锁：锁库文件为此键声明了 role = none</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Coverage</name>
@@ -8770,6 +8794,26 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>too many locks are contended to keep the waiters of all of them</source>
         <translation>存在竞争的锁过多，无法保留所有锁的等待者</translation>
+    </message>
+    <message>
+        <source>clients that poll a lock cannot be detected while another Lockscope reads locks continuously</source>
+        <translation>另一个 Lockscope 持续读取锁时，无法检测轮询锁的客户端</translation>
+    </message>
+    <message>
+        <source>clients that poll a lock cannot be detected during a background save</source>
+        <translation>后台保存期间无法检测轮询锁的客户端</translation>
+    </message>
+    <message>
+        <source>clients that poll a lock cannot be detected on a replica</source>
+        <translation>在副本上无法检测轮询锁的客户端</translation>
+    </message>
+    <message>
+        <source>clients that poll a lock cannot be detected because the server refuses OBJECT IDLETIME</source>
+        <translation>服务器拒绝 OBJECT IDLETIME，因此无法检测轮询锁的客户端</translation>
+    </message>
+    <message>
+        <source>clients that poll a lock cannot be detected under an LFU or LRM eviction policy</source>
+        <translation>在 LFU 或 LRM 淘汰策略下无法检测轮询锁的客户端</translation>
     </message>
 </context>
 <context>
@@ -11456,10 +11500,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>值太长，不可能是令牌</translation>
     </message>
     <message>
-        <source>a section header must be [family NAME] or [owner NAME]. NAME can contain up to 40 letters, digits, hyphens, underscores or periods</source>
-        <translation>节标题必须为 [family NAME] 或 [owner NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
-    </message>
-    <message>
         <source>the value must be valid UTF-8 and no longer than 500 bytes</source>
         <translation>值必须是不超过 500 字节的有效 UTF-8 文本</translation>
     </message>
@@ -11494,6 +11534,34 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the line contains an invisible character: %1. Remove the character. If it is part of the name, write its bytes as \xHH instead</source>
         <translation>该行包含不可见字符：%1。请删除该字符；如果它是名称的一部分，请将其字节写作 \xHH</translation>
+    </message>
+    <message>
+        <source>a section header must be [family NAME], [group NAME] or [owner NAME]. NAME can contain up to 40 letters, digits, hyphens, underscores or periods</source>
+        <translation>节标题必须是 [family NAME]、[group NAME] 或 [owner NAME]。NAME 最多可包含 40 个字母、数字、连字符、下划线或句点</translation>
+    </message>
+    <message>
+        <source>the group &apos;%1&apos; is already declared on line %2</source>
+        <translation>分组“%1”已在第 %2 行声明</translation>
+    </message>
+    <message>
+        <source>the file declares more than %1 groups</source>
+        <translation>文件声明的分组超过 %1 个</translation>
+    </message>
+    <message>
+        <source>&apos;usual-hold&apos; must be a duration with a unit, such as 500ms, 90s, 15m, 2h or 7d</source>
+        <translation>“usual-hold”必须是带单位的时长，例如 500ms、90s、15m、2h 或 7d</translation>
+    </message>
+    <message>
+        <source>this group has no &apos;key&apos;</source>
+        <translation>此分组缺少“key”</translation>
+    </message>
+    <message>
+        <source>this pattern gives the role to every key on the server</source>
+        <translation>此模式会将该角色应用于服务器上的所有键</translation>
+    </message>
+    <message>
+        <source>&apos;usual-hold&apos; cannot be used with role = none</source>
+        <translation>“usual-hold”不能与 role = none 同时使用</translation>
     </message>
 </context>
 <context>
@@ -18046,10 +18114,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>令牌中的主机和进程 ID</translation>
     </message>
     <message>
-        <source>a Unix timestamp (in milliseconds) in the token</source>
-        <translation>令牌中的 Unix 时间戳（毫秒）</translation>
-    </message>
-    <message>
         <source>a timestamp and host name in ShedLock&apos;s format</source>
         <translation>ShedLock 格式的时间戳和主机名</translation>
     </message>
@@ -18364,6 +18428,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes (base64url) followed by text</source>
         <translation>键名符合锁的特征，有 TTL，值为 16 个随机字节（base64url 编码）后接文本</translation>
+    </message>
+    <message>
+        <source>the families file declares a lock group with this name</source>
+        <translation>锁库文件声明了包含此名称的锁分组</translation>
+    </message>
+    <message>
+        <source>a Unix timestamp in the token</source>
+        <translation>令牌中的 Unix 时间戳</translation>
     </message>
 </context>
 <context>
@@ -20474,12 +20546,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>该锁已被持有 %1，期间未续期，将在 %2 后过期。</translation>
     </message>
     <message>
-        <source>The lock has been held for %1. The p99 hold time for locks matching %3 is %4 (sample size: %2).</source>
-        <translation>该锁已被持有 %1，而匹配 %3 的锁的 p99 持有时长为 %4（样本数：%2）。</translation>
-    </message>
-    <message>
         <source>The token refers to connection %1 (%2), which no longer exists. The connection was last seen %3 ago.</source>
         <translation>令牌指向的连接 %1（%2）现已不存在，最后一次出现是在 %3前。</translation>
+    </message>
+    <message>
+        <source>The lock has been held for %1. Locks matching %3 are usually held for at most %4 (sample size: %2).</source>
+        <translation>该锁已被持有 %1。匹配 %3 的锁通常最多持有 %4（样本数：%2）。</translation>
     </message>
 </context>
 <context>
@@ -21430,6 +21502,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>of the locks that no client accessed, the trace read only the oldest %1</source>
         <translation>在没有客户端访问的锁中，追踪只读取了最早的 %1 个</translation>
+    </message>
+    <message>
+        <source>Keys omitted because they are marked or declared as not being locks: %1.</source>
+        <translation>因被标记或声明为非锁而省略的键：%1。</translation>
     </message>
     <message>
         <source>Lost lock</source>

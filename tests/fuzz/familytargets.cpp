@@ -153,7 +153,7 @@ void fuzz::familyfile(QByteArrayView bytes)
             (void)family.actRecipe(LockAct(act));
     }
     // More families than ids are left are refused there, with an error.
-    const auto registry = FamilyRegistry::builtIn().withDeclared(contents.families, contents.owners);
+    const auto registry = FamilyRegistry::builtIn().withDeclared(contents.families, contents.owners, contents.groups);
     if (registry)
         (void)(*registry)->recognise(sample);
 }

@@ -279,7 +279,7 @@ void FamiliesDialog::check()
         m_faults->setFixedHeight(rows * m_faults->sizeHintForRow(0) + 2 * m_faults->frameWidth());
     std::shared_ptr<const FamilyRegistry> registry;
     if (contents.faults.isEmpty()) {
-        if (auto made = FamilyRegistry::instance().withDeclared(contents.families, contents.owners))
+        if (auto made = FamilyRegistry::instance().withDeclared(contents.families, contents.owners, contents.groups))
             registry = *made;
         else
             m_message->showError(made.error());

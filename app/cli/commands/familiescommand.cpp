@@ -10,6 +10,7 @@
 #include "deployment/markfile.h"
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
+#include "families/lockrole.h"
 #include "reports/familyjson.h"
 
 #include <QCoreApplication>
@@ -56,6 +57,21 @@ QString familiesText(const FamilyOverview& overview)
         rows.push_back({ QString::fromLatin1(name), from, displayText(registry.family(id).facts().keys, 90) });
     }
     return familyTable(rows);
+}
+
+QString groupsText(const FamilyOverview& overview)
+{
+    std::vector<QStringList> rows { { Cli::tr("GROUP"), Cli::tr("FROM"), Cli::tr("ROLE"), Cli::tr("USUAL HOLD"),
+        Cli::tr("KEYS") } };
+    const QString none = QStringLiteral("-");
+    for (const GroupDeclaration& group : overview.registry->groups()) {
+        rows.push_back({ QString::fromLatin1(group.name),
+            QFileInfo(overview.file).fileName() + QLatin1Char(':') + QString::number(group.line),
+            group.role ? QString(lockRoleName(*group.role)) : none,
+            group.usualHold.count() > 0 ? durationText(group.usualHold) : none,
+            displayText(group.keyTexts.join(", "), 90) });
+    }
+    return rows.size() == 1 ? QString() : QString(QLatin1Char('\n') + familyTable(rows));
 }
 
 QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting)
@@ -200,10 +216,12 @@ Result<FamilyOverview> FamiliesCommand::readOverview() const
     FamilyFileContents contents = parseFamilyFile(text->value_or(QByteArray()), QFileInfo(overview.file).fileName());
     overview.faults = contents.faults;
     overview.doubts = contents.doubts;
-    if (!overview.faults.isEmpty())
+    if (!overview.faults.isEmpty()) {
         contents.families.clear();
+        contents.groups.clear();
+    }
     Result<std::shared_ptr<const FamilyRegistry>> registry
-        = FamilyRegistry::builtIn().withDeclared(contents.families, contents.owners);
+        = FamilyRegistry::builtIn().withDeclared(contents.families, contents.owners, contents.groups);
     if (!registry)
         return fail(registry.error());
     overview.registry = *registry;
@@ -222,6 +240,15 @@ Result<int> FamiliesCommand::markKey(Session& session) const
         : m_mark == KeyMark::Lock
         ? QT_TRANSLATE_NOOP("lockscope::Cli", "key %1 (db %2 on %3) is now listed as a lock")
         : QT_TRANSLATE_NOOP("lockscope::Cli", "key %1 (db %2 on %3) is no longer treated as a lock");
+    if (m_mark && m_markedKey->contains('*')) {
+        session.complain(Cli::tr("a mark is not a pattern: it applies only to a key that is named exactly %1. For all "
+                                 "keys that match, add these lines to %2:")
+                             .arg(displayText(*m_markedKey), invocation().families->path()));
+        const LockRole role = m_mark == KeyMark::Lock ? LockRole::Mutex : LockRole::None;
+        session.write(
+            invocation().json ? QByteArray() : QByteArray(groupDeclaration(*m_markedKey, role).toUtf8() + '\n'));
+        return 0;
+    }
     session.note(Cli::tr(text).arg(displayText(*m_markedKey)).arg(database).arg(server));
     return 0;
 }
@@ -242,7 +269,7 @@ Result<int> FamiliesCommand::run(Session& session)
         session.write(familiesToJson(*overview) + '\n');
     } else {
         if (m_checkFile.isEmpty() && !m_preview)
-            session.write(familiesText(*overview).toUtf8());
+            session.write(QString(familiesText(*overview) + groupsText(*overview)).toUtf8());
         if (overview->preview)
             session.write(previewText(*overview).toUtf8());
     }
@@ -265,6 +292,8 @@ Result<int> FamiliesCommand::run(Session& session)
             "%1: %2 families declared, no errors", nullptr, pluralCount(overview->registry->declaredIds().size()))
                          .arg(overview->file)
                          .arg(overview->registry->declaredIds().size()));
+        if (const size_t groups = overview->registry->groups().size(); groups > 0)
+            session.note(Cli::tr("lock groups declared: %1").arg(groups));
     }
     return 0;
 }

@@ -3,6 +3,7 @@
 
 #include "families/declared/namepattern.h"
 #include "families/model/lockfamily.h"
+#include "families/model/rolenames.h"
 
 #include <QRegularExpression>
 
@@ -97,6 +98,22 @@ struct FamilyDeclaration {
     std::optional<NameTemplate> fence {};
     QList<OwnerPattern> owners {};
     QByteArray rule {}; ///< UTF-8; what it is recognised by, or which file and line
+    std::optional<LockRole> role {}; ///< of all its locks; no value: the library has many uses
+};
+
+/// A lock group as a families file declares it.
+struct GroupDeclaration {
+    QByteArray name; ///< ASCII
+    int line = 0; ///< of its section
+    QByteArray about {}; ///< UTF-8
+    std::vector<NamePattern> keys {}; ///< at least one
+    QList<QByteArray> keyTexts {}; ///< as the file has them
+    QList<QByteArray> globs {}; ///< for display, one for each of `keys`: a placeholder is `*`
+    std::optional<LockRole> role {};
+    Milliseconds usualHold { 0 }; ///< 0: not declared
+
+    /// Whether its keys are locks whatever their values look like. A throttle's keys are only listed if they do.
+    [[nodiscard]] bool declaresLocks() const { return role && role != LockRole::Throttle && role != LockRole::None; }
 };
 
 /// What the pattern tells of a token; nothing where it does not match. `host`, `pid`…: the groups' own names; `time`,

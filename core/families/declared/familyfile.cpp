@@ -36,6 +36,7 @@ public:
 
 private:
     void beginSection(QByteArrayView line);
+    void beginGroup(const QByteArray& name);
     void endSection();
     void readEntry(const ConfLine<QByteArrayView>& line);
     void checkNames();
@@ -101,10 +102,14 @@ void Parser::beginSection(QByteArrayView line)
     const qsizetype blank = inside.indexOf(' ');
     const QByteArrayView kind = inside.first(std::max<qsizetype>(blank, 0));
     const QByteArray name = inside.sliced(blank + 1).trimmed().toByteArray();
-    if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner")) || !isSectionName(name))
+    const bool isGroup = kind == QByteArrayView("group");
+    if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner") && !isGroup)
+        || !isSectionName(name))
         return addFault(m_line,
-            FamilyFileText::tr("a section header must be [family NAME] or [owner NAME]. NAME can contain up to 40 "
-                               "letters, digits, hyphens, underscores or periods"));
+            FamilyFileText::tr("a section header must be [family NAME], [group NAME] or [owner NAME]. NAME can contain "
+                               "up to 40 letters, digits, hyphens, underscores or periods"));
+    if (isGroup)
+        return beginGroup(name);
     const bool isFamily = kind == QByteArrayView("family");
     const auto same = std::find_if(m_contents.families.begin(), m_contents.families.end(),
         [&](const FamilyDeclaration& family) { return family.name == name; });
@@ -121,6 +126,20 @@ void Parser::beginSection(QByteArrayView line)
         isFamily ? FamilySection::Kind::Family : FamilySection::Kind::Owner, name, m_line, m_fileName);
 }
 
+void Parser::beginGroup(const QByteArray& name)
+{
+    const auto same = std::ranges::find(m_contents.groups, name, &GroupDeclaration::name);
+    if (same != m_contents.groups.end())
+        return addFault(m_line,
+            FamilyFileText::tr("the group '%1' is already declared on line %2")
+                .arg(QString::fromLatin1(name))
+                .arg(same->line));
+    if (m_contents.groups.size() == maximumDeclaredGroups)
+        return addFault(m_line, FamilyFileText::tr("the file declares more than %1 groups").arg(maximumDeclaredGroups));
+    m_skipping = false;
+    m_section = std::make_unique<FamilySection>(FamilySection::Kind::Group, name, m_line, m_fileName);
+}
+
 void Parser::endSection()
 {
     if (!m_section)
@@ -132,6 +151,8 @@ void Parser::endSection()
     // Also one with faults: what follows can then be compared with its name. Nobody uses a file with faults.
     if (section->kind() == FamilySection::Kind::Family)
         m_contents.families.push_back(section->takeFamily());
+    else if (section->kind() == FamilySection::Kind::Group)
+        m_contents.groups.push_back(section->takeGroup());
     else
         m_contents.owners += section->owners();
 }

@@ -12,6 +12,7 @@ using FamilyFileFault = ConfFault;
 struct FamilyFileContents {
     std::vector<FamilyDeclaration> families;
     QList<OwnerPattern> owners; ///< for tokens of any family
+    std::vector<GroupDeclaration> groups;
     QList<FamilyFileFault> faults; ///< by line
     QList<FamilyFileFault> doubts; ///< by line: what is used as it stands, though it is probably not what was meant
 };
@@ -20,6 +21,7 @@ struct FamilyFileContents {
 inline constexpr qsizetype maximumFamilyFileBytes = 1024 * 1024;
 /// More declarations than anybody has; ids are bytes.
 inline constexpr size_t maximumDeclaredFamilies = 100;
+inline constexpr size_t maximumDeclaredGroups = 250;
 
 /// Reads the text of a families file (format: docs/families-file.md), as any editor saves it. `fileName` is what rules
 /// call it. Never fails: faults are in the result.

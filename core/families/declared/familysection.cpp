@@ -3,9 +3,11 @@
 #include "families/declared/familyfiletext.h"
 
 #include "base/config/conftext.h"
+#include "base/config/typedduration.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
+#include "base/text/letters.h"
 #include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
 
@@ -139,6 +141,11 @@ const std::vector<FamilySection::EntryFacts>& FamilySection::entryTable()
         { "keep", Kind::Family, &S::keepTemplate, true },
         { "fence", Kind::Family, &S::keepTemplate },
         { "owner", Kind::Family, &S::readOwner, true, EntryFacts::Form::Expression },
+        { "role", Kind::Family, &S::readRole },
+        { "key", Kind::Group, &S::readKey, true },
+        { "role", Kind::Group, &S::readRole },
+        { "usual-hold", Kind::Group, &S::readUsualHold },
+        { "about", Kind::Group, &S::readAbout, false, EntryFacts::Form::Prose },
         { "pattern", Kind::Owner, &S::readOwner, true, EntryFacts::Form::Expression },
         { "families", Kind::Owner, &S::readOwnerFamilies },
     };
@@ -291,6 +298,24 @@ void FamilySection::readKey(QByteArrayView value)
         m_anyKeyLine = m_line;
     m_family.keys.push_back(std::move(*pattern));
     m_family.keyTexts.append(value.toByteArray());
+}
+
+void FamilySection::readRole(QByteArrayView value)
+{
+    const QByteArray word = value.toByteArray().replace('-', '_');
+    if (const int index = wordIndex(word, { "mutex", "leader", "schedule", "queued_job", "throttle", "none" });
+        index >= 0)
+        m_family.role = LockRole(index);
+}
+
+void FamilySection::readUsualHold(QByteArrayView value)
+{
+    // A number without a unit is too easily misread.
+    const QString text = QString::fromUtf8(value).replace(QStringLiteral("min"), QStringLiteral("m"));
+    m_usualHold = (isDigit(value.back()) ? std::nullopt : typedDuration(text, std::chrono::seconds(1)))
+                      .value_or(Milliseconds(0));
+    if (m_usualHold.count() <= 0)
+        addFault(FamilyFileText::tr("'usual-hold' must be a duration with a unit, such as 500ms, 90s, 15m, 2h or 7d"));
 }
 
 void FamilySection::readType(QByteArrayView value)
@@ -527,8 +552,29 @@ void FamilySection::finish()
 {
     if (m_kind == Kind::Owner)
         finishOwner();
+    else if (m_kind == Kind::Group)
+        finishGroup();
     else
         finishFamily();
+}
+
+void FamilySection::finishGroup()
+{
+    if (!m_lines.contains("key"))
+        addFault(m_sectionLine, FamilyFileText::tr("this group has no 'key'"));
+    if (m_anyKeyLine > 0 && m_family.role)
+        m_doubts.append({ m_anyKeyLine, FamilyFileText::tr("this pattern gives the role to every key on the server") });
+    if (m_family.role == LockRole::None && m_usualHold.count() > 0)
+        addFault(m_lines.value("usual-hold"), FamilyFileText::tr("'usual-hold' cannot be used with role = none"));
+}
+
+GroupDeclaration FamilySection::takeGroup()
+{
+    GroupDeclaration group { m_family.name, m_sectionLine, m_family.about, std::move(m_family.keys), m_family.keyTexts,
+        {}, m_family.role, m_usualHold };
+    for (const NamePattern& pattern : group.keys)
+        group.globs += pattern.placeholders().isEmpty() ? pattern.glob() : pattern.glob().replace("?*", "*");
+    return group;
 }
 
 void FamilySection::finishOwner()

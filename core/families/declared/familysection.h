@@ -10,7 +10,7 @@ namespace lockscope {
 /// One section of a families file while it is read: entry by entry, then checked as a whole.
 class FamilySection {
 public:
-    enum class Kind : quint8 { Family, Owner };
+    enum class Kind : quint8 { Family, Owner, Group };
 
     FamilySection(Kind kind, const QByteArray& name, int line, QString fileName);
 
@@ -23,6 +23,7 @@ public:
     [[nodiscard]] const QList<FamilyFileFault>& faults() const { return m_faults; }
     [[nodiscard]] const QList<FamilyFileFault>& doubts() const { return m_doubts; }
     [[nodiscard]] FamilyDeclaration takeFamily() { return std::move(m_family); }
+    [[nodiscard]] GroupDeclaration takeGroup();
     [[nodiscard]] const QList<OwnerPattern>& owners() const { return m_owners; }
 
 private:
@@ -50,6 +51,8 @@ private:
     void readWaiters(QByteArrayView value) { m_family.waiters = proseOf(value); }
     void readRelease(QByteArrayView value) { m_family.release = proseOf(value); }
     void readKey(QByteArrayView value);
+    void readRole(QByteArrayView value);
+    void readUsualHold(QByteArrayView value);
     void readType(QByteArrayView value);
     void readHolder(QByteArrayView value);
     void readToken(QByteArrayView value);
@@ -79,6 +82,7 @@ private:
     void onlyFor(const char* entry, bool fits, const char* needs);
     void finishTemplates();
     void finishOwner();
+    void finishGroup();
     [[nodiscard]] QList<QByteArray> commonPlaceholders() const;
 
     struct Template {
@@ -92,7 +96,8 @@ private:
     const int m_sectionLine;
     int m_line; ///< of the present entry
     QByteArray m_entry; ///< its key
-    FamilyDeclaration m_family;
+    FamilyDeclaration m_family; ///< of a group section: the settings that both kinds have
+    Milliseconds m_usualHold { 0 };
     QList<OwnerPattern> m_owners;
     QList<QByteArray> m_ownerFamilies; ///< an owner section: whose tokens
     QList<FamilyFileFault> m_faults;

@@ -44,6 +44,12 @@ QByteArray familyFileTemplate()
 #mode = semaphore
 #deadline = score-ms
 
+# What is normal for a group of locks. The roles are mutex, leader, schedule, queued_job, throttle and none.
+
+#[group pollers]
+#key = lock:tenant:<name>:poller
+#role = leader
+
 # Extract holder details from the tokens of built-in families.
 
 #[owner workers]

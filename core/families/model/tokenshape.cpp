@@ -34,20 +34,6 @@ bool isThreadWord(QByteArrayView bytes)
         bytes, [](char c) { return c >= ' ' && c <= '~' && !QByteArrayView("{}\";=").contains(c); });
 }
 
-/// Reads a Unix time between 2017 and 2039 in seconds, milliseconds, microseconds or nanoseconds. Thread
-/// IDs of 64-bit systems have 14 or 15 digits, or begin with other digits.
-std::optional<qint64> unixTimeMs(QByteArrayView text)
-{
-    const qsizetype point = text.indexOf('.');
-    const QByteArrayView whole = point < 0 ? text : text.first(point);
-    const bool hasTimeLength = whole.size() >= 10 && whole.size() <= 19 && whole.size() % 3 == 1;
-    if (!hasTimeLength || !isDecimal(whole) || (point >= 0 && !isDecimal(text.sliced(point + 1))))
-        return {};
-    const QByteArray digits = whole.toByteArray() + (point < 0 ? QByteArray() : text.sliced(point + 1).toByteArray());
-    const qint64 ms = digits.leftJustified(13, '0', true).toLongLong();
-    return ms >= 1'500'000'000'000 && ms < 2'200'000'000'000 ? std::optional(ms) : std::nullopt;
-}
-
 /// A host name or an IPv4 address: something that nobody would take for a random string or a plain word with a number.
 bool isHost(QByteArrayView bytes)
 {
@@ -145,6 +131,18 @@ std::optional<TimeUuid> decodeTimeUuid(QByteArrayView token)
     if (!(quint8(node[0]) & 1)) // the multicast bit marks a random node
         result.node = node.toHex(':');
     return result;
+}
+
+std::optional<qint64> unixTimeMs(QByteArrayView text)
+{
+    const qsizetype point = text.indexOf('.');
+    const QByteArrayView whole = point < 0 ? text : text.first(point);
+    const bool hasTimeLength = whole.size() >= 10 && whole.size() <= 19 && whole.size() % 3 == 1;
+    if (!hasTimeLength || !isDecimal(whole) || (point >= 0 && !isDecimal(text.sliced(point + 1))))
+        return {};
+    const QByteArray digits = whole.toByteArray() + (point < 0 ? QByteArray() : text.sliced(point + 1).toByteArray());
+    const qint64 ms = digits.leftJustified(13, '0', true).toLongLong();
+    return ms >= 1'500'000'000'000 && ms < 2'200'000'000'000 ? std::optional(ms) : std::nullopt;
 }
 
 std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)

@@ -35,6 +35,9 @@ struct TimeUuid {
 /// With or without dashes; nothing if it is no UUID of version 1 or its time lies outside 2000 to 2100.
 [[nodiscard]] std::optional<TimeUuid> decodeTimeUuid(QByteArrayView token);
 
+/// Reads a Unix time between 2017 and 2039 in seconds, milliseconds, microseconds or nanoseconds, as milliseconds.
+[[nodiscard]] std::optional<qint64> unixTimeMs(QByteArrayView text);
+
 /// A process on a host, as many tokens spell it.
 struct HostAndPid {
     QByteArray user {}; ///< `USER@HOST:PID…`; else empty

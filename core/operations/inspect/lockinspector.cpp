@@ -248,7 +248,10 @@ void Inspection::recognise()
         match = m_registry.recognise(m_sample, m_served);
     }
     if (match.id == FamilyId::None) {
-        if (const char* counts = countedBy(m_sample))
+        if (m_registry.isDeclaredAsData(m_sample.key))
+            m_seen.noLock = QCoreApplication::translate(
+                "lockscope::Counts", "not a lock: the families file declares role = none for this key");
+        else if (const char* counts = countedBy(m_sample))
             m_seen.noLock = QCoreApplication::translate("lockscope::Counts", counts);
         else if (m_registry.isAuxiliary(m_sample.key, m_sample.type))
             m_seen.noLock = partOfLockText();

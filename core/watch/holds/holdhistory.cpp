@@ -19,6 +19,9 @@ constexpr quint32 fadeAt = 4096;
 constexpr int tooLongUntilUsual = 10;
 /// The next hold may be noticed before the end of the previous one.
 constexpr qint64 overlapToleranceMs = 2000;
+constexpr int holdsOfSlowTail = 3;
+/// The locks of one dead process are deleted within this time of each other.
+constexpr qint64 oneCleanupMs = 1000;
 
 } // namespace
 
@@ -70,13 +73,39 @@ void HoldHistory::fade(Pattern& pattern)
             count /= 2;
             pattern.total += count;
         }
+        if (pattern.counts[pattern.tailBucket] == 0)
+            pattern.tailBucket = 0;
     }
+}
+
+bool HoldHistory::noteSlowHold(Pattern& pattern, Milliseconds held, qint64 endedMs)
+{
+    if (std::abs(endedMs - std::exchange(pattern.lastSlowMs, endedMs)) < oneCleanupMs)
+        return false;
+    const int bucket = bucketOf(held);
+    std::shift_right(pattern.slowBuckets.begin(), pattern.slowBuckets.end(), 1);
+    pattern.slowBuckets.front() = quint8(bucket);
+    const auto isSimilar
+        = [bucket](quint8 other) { return other != 0 && std::abs(other - bucket) <= bucketsPerOctave; };
+    if (std::ranges::count_if(pattern.slowBuckets, isSimilar) < holdsOfSlowTail)
+        return false;
+    for (quint8& other : pattern.slowBuckets) {
+        if (!isSimilar(other))
+            continue;
+        pattern.tailBucket = std::max(pattern.tailBucket, other);
+        ++pattern.counts[std::exchange(other, 0)];
+        ++pattern.total;
+    }
+    fade(pattern);
+    return true;
 }
 
 void HoldHistory::note(QByteArrayView key, Milliseconds held, HoldClass kind, qint64 endedMs)
 {
     const std::lock_guard guard(m_mutex);
     Pattern& pattern = patternFor(keyPatternOf(key));
+    if (kind == HoldClass::Slow && noteSlowHold(pattern, held, endedMs))
+        return;
     const bool isNewWorkload = pattern.tooLongInARow >= tooLongUntilUsual;
     if (kind == HoldClass::Usual) {
         pattern.tooLongInARow = 0;
@@ -84,7 +113,7 @@ void HoldHistory::note(QByteArrayView key, Milliseconds held, HoldClass kind, qi
         if (endedMs - held.count() < pattern.lastUnusualMs - overlapToleranceMs)
             return;
         pattern.lastUnusualMs = endedMs;
-        if (kind == HoldClass::TooLong) {
+        if (kind != HoldClass::Doubtful) {
             ++pattern.tooLongInARow;
             return;
         }
@@ -124,14 +153,15 @@ Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped
 std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
 {
     const std::lock_guard guard(m_mutex);
-    const auto found = m_index.constFind(keyPatternOf(key));
+    const auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(keyPatternOf(key));
     if (found == m_index.constEnd())
         return {};
     Pattern& pattern = m_patterns[*found];
     pattern.used = true;
     const bool isLeftToExpire = pattern.expiries >= 2 && pattern.expiries * 20 > pattern.total;
-    return Usual { longestWithout(pattern, pattern.total / 100), longestWithout(pattern, 1), pattern.total,
-        isLeftToExpire, pattern.name };
+    const Milliseconds p99 = longestWithout(pattern, pattern.total / 100);
+    return Usual { pattern.tailBucket > 0 ? std::max(upperEnd(pattern.tailBucket), p99) : p99,
+        longestWithout(pattern, 1), pattern.total, isLeftToExpire, pattern.name };
 }
 
 quint64 HoldHistory::changes() const
@@ -153,6 +183,8 @@ QByteArray HoldHistory::toJson() const
         json.beginObject();
         json.field("pattern", QString::fromLatin1(pattern.name)); // one character for each byte
         json.field("expiries", pattern.expiries);
+        if (pattern.tailBucket > 0)
+            json.field("slow_tail", int(pattern.tailBucket));
         json.beginArray("holds"); // bucket, count, bucket, count…
         for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
             if (pattern.counts[bucket] == 0)
@@ -181,6 +213,9 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
         pattern.used = true;
         pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
+        if (const int tail = saved[QStringLiteral("slow_tail")].toInt();
+            tail > pattern.tailBucket && tail < bucketCount)
+            pattern.tailBucket = quint8(tail);
         const QJsonArray holds = saved[QStringLiteral("holds")].toArray();
         for (qsizetype i = 0; i + 1 < holds.size(); i += 2) {
             const int bucket = holds[i].toInt(-1);

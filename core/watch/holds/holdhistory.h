@@ -24,6 +24,9 @@ enum class HoldClass : quint8 {
     /// Reported as much longer than its peers. Not learned, unless many follow one another without a usual hold between
     /// them: then the workload has changed.
     TooLong,
+    /// Like TooLong, but no client was seen waiting. Also learned once several of about this length have ended at
+    /// different times: they are the slow tail of the workload, such as retried jobs.
+    Slow,
 };
 
 /// A hold that ended before its deadline, and was not lost by the server.
@@ -43,7 +46,7 @@ public:
     static constexpr int jsonVersion = 1;
 
     struct Usual {
-        Milliseconds limit { 0 }; ///< p99 of the released holds, rounded up by at most a fifth
+        Milliseconds limit { 0 }; ///< p99 of the released holds or their slow tail, rounded up by at most a fifth
         Milliseconds secondLongest { 0 }; ///< 0 with fewer than two holds
         quint32 holds = 0; ///< released ones; may be 0
         /// So many of these locks expire that the application probably never releases them (throttles, deduplication).
@@ -79,6 +82,9 @@ private:
         quint32 expiries = 0;
         qint64 lastUnusualMs = 0; ///< when the last hold that was not usual and was counted ended
         quint8 tooLongInARow = 0;
+        quint8 tailBucket = 0; ///< the longest hold of the slow tail; 0: none
+        qint64 lastSlowMs = 0; ///< when the last slow hold ended
+        std::array<quint8, 8> slowBuckets {}; ///< of the latest slow holds that are not learned yet; 0: unused
         bool used = false; ///< since the last search for room
     };
 
@@ -86,6 +92,8 @@ private:
     [[nodiscard]] static Milliseconds upperEnd(int bucket);
     /// The upper end of the bucket that remains highest without the `skipped` longest holds.
     [[nodiscard]] static Milliseconds longestWithout(const Pattern& pattern, quint32 skipped);
+    /// Whether the hold was learned as a part of the slow tail.
+    [[nodiscard]] static bool noteSlowHold(Pattern& pattern, Milliseconds held, qint64 endedMs);
     static void fade(Pattern& pattern);
     [[nodiscard]] Pattern& patternFor(const QByteArray& name);
     void makeRoom(const QByteArray& name);

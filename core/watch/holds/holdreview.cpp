@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/holdreview.h"
 
+#include "families/lockrole.h"
 #include "locks/names/leadername.h"
 #include "locks/suspicion.h"
 
@@ -19,12 +20,13 @@ constexpr Milliseconds shortestUnrenewedHold = 1min;
 constexpr Milliseconds longestUnrenewedHold = 30min;
 
 /// How many times longer than the p99 a hold must be. A small sample says little about the tail. 0: no comparison.
-int suspectFactor(const LockRecord& record, quint32 holds)
+int suspectFactor(const LockRecord& record, const KnownRole& known, quint32 holds)
 {
     const bool isRenewed = record.extras->rhythm && record.extras->rhythm->overdue == 0;
     if (isRenewed) {
         // A leader renews forever; its earlier terms, cut short by restarts, say nothing about this one.
-        if (holds < 5 || isLeaderName(record.key))
+        if (holds < 5
+            || (known.source == RoleSource::Observed ? isLeaderName(record.key) : known.role == LockRole::Leader))
             return 0;
     }
     if (holds < HoldHistory::fewestHolds)
@@ -33,16 +35,19 @@ int suspectFactor(const LockRecord& record, quint32 holds)
 }
 
 /// The TTL that the lock got, if the holder has used too much of it without a renewal. Else 0.
-Milliseconds overdueLease(const LockRecord& record, SteadyTime now)
+Milliseconds overdueLease(const LockRecord& record, LockRole role, SteadyTime now)
 {
     // Each new reader or permit resets the TTL of a shared lock.
-    if (!record.hasDeadline() || record.renewals > 0 || record.mode != LockMode::Exclusive)
+    if (!record.hasDeadline() || record.renewals > 0 || record.mode != LockMode::Exclusive
+        || role == LockRole::QueuedJob)
         return {};
     // The age from a token does not count here: the lock may have been renewed before the watch began.
     const Milliseconds unrenewed = std::chrono::duration_cast<Milliseconds>(now - record.firstSeen)
         + std::chrono::seconds(std::max<qint64>(record.idleSeconds(), 0));
     const Milliseconds lease = unrenewed + record.remaining(now);
-    return unrenewed >= std::clamp(lease * 2 / 3, shortestUnrenewedHold, longestUnrenewedHold) ? lease : 0ms;
+    // A scheduler shortens the TTL after the job, and then lets the lock expire.
+    const Milliseconds shortest = role == LockRole::Schedule ? longestUnrenewedHold : shortestUnrenewedHold;
+    return unrenewed >= std::clamp(lease * 2 / 3, shortest, longestUnrenewedHold) ? lease : 0ms;
 }
 
 quint32 asUsualMs(Milliseconds time) { return quint32(std::clamp<qint64>(time.count(), 1, UINT32_MAX)); }
@@ -58,7 +63,7 @@ std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
         return {};
     const HoldLength length = doubts ? doubts->holdLength() : HoldLength::Unknown;
     if (length == HoldLength::LongerThanPeers)
-        return HoldClass::TooLong;
+        return doubts->isPolled() || record.extras->waiters > 0 ? HoldClass::TooLong : HoldClass::Slow;
     const bool isOldWithoutTtl = !record.hasDeadline() && record.surelyHeldFor(end) >= shortestUnrenewedHold;
     const bool isDoubtful = length == HoldLength::LongForItsTtl || (isOldWithoutTtl && length != HoldLength::LikePeers);
     return isDoubtful ? HoldClass::Doubtful : HoldClass::Usual;
@@ -72,14 +77,21 @@ LockDoubts reviewedDoubts(
     doubts.usualHoldMs = doubts.usualHolds = 0;
     doubts.holdFactorLog2 = 0;
     doubts.pattern.clear();
-    if (usual && usual->isLeftToExpire && record.hasDeadline() && record.renewals == 0) {
+    const KnownRole known = knownRoleOf(record.key, record.family);
+    const bool isLeftToExpire
+        = usual && usual->isLeftToExpire && record.renewals == 0 && known.source != RoleSource::Declared;
+    if (record.hasDeadline() && (isLeftToExpire || known.role == LockRole::Throttle)) {
         doubts.usualHolds = doubts.isPolled() ? 1 : 0; // the attempts on a throttle look like polling
         return doubts;
     }
     const Milliseconds held = record.surelyHeldFor(now);
+    if (known.usualHold > 0ms && held <= known.usualHold) {
+        doubts.usualHolds = record.hasDeadline() && !doubts.isPolled() ? 0 : 1;
+        return doubts;
+    }
     // Short holds end first. While most peers are still held, the few that have ended are not representative.
     const bool isRepresentative = usual && usual->holds >= std::min(heldPeers, alwaysRepresentativeHolds);
-    const int factor = isRepresentative ? suspectFactor(record, usual->holds) : 0;
+    const int factor = isRepresentative ? suspectFactor(record, known, usual->holds) : 0;
     if (factor > 0 && held > usual->limit * factor) {
         doubts.usualHoldMs = asUsualMs(usual->limit);
         doubts.usualHolds = usual->holds;
@@ -88,7 +100,7 @@ LockDoubts reviewedDoubts(
     } else if (usual && record.heldFor(now) <= 2 * usual->secondLongest) {
         doubts.usualHolds
             = record.hasDeadline() && !doubts.isPolled() ? 0 : usual->holds; // only two rules need to know
-    } else if (const Milliseconds lease = overdueLease(record, now); lease > 0ms) {
+    } else if (const Milliseconds lease = overdueLease(record, known.role, now); lease > 0ms) {
         doubts.usualHoldMs = asUsualMs(lease);
     }
     // Counts and limits drift with every hold of a peer. Only another conclusion is worth a new record.

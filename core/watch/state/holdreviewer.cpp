@@ -76,6 +76,14 @@ bool HoldReviewer::review(WatchedPlace place, quint32 count)
     return isNews;
 }
 
+void HoldReviewer::reviewAll(WatchedPlace place)
+{
+    review(place, m_store.slotCount());
+    // The first round has counted the peers.
+    if (!m_heldByPattern.isEmpty() || !m_heldInRound.isEmpty())
+        review(place, m_store.slotCount());
+}
+
 bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
     const LockRecord& record = slot.record();

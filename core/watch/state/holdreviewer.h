@@ -19,6 +19,8 @@ public:
     void noteEnding(const LockRecord& record, const HoldEnding& ending, SteadyTime end);
     /// Reviews the locks of `place` in the next `count` slots. True if a record has changed.
     bool review(WatchedPlace place, quint32 count);
+    /// Reviews all locks of `place` at once, for a single scan.
+    void reviewAll(WatchedPlace place);
 
 private:
     [[nodiscard]] HoldHistory& holds() { return m_shared && !m_learnsAlone ? *m_shared : m_own; }

@@ -98,7 +98,9 @@ bool KeyClassifier::isMarked(QByteArrayView key) const
 
 bool KeyClassifier::isMarkedAsData(QByteArrayView key) const
 {
-    return !m_options.marks.isEmpty() && m_options.marks.markOf(m_database, key.toByteArray(), {}) == KeyMark::None;
+    const std::optional<KeyMark> mark
+        = m_options.marks.isEmpty() ? std::nullopt : m_options.marks.markOf(m_database, key.toByteArray(), {});
+    return mark ? mark == KeyMark::None : registry().isDeclaredAsData(key);
 }
 
 void KeyClassifier::countPossible(const QByteArray& key, Verdict verdict)
@@ -247,8 +249,14 @@ void KeyClassifier::nameRegistry(LockLook& look) const
 bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
 {
     const QByteArray& key = look.reading.sample.key;
-    const std::optional<KeyMark> mark
+    const KeyType type = look.reading.sample.type;
+    std::optional<KeyMark> mark
         = m_options.marks.isEmpty() ? std::nullopt : m_options.marks.markOf(m_database, key, look.reading.sample.value);
+    if (!mark && registry().isDeclaredAsData(key))
+        mark = KeyMark::None;
+    // The registry recognizes every declared string, but no structure that it cannot read.
+    else if (!mark && type != KeyType::String && wantsAllFamilies() && registry().isDeclaredAsLock(key, type))
+        mark = KeyMark::Lock;
     bool isLock = mark != KeyMark::None && m_examiner.examine(look, known);
     if (mark == KeyMark::Lock && (!isLock || verdictAt(look.match.recognition.confidence) != Verdict::Lock)) {
         m_examiner.examineMarked(look);

@@ -94,6 +94,7 @@ public:
     /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
     /// brought news.
     bool reviewHolds(quint32 count) { return m_reviewer.review(m_place, count); }
+    void reviewAllHolds() { m_reviewer.reviewAll(m_place); }
 
     /// Records read from now on belong to this pass. Kept in sixteen bits; 0 stands for none.
     void beginPass(quint32 pass);

@@ -58,7 +58,7 @@ void RoutineReads::prepareValueRead(const QByteArray& key, const ChangeHints& hi
 {
     // A watch reads each new lock only once, but a single scan may be run in a loop.
     if (plan.isRepeat || (hints.routine == Routine::Polled && m_tracker.knows(key))
-        || (m_polls.isSingleScan() && hasLockLikeName(key)))
+        || (hints.byPass && m_polls.isSingleScan() && hasLockLikeName(key)))
         m_polls.announceRead(key);
 }
 

@@ -22,6 +22,9 @@ private Q_SLOTS:
     void aFaultyNamedFileIsRefused();
     void aFaultyStandardFileIsToldAndDoesNotStopTheWork();
     void watchTakesUpChanges();
+    void groupsDecideWhatIsListed();
+    void aMarkIsNoPattern();
+    void aSingleScanReviewsHoldTimes();
 
 private:
     QString write(const QByteArray& text, const QString& name = QStringLiteral("families.conf"));
@@ -122,6 +125,41 @@ void CliFamiliesTest::previewsWhatMatches()
     const CliResult none
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--preview"), QStringLiteral("--check"), file });
     QVERIFY2(statesFacts(none.err, { "no key", "bill" }), none.err.constData());
+}
+
+void CliFamiliesTest::groupsDecideWhatIsListed()
+{
+    m_cli->ask({ "SET", "lock:seen:1", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    m_cli->ask({ "SET", "boss", "alice" });
+    m_cli->ask({ "RPUSH", "chief", "bob" });
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_FAMILIES_FILE"),
+        write(
+            "[group seen]\nkey = lock:seen:*\nrole = none\n[group bosses]\nkey = boss\nkey = chief\nrole = leader\n"));
+    const CliResult list = m_cli->run({ QStringLiteral("list"), QStringLiteral("--json") });
+    QCOMPARE(list.json().value(QLatin1StringView("locks")).toArray().size(), 2);
+    QVERIFY(!list.out.contains("lock:seen"));
+    QVERIFY(m_cli->run({ QStringLiteral("show"), QStringLiteral("lock:seen:1") }).out.contains("not a lock"));
+    QVERIFY(statesFacts(m_cli->run({ QStringLiteral("families") }).out, { "bosses", "leader", "boss, chief" }));
+    const CliResult json = m_cli->run({ QStringLiteral("families"), QStringLiteral("--json") });
+    QCOMPARE(json.json().value(QLatin1StringView("groups")).toArray().size(), 2);
+}
+
+void CliFamiliesTest::aMarkIsNoPattern()
+{
+    const CliResult marked = m_cli->run({ QStringLiteral("families"), QStringLiteral("--mark"),
+        QStringLiteral("lock:seen:*"), QStringLiteral("none") });
+    QVERIFY2(marked.err.contains("not a pattern") && !marked.err.contains("no longer"), marked.err.constData());
+    QCOMPARE(marked.out, "[group lock-seen]\nkey = lock:seen:*\nrole = none\n");
+}
+
+void CliFamiliesTest::aSingleScanReviewsHoldTimes()
+{
+    m_cli->ask({ "EVAL",
+        "redis.call('SET', KEYS[1], ARGV[1]) return redis.call('RESTORE', KEYS[1], 72000000, "
+        "redis.call('DUMP', KEYS[1]), 'REPLACE', 'IDLETIME', 14400)",
+        "1", "lock:nightly", "5f0c1d7e9a3b4c6d8e2f1a0b9c7d5e3f" });
+    const CliResult list = m_cli->run({ QStringLiteral("list"), QStringLiteral("--stuck"), QStringLiteral("--json") });
+    QVERIFY2(list.out.contains("lock:nightly"), list.out.constData());
 }
 
 void CliFamiliesTest::listShowAndReleaseKnowThem()

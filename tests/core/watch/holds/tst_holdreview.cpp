@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/declared/familyfile.h"
+#include "families/familyregistry.h"
 #include "support/steppedclock.h"
 #include "watch/holds/holdreview.h"
 #include "watch/state/locktracker.h"
@@ -48,6 +50,8 @@ class TestHoldReview : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void threePeersAreEnough();
+    void aSlowTailIsLearned();
+    void declarationsSayWhatIsUsual();
     void mostOfALongTtlIsSuspect();
     void tokenAgeDoesNotProveMissingRenewals();
     void leaderIsHealthy();
@@ -159,6 +163,48 @@ void TestHoldReview::oneIncidentDoesNotBecomeUsual()
     for (int hold = 0; hold < 11; ++hold)
         hang();
     QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::Unknown);
+}
+
+void TestHoldReview::aSlowTailIsLearned()
+{
+    HoldHistory history;
+    noteHolds(history, 1000, 200ms);
+    LockRecord slow = heldLock(20s, 1h);
+    slow.extras.set(&LockExtras::doubts,
+        std::make_shared<const LockDoubts>(reviewedDoubts(slow, history.usual(slow.key), 1, reviewTime)));
+    QCOMPARE(holdClassOf(slow, reviewTime), HoldClass::Slow);
+    slow.extras.set(&LockExtras::waiters, 2);
+    QCOMPARE(holdClassOf(slow, reviewTime), HoldClass::TooLong);
+    // One cleanup of many locks is not a tail.
+    for (int lock = 0; lock < 30; ++lock)
+        history.note("lock:job:1", 20s, HoldClass::Slow, 100'000 + 100 * lock);
+    history.note("lock:job:1", 1h, HoldClass::Slow, 110'000);
+    history.note("lock:job:1", 17s, HoldClass::Slow, 120'000);
+    QCOMPARE(lengthOf(heldLock(20s, 1h), history), HoldLength::LongerThanPeers);
+    history.note("lock:job:1", 25s, HoldClass::Slow, 130'000);
+    QCOMPARE(lengthOf(heldLock(30s, 1h), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(3min, 1h), history), HoldLength::LongerThanPeers);
+    HoldHistory loaded;
+    QVERIFY(loaded.addFromJson(history.toJson()));
+    QCOMPARE(lengthOf(heldLock(30s, 1h), loaded), HoldLength::Unknown);
+}
+
+void TestHoldReview::declarationsSayWhatIsUsual()
+{
+    const auto declare = [](const QByteArray& text) {
+        FamilyRegistry::install(
+            FamilyRegistry::instance().withDeclared({}, {}, parseFamilyFile(text, {}).groups).value());
+    };
+    const auto undeclare = qScopeGuard([&declare] { declare({}); });
+    HoldHistory history;
+    noteHolds(history, 50, 1s);
+    declare("[group jobs]\nkey = lock:job:*\nusual-hold = 2h");
+    QCOMPARE(lengthOf(heldLock(100min, 24h), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(3h, 24h), history), HoldLength::LongerThanPeers);
+    declare("[group jobs]\nkey = lock:job:*\nrole = leader");
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:job:9"), history), HoldLength::Unknown);
+    declare("[group jobs]\nkey = lock:job:*\nrole = throttle");
+    QCOMPARE(lengthOf(heldLock(50min, 1h), history), HoldLength::Unknown);
 }
 
 void TestHoldReview::historySurvivesAsJson()

@@ -500,7 +500,7 @@ void TestLockTracker::whereALockHasMovedItsHolderIsNotLookedFor()
     LockStore::Slot& slot = *books.store->find(0, "k");
     QVERIFY(setHolderLink(*books.store, slot.record().id, "worker-7:99", found));
     after.adopt(slot);
-    QVERIFY(!slot.record().extras->doubts);
+    QVERIFY(slot.record().extras->doubts->isLinkUnobserved());
 }
 
 void TestLockTracker::eachPlaceReviewsItsOwnHolds()

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/nonlockfilter.h"
+
+#include "families/familyregistry.h"
+
+#include <QCoreApplication>
+#include <QSet>
+
+namespace lockscope {
+
+void removeNonLocks(TraceReport& report, const KeyMarks& marks, const FamilyRegistry& registry)
+{
+    const auto isData = [&](qint32 database, const QByteArray& key) {
+        const std::optional<KeyMark> mark = marks.entryOf(database, key).mark;
+        return mark ? mark == KeyMark::None : registry.isDeclaredAsData(key);
+    };
+    QSet<quint64> removed;
+    report.locks.removeIf([&](const TracedLock& lock) {
+        const bool isRemoved = isData(lock.database, lock.key);
+        if (isRemoved)
+            removed.insert(lock.id);
+        return isRemoved;
+    });
+    report.groups.removeIf(
+        [&](const TracedGroup& group) { return !group.pattern.isEmpty() && isData(group.database, group.pattern); });
+    for (auto finding = report.findings.begin(); finding != report.findings.end();) {
+        const qsizetype count
+            = finding->keys.removeIf([&](const QByteArray& key) { return isData(finding->database, key); });
+        finding->keyCount = std::max<qint64>(finding->keyCount - count, 0);
+        const bool isVoid = count > 0 && (finding->keys.isEmpty() || finding->kind == TraceFinding::Kind::Deadlock);
+        finding = isVoid ? report.findings.erase(finding) : std::next(finding);
+    }
+    if (removed.isEmpty())
+        return;
+    for (TracedLock& lock : report.locks) {
+        for (TracedWaiter& waiter : lock.waiters)
+            waiter.heldLocks.removeIf([&removed](quint64 id) { return removed.contains(id); });
+    }
+    report.notes += QCoreApplication::translate(
+        "lockscope::Trace", "Keys omitted because they are marked or declared as not being locks: %1.")
+                        .arg(removed.size());
+}
+
+} // namespace lockscope
