@@ -9,8 +9,10 @@
 #include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
 #include "support/contendedlock.h"
+#include "support/tracedcapture.h"
 #include "trace/blockingtreeview.h"
 #include "trace/deadlockgraph.h"
+#include "trace/tracefindingcard.h"
 #include "trace/tracepage.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
@@ -22,6 +24,7 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QSpinBox>
+#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -160,7 +163,41 @@ private Q_SLOTS:
     void hidesResultsInPresentationModeAndHistory();
     void namesSavesAndOffersKeys();
     void drawsTheSandboxDeadlock();
+    void showsDatabasesAndBounds();
 };
+
+void TracePageTest::showsDatabasesAndBounds()
+{
+    TracedCapture capture;
+    capture.select(3);
+    for (int job = 0; job < 30; ++job) {
+        const QByteArray key = "lock:job:" + QByteArray::number(job);
+        capture.setNx(TracedCapture::client(1), key, TracedCapture::token(job), 100);
+        capture.wait(200);
+        capture.release(TracedCapture::client(1), key, TracedCapture::token(job), false);
+    }
+    capture.acquire(TracedCapture::client(1), "lock:billing", "1");
+    for (int request = 0; request < 5; ++request, capture.wait(100)) {
+        capture.setNx(TracedCapture::client(2), "lock:billing", "1");
+        capture.command(TracedCapture::client(2), { "INCR", "requests" });
+    }
+    const TraceReport report = capture.report();
+    QWidget page;
+    auto* card = new TraceFindingCard(&page);
+    auto* tree = new BlockingTreeView(&page);
+    auto* column = new QVBoxLayout(&page);
+    column->addWidget(card);
+    column->addWidget(tree, 1);
+    page.show();
+    card->showFinding(report.findings.first(), report);
+    tree->showReport(report);
+    QVERIFY(visibleText(*card).contains(u"(db 3)") && visibleText(*card).contains(u"and others (total: 30)"));
+    const QTreeWidgetItem* root = tree->topLevelItem(0);
+    QCOMPARE(root->childCount(), 2);
+    QCOMPARE(root->child(0)->text(BlockingTreeView::Activity), u"refused (attempts: 5)");
+    QCOMPARE(root->child(1)->text(BlockingTreeView::Role), u"Total waiters: at least 1");
+    keepTracePictures(page, QStringLiteral("trace-bounds"), { { 700, 480 }, { 1300, 520 } });
+}
 
 void TracePageTest::needsConsentAndAnOverride()
 {
