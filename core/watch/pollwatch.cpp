@@ -44,6 +44,7 @@ constexpr auto announceInterval = 50ms;
 constexpr Milliseconds windowLead = announceInterval + 40ms;
 /// Short windows fit between other accesses, and long ones catch clients that poll rarely.
 constexpr std::array<Milliseconds, 6> windowLengths { 30ms, 180ms, 30ms, 400ms, 30ms, 620ms };
+constexpr Milliseconds continuousWindowRest = 140ms;
 constexpr auto shortestWindow = 300ms;
 constexpr auto disturbanceMemory = 5s;
 /// Between renewals that are more frequent, an idle time of the usual precision proves no access.
@@ -446,19 +447,23 @@ IdleClock PollWatch::idleClock() const
     return { now, server.msAt(now), std::chrono::ceil<Milliseconds>(server.error()) };
 }
 
-/// Reads the counters just before a tick of the idle clock, and the idle times soon after it.
+/// Reads the counters just before a tick of the idle clock, and the idle times soon after it. An eager watch that is
+/// disturbed fills the whole second with windows instead, which also catches clients that poll once a second.
 void PollWatch::advanceWindow()
 {
+    const bool isContinuous = m_isEager && isDisturbed(m_clock.now());
     if (std::exchange(m_isWindowOpen, false)) {
         sampleInWindow();
         if (m_wantsWindow)
-            m_windowTimer.start(idleClock().untilBeforeTick(m_clock.now(), windowLead));
+            m_windowTimer.start(
+                isContinuous ? continuousWindowRest : idleClock().untilBeforeTick(m_clock.now(), windowLead));
         return;
     }
     if (isDisturbed(m_clock.now()))
         readCounters();
     m_isWindowOpen = true;
-    m_windowTimer.start(idleClock().untilAfterTick(windowLead) + windowLengths[m_windows++ % windowLengths.size()]);
+    const Milliseconds length = windowLengths[m_windows++ % windowLengths.size()];
+    m_windowTimer.start(isContinuous ? windowLead : idleClock().untilAfterTick(windowLead) + length);
 }
 
 void PollWatch::sampleInWindow()

@@ -54,7 +54,12 @@ void PollEvidence::noteIdleTime(SteadyTime sentAt, SteadyTime receivedAt, qint64
     const std::chrono::seconds idle(idleSeconds);
     // A server that stalls, or whose clock is set back, understates an old idle time but does not reset it.
     const bool isRecent = idle <= receivedAt - std::max(m_sampledAt, m_ownAccess) + 2 * idleTimePrecision;
-    if (const SteadyTime earliest = sentAt - idle - precision; isRecent && earliest >= m_reference) {
+    SteadyTime earliest = sentAt - idle - precision;
+    // Only an access between two samples can bring the idle time back to 0.
+    if (idle == 0s && precision < usualPrecision)
+        earliest = std::max(earliest, m_idleAt);
+    m_idleAt = idle > 0s ? sentAt : SteadyTime();
+    if (isRecent && earliest >= m_reference) {
         m_unattributed = Access { earliest, sentAt - idle, receivedAt };
         m_reference = receivedAt - idle;
         m_earlierQuiet = {};

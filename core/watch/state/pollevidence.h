@@ -65,6 +65,7 @@ private:
     SteadyTime m_reference; // the least "time minus idle time" since the latest known access
     SteadyTime m_ownAccess;
     SteadyTime m_sampledAt;
+    SteadyTime m_idleAt {}; // when the latest sample was sent, unless its idle time was 0
     SteadyTime m_first {};
     SteadyTime m_last;
     Duration m_gap {}; // between accesses; follows the longest recent one

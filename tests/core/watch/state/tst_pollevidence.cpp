@@ -78,6 +78,7 @@ private Q_SLOTS:
     void anUnderstatedOldIdleTimeIsNoAccess();
     void aBackgroundSaveIsNoSilence();
     void renewalsDoNotPostponeSamples();
+    void twoSamplesEncloseAnAccess();
     void theIdleClockNeverOverstatesItsPrecision();
 
 private:
@@ -154,6 +155,15 @@ void PollEvidenceTest::renewalsDoNotPostponeSamples()
     PollEvidence evidence(start, false);
     evidence.noteOwnAccess(start + 3s);
     QCOMPARE(evidence.sampledAt(), start);
+}
+
+void PollEvidenceTest::twoSamplesEncloseAnAccess()
+{
+    const SteadyTime start(1h);
+    PollEvidence evidence(start, false);
+    evidence.noteIdleTime(start + 5600ms, start + 5600ms, 5, 600ms);
+    evidence.noteIdleTime(start + 5830ms, start + 5830ms, 0, 830ms);
+    QCOMPARE(evidence.unattributed().value_or(PollEvidence::Access()).earliest, start + 5600ms);
 }
 
 void PollEvidenceTest::theIdleClockNeverOverstatesItsPrecision()
