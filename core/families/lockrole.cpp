@@ -25,7 +25,6 @@ constexpr RoleOfName rolesOfNames[] = {
     { "laravel-queue-overlap:", LockRole::Mutex }, { "SINGLETONLOCK_", LockRole::QueuedJob }, // celery-singleton
     { "activejob_uniqueness:", LockRole::QueuedJob }, { "gitlab:duplicate:", LockRole::QueuedJob },
     { "exclusive_lease:el:throttle:", LockRole::Throttle }, // GitLab never releases these
-    { "machinery_lock_", LockRole::Schedule }, // kept until the next run of the periodic task
 };
 
 /// Laravel's `withoutOverlapping` releases `framework/schedule-SHA1` after the job. Its `onOneServer` appends the

@@ -735,7 +735,7 @@ void TestAlertJudge::ownSuspicionsAreJudged()
     QVERIFY2(statesFacts(told[0].cause, { "batch-1:", "cron:1", "renewed" }), qPrintable(told[0].cause));
     QCOMPARE(told[1].rule, QStringLiteral("held-long"));
     QVERIFY2(statesFacts(told[1].cause, { "worker-7:", "orders:1", "longer" }), qPrintable(told[1].cause));
-    QVERIFY(statesFacts(told[1].evidence, { "p99", "4.0 s" }));
+    QVERIFY(statesFacts(told[1].evidence, { "usually", "4.0 s" }));
 }
 
 void TestAlertJudge::rulesThatChangeAreUsedAtOnce()
