@@ -90,7 +90,9 @@ bool isLongHoldNormal(const LockRecord& record, SteadyTime now)
 int stuckScore(const LockRecord& record)
 {
     int suspicion = std::min(suspicionScore(record), lowestBlockingScore - 1);
-    if (suspicion > 0 && isLongHoldNormal(record, record.verifiedAt))
+    // The lock of a lost job stays forever, so a library's role alone does not clear a lock without a TTL.
+    if (suspicion > 0 && isLongHoldNormal(record, record.verifiedAt)
+        && (record.hasDeadline() || knownRoleOf(record.key, record.family).source != RoleSource::Family))
         suspicion = 0;
     if (!mayHaveProblem(record))
         return suspicion;
