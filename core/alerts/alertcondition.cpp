@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcondition.h"
 
+#include "assessment/holdidentity.h"
 #include "base/config/typedbytes.h"
 #include "locks/names/leadername.h"
 #include "recording/recordedlock.h"
@@ -40,6 +41,19 @@ bool isBlockingPollers(const LockRecord& record)
     const LockDoubts* doubts = record.extras->doubts.get();
     return doubts && doubts->isPolled() && doubts->holdLength() != HoldLength::LikePeers
         && !(record.extras->rhythm && isLeaderName(record.key)) && assess(record).isContended;
+}
+
+bool isStuckByVerdict(const LockRecord& record, SteadyTime now)
+{
+    const Assessment verdict = mayHaveProblem(record) ? assess(record, now) : Assessment();
+    return verdict.isWarning()
+        && (verdict.problem == ProblemKind::Blocking || verdict.problem == ProblemKind::Abandoned);
+}
+
+/// The released conditions that a lock's role can make normal.
+bool isAboutLongHolds(AlertCondition condition)
+{
+    return suspicionOf(condition) || condition == AlertCondition::WaitersPile || condition == AlertCondition::Polled;
 }
 
 } // namespace
@@ -96,10 +110,21 @@ bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
         if (now < oldWithoutTtlFrom(record))
             return false;
         break;
+    case AlertCondition::Blocking:
+        if (!isStuckByVerdict(record, now))
+            return false;
+        break;
     default:
         break;
     }
-    return rule.filter.accepts(record, now);
+    return rule.filter.accepts(record, now) && !(isAboutLongHolds(rule.condition) && isLongHoldNormal(record, now));
+}
+
+bool isCoveredByEarlierRule(const LockRecord& record, SteadyTime now)
+{
+    static const QList<AlertRule> shipped = shippedAlertRules();
+    return std::ranges::any_of(shipped,
+        [&](const AlertRule& rule) { return isAboutLongHolds(rule.condition) && holdsFor(rule, record, now); });
 }
 
 bool hasSameHolder(const LockRecord& before, const LockRecord& now)
@@ -111,7 +136,23 @@ bool hasSameHolder(const LockRecord& before, const LockRecord& now)
         && (before.token == now.token || isPrintOf(before.token, now.token) || isPrintOf(now.token, before.token));
 }
 
-SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& before)
+Sameness compareWithEarlier(const LockRecord& before, const LockRecord& now)
+{
+    if (!hasSameHolder(before, now))
+        return Sameness::Different;
+    // The earlier record may have only the token's fingerprint, and its ID belongs to another watch.
+    const HoldIdentity current = holdIdentityOf(now);
+    const HoldIdentity earlier { .database = now.database,
+        .key = now.key,
+        .tokenIds = current.tokenIds,
+        .observedAt = before.verifiedAt == SteadyTime() ? unknownTime : before.verifiedAt,
+        .deadline = before.deadline,
+        .isRenewed = before.renewals > 0 || before.extras->rhythm };
+    const Sameness sameness = compareHolds(earlier, current);
+    return sameness == Sameness::CannotTell && !mayContinue(earlier, current) ? Sameness::Different : sameness;
+}
+
+SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& before, bool isPresumed)
 {
     const bool isOlder = before.surelyHeldSince() < record->heldSince();
     const bool hasCounted = record->extras->waiters < 0 && before.extras->waiters >= 0;
@@ -125,6 +166,8 @@ SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& befo
         known.isAcquiredAtEarliest = false;
         known.firstSeen = before.surelyHeldSince();
         known.setIdleSeconds(-1);
+        if (isPresumed || before.ageDoubt == AgeDoubt::Rewritten)
+            known.ageDoubt = AgeDoubt::Rewritten;
     }
     if (before.extras->doubts)
         known.extras.set(&LockExtras::doubts,

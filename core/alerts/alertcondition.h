@@ -3,6 +3,7 @@
 
 #include "alerts/alertrules.h"
 #include "assessment/assessment.h"
+#include "assessment/holdidentity.h"
 #include "locks/suspicion.h"
 
 namespace lockscope {
@@ -22,6 +23,10 @@ namespace lockscope {
 [[nodiscard]] bool hasSameHolder(const LockRecord& before, const LockRecord& now);
 /// A record with what was known of the same holder before: a watch that begins anew does not know how long it holds,
 /// how it renewed, who waits for it and whose connection it was. What the record itself tells counts more.
-[[nodiscard]] SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& before);
+[[nodiscard]] SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& before, bool isPresumed);
+/// Whether `now` shows the hold that another watch knew as `before`. CannotTell: the hold may have continued.
+[[nodiscard]] Sameness compareWithEarlier(const LockRecord& before, const LockRecord& now);
+/// Whether a shipped rule other than `blocking` applies to this lock, whatever the operator has changed in that rule.
+[[nodiscard]] bool isCoveredByEarlierRule(const LockRecord& record, SteadyTime now);
 
 } // namespace lockscope

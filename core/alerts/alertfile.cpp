@@ -178,7 +178,8 @@ void AlertFileParser::keepOwnRuleOfLaterName()
     const bool isLaterName = m_rule.name == alertConditionName(AlertCondition::NoTtl)
         || m_rule.name == alertConditionName(AlertCondition::LeaseExpired)
         || m_rule.name == alertConditionName(AlertCondition::Polled)
-        || m_rule.name == alertConditionName(AlertCondition::Deadlock);
+        || m_rule.name == alertConditionName(AlertCondition::Deadlock)
+        || m_rule.name == alertConditionName(AlertCondition::Blocking);
     const auto has = [this](const char* key) { return m_seen.contains(QString::fromLatin1(key)); };
     if (!isLaterName || (has("condition") ? m_rule.name == alertConditionName(m_rule.condition) : !has("filter")))
         return;

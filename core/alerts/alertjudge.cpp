@@ -124,6 +124,9 @@ void AlertJudge::follow(
         begun.readyAt = std::max(
             oldWithoutTtlFrom(*subject.lock) + by.wait, moment.now + std::min(by.wait, shortestAgeObservation));
     AlertFinding* found = subject.find(rule);
+    // An alert that already fires is not resolved just because another rule has begun to apply.
+    if (holds && by.condition == AlertCondition::Blocking && !(found && found->isReady))
+        holds = !isCoveredByEarlierRule(*subject.lock, moment.now);
     if (!found) {
         if (holds && !(isByAge && isExplained(subject)))
             begin(subject, begun, moment);
@@ -218,12 +221,15 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
     SharedLock lock = told;
     bool isOtherHolder = false;
     if (subject) {
-        isOtherHolder = subject->lock && !hasSameHolder(*subject->lock, *told);
+        // While one watch sees the lock, that watch reports the end of the hold.
+        const bool isFromOtherWatch = subject->lock && subject->isCarried && !subject->isLive;
+        const Sameness sameness = isFromOtherWatch ? compareWithEarlier(*subject->lock, *told) : Sameness::Same;
+        isOtherHolder = subject->lock && (sameness == Sameness::Different || !hasSameHolder(*subject->lock, *told));
         if (isOtherHolder)
             subject->endHold(-1, &*told);
         subject->isCarried = subject->isCarried && !isOtherHolder;
         if (subject->lock && subject->isCarried)
-            lock = withEarlierKnowledge(told, *subject->lock);
+            lock = withEarlierKnowledge(told, *subject->lock, sameness == Sameness::CannotTell);
         regainSight(*subject, moment);
         subject->lock = lock;
         subject->isLive = true;

@@ -72,8 +72,11 @@ void MemoryWriter::lock(const LockRecord& record)
 {
     json.beginObject("lock");
     since("held_ms", record.surelyHeldSince()); // it is restored as a lower bound
-    if (record.hasDeadline())
+    if (record.hasDeadline()) {
         json.field("ttl_ms", record.remaining(m_moment.now).count());
+        // The next recorder recognizes the hold by its deadline, however long none was running.
+        json.field("expires_ms", m_moment.wallMs + record.remaining(m_moment.now).count());
+    }
     json.field("node", record.node);
     json.field("waiters", record.extras->waiters);
     json.field("owner", record.extras->owner);
@@ -141,8 +144,12 @@ SharedLock lockFromMemory(const QJsonObject& json, qint32 database, const QByteA
     record.token = bytesIn(json, "print");
     record.hasToken = !record.token.isEmpty();
     record.firstSeen = moment.now - Milliseconds(numberIn(json, "held_ms"));
-    if (json.contains(QStringLiteral("ttl_ms")))
-        record.deadline = moment.now + Milliseconds(std::clamp<qint64>(numberIn(json, "ttl_ms"), 0, maximumTtlMs));
+    if (json.contains(QStringLiteral("ttl_ms"))) {
+        const qint64 ttlMs = json.contains(u"expires_ms")
+            ? std::max<qint64>(numberIn(json, "expires_ms"), 0) - moment.wallMs
+            : numberIn(json, "ttl_ms");
+        record.deadline = moment.now + Milliseconds(std::clamp<qint64>(ttlMs, 0, maximumTtlMs));
+    }
     record.extras.set(&LockExtras::owner, json.value(QStringLiteral("owner")).toString());
     record.extras.set(&LockExtras::doubts, doubtsFrom(json.value(QStringLiteral("doubts")).toObject(), moment));
     if (json.contains(QStringLiteral("beat_ms"))) {

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
-    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock" };
+    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock", "blocking" };
 static_assert(conditionNames.size() == size_t(alertConditionCount));
 
 AlertRule shippedRule(const char* name, const char* about, AlertCondition condition, qint64 number = 0)
@@ -110,6 +110,11 @@ QList<AlertRule> shippedAlertRules()
         QT_TRANSLATE_NOOP("lockscope::Alerts", "is part of a deadlock detected by a trace"), AlertCondition::Deadlock);
     deadlock.severity = AlertSeverity::Critical;
     rules += deadlock;
+    AlertRule blocking = shippedRule("blocking",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "blocks other clients or is abandoned, and no other rule reports it"),
+        AlertCondition::Blocking);
+    blocking.wait = 2min;
+    rules += blocking;
     return rules;
 }
 

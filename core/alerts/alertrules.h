@@ -22,10 +22,11 @@ enum class AlertCondition : quint8 {
     LeaseExpired, ///< this many leases of its key pattern have expired under their holders in a row
     Polled, ///< other clients keep accessing it, and its holder does not change
     Deadlock, ///< a trace has found it in a deadlock
+    Blocking, ///< its verdict is a `blocking` or `abandoned` warning that no earlier condition covers
 };
-inline constexpr int alertConditionCount = int(AlertCondition::Deadlock) + 1;
+inline constexpr int alertConditionCount = int(AlertCondition::Blocking) + 1;
 /// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`,
-/// `no-ttl`, `lease-expired`, `polled`, `deadlock`.
+/// `no-ttl`, `lease-expired`, `polled`, `deadlock`, `blocking`.
 [[nodiscard]] QLatin1StringView alertConditionName(AlertCondition condition);
 
 struct AlertRule {
@@ -76,7 +77,7 @@ struct AlertFileContents {
 };
 
 inline constexpr qsizetype maximumAlertFileBytes = 1024 * 1024;
-inline constexpr int maximumAlertRules = 204; ///< the shipped ones included
+inline constexpr int maximumAlertRules = 205; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();

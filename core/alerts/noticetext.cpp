@@ -56,6 +56,8 @@ constexpr ConditionWords conditionWords[] = {
             "lockscope::Alerts", "clients are probably waiting for %1 locks, and the holders have not changed") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is part of a deadlock"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 appears to be stuck"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks appear to be stuck") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 /// For AlertCondition::Polled, once a trace has confirmed the waiters.
@@ -67,7 +69,8 @@ constexpr ConditionWords confirmedWaiterWords { QT_TRANSLATE_NOOP("lockscope::Al
 bool needsTrace(AlertCondition condition)
 {
     return condition == AlertCondition::HeldLong || condition == AlertCondition::NoTtl
-        || condition == AlertCondition::WaitersPile || condition == AlertCondition::Polled;
+        || condition == AlertCondition::WaitersPile || condition == AlertCondition::Polled
+        || condition == AlertCondition::Blocking;
 }
 
 QStringList verdictSentences(const LockRecord& record, SteadyTime now)
@@ -248,7 +251,8 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
                   .arg(
                       durationText(std::chrono::duration_cast<Milliseconds>(doubts->lastPolled - doubts->polledSince)));
     const HoldEvidence* evidence = record.extras->evidence.get();
-    if (evidence && evidence->isTraced() && !finding.endedHoldMs)
+    const bool isByVerdict = m_rules[finding.rule].condition == AlertCondition::Blocking;
+    if ((isByVerdict || (evidence && evidence->isTraced())) && !finding.endedHoldMs)
         return text + u' ' + verdictSentences(record, m_moment.now).join(u' ');
     if (record.extras->waiters > 0)
         text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);

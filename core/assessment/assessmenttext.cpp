@@ -216,6 +216,8 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
         return verdict.waiters < 0 ? QString() : AssessmentText::tr("No waiters detected.");
     const HoldEvidence* evidence = record.extras->evidence.get();
     const QString count = waiterCountNumber(verdict.waiters, verdict.isWaiterCountExact);
+    if (verdict.isOnlyRefused() && (!evidence || evidence->waiters.isEmpty()))
+        return AssessmentText::tr("No client is waiting now. Refused attempts: at least %1.").arg(verdict.refusals);
     if (!evidence || evidence->waiters.isEmpty())
         return AssessmentText::tr("%1 waiting").arg(count);
     QStringList names;

@@ -31,18 +31,16 @@ bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 }
 
 /// Whether the evidence is worth showing, marked as presumed, for a hold that compareHolds() cannot tell from its own.
-bool mayPresume(const HoldEvidence& hold, const HoldIdentity& observed)
+bool mayPresume(const HoldEvidence& hold, const HoldIdentity& earlier, const HoldIdentity& observed)
 {
     const bool hasNoTtl = hold.deadline == noDeadline && observed.deadline == noDeadline;
     // Idle times have a resolution of one second, so they cannot prove that Lockscope's own read was the last access.
     if (hasNoTtl && observed.heldSince != unknownTime && observed.heldSince <= hold.observedUntil + 3 * ledgerSlack)
         return true;
-    // If the holder did not renew, a new deadline under a token that everybody writes is most probably a new hold.
-    const bool mayContinue = hasNoTtl || hold.wasRenewed || hold.isExtendedByOthers
-        || (observed.scope != TokenScope::Shared && hold.deadline != noDeadline && observed.deadline != noDeadline);
     const bool isLong
         = identifiesHold(observed.scope) || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
-    return mayContinue && isLong && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
+    return mayContinue(earlier, observed) && isLong
+        && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
 }
 
 /// What remains true of a client that may have released the lock and acquired it again.
@@ -376,7 +374,8 @@ HoldIdentity EvidenceLedger::identityOf(const LockPlace& place, const Tracked& e
 
 std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, const HoldIdentity& observed) const
 {
-    const Sameness sameness = compareHolds(identityOf({ observed.database, observed.key }, entry), observed);
+    const HoldIdentity earlier = identityOf({ observed.database, observed.key }, entry);
+    const Sameness sameness = compareHolds(earlier, observed);
     // The clients of another server's evidence are not connected to this one.
     if (sameness == Sameness::Different || !isSameDeployment(entry.servers, m_servers))
         return {};
@@ -386,7 +385,7 @@ std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, co
         && (hold.waiterCount > 0 || hold.wasPolled);
     if (!hasLapsed && sameness == Sameness::Same)
         return hold;
-    if (!hasLapsed && mayPresume(hold, observed)) {
+    if (!hasLapsed && mayPresume(hold, earlier, observed)) {
         hold.presumedFrom = hold.isPresumed() ? hold.presumedFrom : std::max(observed.observedAt, hold.observedUntil);
         return hold;
     }

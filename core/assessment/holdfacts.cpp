@@ -185,6 +185,13 @@ void countWaiters(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     facts.isContended = facts.waiters > 0 || isPolled;
     if (facts.isContended && facts.waiters == 0)
         facts.waiters = -1;
+    // A refused client may have moved on, but its work was skipped.
+    if (!facts.isContended && facts.refusals > 0) {
+        facts.isContended = true;
+        facts.isWaiterCountExact = false;
+        facts.waiters = 1;
+        facts.waiting = 0;
+    }
 }
 
 void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)

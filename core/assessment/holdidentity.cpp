@@ -190,6 +190,14 @@ Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later)
     return continuityOf(later, last);
 }
 
+bool mayContinue(const HoldIdentity& earlier, const HoldIdentity& later)
+{
+    const bool hadTtl = earlier.deadline != noDeadline;
+    if (hadTtl != (later.deadline != noDeadline))
+        return identifiesHold(later.scope);
+    return !hadTtl || earlier.isRenewed || later.scope != TokenScope::Shared;
+}
+
 LockRecord provenRecord(const LockRecord& record)
 {
     const std::shared_ptr<const HoldEvidence> evidence = record.extras->evidence;

@@ -55,6 +55,10 @@ enum class Sameness : quint8 { Different, CannotTell, Same };
 /// A display may continue a hold across CannotTell if it says so. A selection for release may not.
 [[nodiscard]] Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later);
 
+/// For holds that compareHolds() cannot tell apart: whether the earlier one may well have continued. If its holder did
+/// not renew, a new deadline under a token that everybody writes is most probably a new hold.
+[[nodiscard]] bool mayContinue(const HoldIdentity& earlier, const HoldIdentity& later);
+
 /// `record` without the evidence that is only presumed to be about its hold, and without estimates. A filter selects
 /// a lock for release only if it also accepts this record.
 [[nodiscard]] LockRecord provenRecord(const LockRecord& record);

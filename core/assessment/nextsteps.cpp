@@ -7,6 +7,7 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "locks/names/keypattern.h"
 
 #include <QCoreApplication>
 
@@ -119,6 +120,24 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
             batchSize);
 }
 
+/// An observer cannot tell a leader from a hung holder, or a cooldown from a dead one, unless similar locks behave
+/// differently.
+QList<NextStep> declarationSteps(const Problem& problem)
+{
+    const LockRecord& lock = *problem.locks.front();
+    const LockDoubts* doubts = lock.extras->doubts.get();
+    const bool isLeader = problem.verdict.liveness == Liveness::Alive && !problem.verdict.isOnlyRefused();
+    const bool isThrottle
+        = problem.verdict.isOnlyRefused() && lock.hasDeadline() && problem.verdict.lastSign == unknownTime;
+    if (problem.severity == TraceSeverity::Info || (!isLeader && !isThrottle) || !problem.possibleCycle.isEmpty()
+        || roleOf(lock).source != RoleSource::Observed
+        || (doubts && doubts->holdLength() == HoldLength::LongerThanPeers))
+        return {};
+    return { { isLeader ? StepText::tr("If this is a leader with standbys, add these lines to families.conf:")
+                        : StepText::tr("If this key is meant to expire, add these lines to families.conf:"),
+        {}, {}, groupDeclaration(keyPatternOf(lock.key), isLeader ? LockRole::Leader : LockRole::Throttle) } };
+}
+
 QString failingAdvice(const PeriodValues& values)
 {
     if (values.trouble)
@@ -208,7 +227,7 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
             + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
     }
     if (problem.kind == ProblemKind::Blocking)
-        return blockingSteps(problem, target, size);
+        return blockingSteps(problem, target, size) + declarationSteps(problem);
     return releaseSteps(problem,
         StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
             pluralCount(problem.locks.size())),

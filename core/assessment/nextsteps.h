@@ -23,6 +23,7 @@ struct NextStep {
     QString text; ///< ends with `warning`
     QString command; ///< valid as printed; empty if there is none
     QString warning {}; ///< what must stay beside the command when it is copied; may be empty
+    QString declaration {}; ///< lines for families.conf; may be empty
 };
 /// What to do, in order. A release command names at most `batchSize` locks. The times of `problem` must be those of
 /// the system clock.

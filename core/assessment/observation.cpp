@@ -62,6 +62,9 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
         return false;
     if (observed < (isTraced || verdict.isContended ? slowWaiterTime : passiveSlowWaiterTime))
         return true;
+    // The next refusal, or the release of an equally long hold, would decide whether refusals are a problem.
+    if (verdict.isOnlyRefused() && verdict.rule == Rule::NoHandover && verdict.problem)
+        return true;
     if (verdict.liveness == Liveness::Alive)
         return verdict.isContended && verdict.renewalInterval == 0ms && verdict.quietFor < afterRenewal;
     if (verdict.liveness == Liveness::Gone || !record.hasDeadline())

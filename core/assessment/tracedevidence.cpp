@@ -127,7 +127,8 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.findings = earlier.findings;
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
-    later.refusals += earlier.refusals;
+    if (later.refusals > 0 || !isConclusive)
+        later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
     later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);

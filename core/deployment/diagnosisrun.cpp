@@ -58,8 +58,18 @@ void DiagnosisRun::onProgress(const TraceReport& report)
 {
     m_trace = report;
     const Milliseconds traceLimit = Milliseconds(report.durationMs) + remaining();
-    if (m_locks.status().completeness.complete && !m_finder.isUndecided(true)
-        && !needsMoreObservation(report, traceLimit))
+    if (!m_locks.status().completeness.complete || m_finder.isUndecided(true)
+        || needsMoreObservation(report, traceLimit))
+        return;
+    // The trace does not see a queue of waiters as a lock.
+    const SteadyTime now = steadyNow();
+    bool isOpen = false;
+    m_locks.each([&](const SharedLock& lock) {
+        isOpen = isOpen
+            || (lock->extras->waiters > 0 && !evidenceIn(*lock).isTraced()
+                && needsMoreObservation(*lock, now, { elapsed(), m_limit }, true));
+    });
+    if (!isOpen)
         m_deployment.stopTrace(TraceStop::None);
 }
 

@@ -121,6 +121,7 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
         json.fieldOrNull("text", step.text);
         json.fieldOrNull("command", step.command);
         json.fieldOrNull("warning", step.warning);
+        json.fieldOrNull("declaration", step.declaration);
         json.endObject();
     }
     json.endArray();

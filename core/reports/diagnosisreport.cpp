@@ -71,7 +71,12 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
                     "This command releases only the first batch of locks. Use --verbose to show all batches."));
             break;
         }
+        // One example is enough for the screen.
+        if (!step.declaration.isEmpty() && !isFull && index > 0)
+            continue;
         add(std::exchange(label, {}), step.text);
+        if (!step.declaration.isEmpty())
+            section.lines.append({ {}, step.declaration, true });
         if (!step.command.isEmpty())
             section.lines.append({ {}, step.command, true });
     }
@@ -168,7 +173,7 @@ QByteArray incidentToMarkdown(const Incident& incident)
         text += u"\n## " + markdownText(section.title) + u"\n\n";
         for (const IncidentLine& line : section.lines) {
             if (line.isCommand && line.text.contains(u'\n')) {
-                text += u"    " + QString(line.text).replace(u'\n', QStringLiteral("\n    ")) + u'\n';
+                text += u"\n      " + QString(line.text).replace(u'\n', QStringLiteral("\n      ")) + u'\n';
                 continue;
             }
             const QString label = line.label.isEmpty() ? QString() : QStringLiteral("**%1:** ").arg(line.label);
@@ -188,8 +193,10 @@ QString incidentToText(const Incident& incident, bool isFull)
     for (size_t i = 0; i < shown; ++i) {
         const IncidentSection section = problemSection(incident, i, isFull);
         text += section.title + u'\n';
-        for (const IncidentLine& line : section.lines)
-            text += u"   " + line.label.leftJustified(incidentLabelWidth) + u' ' + line.text + u'\n';
+        for (const IncidentLine& line : section.lines) {
+            const QString start = u"   " + line.label.leftJustified(incidentLabelWidth) + u' ';
+            text += start + (line.isCommand ? QString(line.text).replace(u'\n', u'\n' + start) : line.text) + u'\n';
+        }
     }
     if (shown < diagnosis.problems.size()) {
         text += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,

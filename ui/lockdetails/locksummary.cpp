@@ -42,7 +42,8 @@ QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
         problem.finding = *verdict.finding;
     QStringList steps;
     for (const QList<NextStep> all = nextSteps(problem, {}, 1); const NextStep& step : all)
-        steps += step.text;
+        steps += step.declaration.isEmpty() ? step.text : QString();
+    steps.removeAll(QString());
     return steps.join(u' ');
 }
 

@@ -2,6 +2,7 @@
 #include "alerts/alertjudge.h"
 #include "alerts/alertstate.h"
 #include "alerts/noticejson.h"
+#include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "support/messagetexts.h"
@@ -272,7 +273,69 @@ private Q_SLOTS:
     void stateOfTheFirstVersionIsNotSentAgain();
     void ageStopsWhileTheServerIsSilent();
     void restartDoesNotTurnAnUpperBoundIntoALowerBound();
+    void aStuckLockRaisesExactlyOneAlert();
+    void rolesKeepAlertsQuiet();
+    void aNewHoldInheritsNoAlertAcrossARestart();
 };
+
+void TestAlertJudge::aStuckLockRaisesExactlyOneAlert()
+{
+    for (const auto& [waiters, isOn, expected] :
+        { std::tuple(5, true, "blocking"), { 12, true, "waiters" }, { 12, false, "" } }) {
+        QList<AlertRule> rules = shippedAlertRules();
+        std::ranges::find(rules, AlertCondition::WaitersPile, &AlertRule::condition)->isOn = isOn;
+        ToldWatch watch(rules);
+        LockRecord record = watch.lock("lock:billing");
+        record.acquiredAt -= 20s;
+        record.extras.set(&LockExtras::waiters, waiters);
+        watch.change(record);
+        QStringList fired;
+        for (const Notice& notice : watch.wait(5min))
+            fired += notice.rule;
+        QCOMPARE(fired.join(u' '), QLatin1StringView(expected));
+    }
+}
+
+void TestAlertJudge::rolesKeepAlertsQuiet()
+{
+    const auto declare = [](const QByteArray& text) {
+        FamilyRegistry::install(
+            FamilyRegistry::instance().withDeclared({}, {}, parseFamilyFile(text, {}).groups).value());
+    };
+    const auto undeclare = qScopeGuard([&declare] { declare({}); });
+    declare("[group jobs]\nkey = lock:job:*\nrole = queued_job\n[group poller]\nkey = lock:poller\nrole = leader");
+    ToldWatch watch;
+    watch.change(watch.withoutTtl("lock:job:1", 1h));
+    LockRecord leader = watch.lock("lock:poller");
+    leader.extras.set(&LockExtras::waiters, 12);
+    leader.renewals = 5;
+    watch.change(leader);
+    QCOMPARE(watch.wait(10min).size(), 0);
+    watch.change(watch.unrenewed("lock:poller"));
+    watch.wait(1s);
+    QCOMPARE(noticeOfRule(watch, "renewals-missed").state, NoticeState::Firing);
+}
+
+void TestAlertJudge::aNewHoldInheritsNoAlertAcrossARestart()
+{
+    for (const bool isSameHold : { true, false }) {
+        ToldWatch watch;
+        const LockRecord stuck = watch.slow("orders:1", "1");
+        watch.change(stuck);
+        watch.wait(2min);
+        const QByteArray saved = watch.judge().memory(watch.moment());
+        watch.wait(5min);
+        watch.restart(shippedAlertRules(), saved);
+        watch.setLink(LinkState::Ready, false);
+        LockRecord found = watch.lock("orders:1", "1");
+        found.acquiredAt = unknownTime;
+        found.verifiedAt = watch.moment().now;
+        found.deadline = isSameHold ? stuck.deadline : found.deadline;
+        watch.change(found);
+        watch.wait(20s);
+        QCOMPARE(noticeOfRule(watch, "held-long").state, isSameHold ? NoticeState::Firing : NoticeState::Resolved);
+    }
+}
 
 void TestAlertJudge::pollingFiresUnlessItIsNormal()
 {

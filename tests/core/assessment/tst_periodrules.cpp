@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/nextsteps.h"
+#include "assessment/observation.h"
 #include "assessment/problemtext.h"
 #include "base/diagnosis.h"
+#include "families/declared/familyfile.h"
 #include "reports/diagnosisreport.h"
 #include "reports/groupreport.h"
 #include "support/assessedlocks.h"
@@ -40,6 +43,13 @@ TracedLock refusedLock(const AssessedLocks& locks, const QByteArray& key, qint64
     return lock;
 }
 
+void declareGroups(const QString& text)
+{
+    const FamilyFileContents contents = parseFamilyFile(text.toUtf8(), {});
+    QVERIFY(contents.faults.isEmpty());
+    FamilyRegistry::install(FamilyRegistry::instance().withDeclared({}, {}, contents.groups).value());
+}
+
 void sampleErrors(AssessedLocks& locks, qint64 seconds, qint64 missingScripts, qint64 scripts)
 {
     locks.status.nodes.resize(1);
@@ -52,6 +62,11 @@ void sampleErrors(AssessedLocks& locks, qint64 seconds, qint64 missingScripts, q
 class PeriodRulesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void cleanup() { declareGroups({}); }
+    void rolesSayWhatIsNormal_data();
+    void rolesSayWhatIsNormal();
+    void theSuggestedDeclarationEndsTheWarning();
+    void aRefusalOutlastsItsClient();
     void anEndedProblemIsReported();
     void aFlushIsOneLoss();
     void eachShortLeaseIsReported();
@@ -68,6 +83,78 @@ private Q_SLOTS:
     void groupsAreCounted();
     void groupsBeyondTheLimitAreOther();
 };
+
+void PeriodRulesTest::rolesSayWhatIsNormal_data()
+{
+    QTest::addColumn<QString>("settings");
+    QTest::addColumn<QString>("expected"); // the rules for: standbys, a dead renewer, refusals, two hours without a TTL
+    const auto row = [](const char* settings, const char* expected) {
+        QTest::newRow(settings) << QString::fromLatin1(settings) << QString::fromLatin1(expected);
+    };
+    row("role = mutex", "no_handover renewals_stopped no_handover no_ttl");
+    row("role = leader", "- renewals_stopped no_handover no_ttl");
+    row("role = schedule", "- renewals_stopped - no_ttl");
+    row("role = throttle", "- - - no_ttl");
+    row("role = queued_job", "- - - -");
+    row("usual-hold = 90m", "- renewals_stopped - -");
+    row("usual-hold = 30m", "- renewals_stopped - no_ttl");
+}
+
+void PeriodRulesTest::rolesSayWhatIsNormal()
+{
+    QFETCH(QString, settings);
+    QFETCH(QString, expected);
+    declareGroups(u"[group all]\nkey = lock:*\n" + settings);
+    AssessedLocks locks;
+    locks.put("lock:a", periodToken(1), 29'000);
+    locks.put("lock:b", periodToken(2), 5000);
+    locks.put("lock:c", periodToken(3), 600'000);
+    locks.put("lock:d", periodToken(4), -1).setIdleSeconds(7200);
+    TracedLock dead = locks.renewedBy(locks.traced("lock:b", 40'000, 2), "dead", 25'000);
+    dead.holders.first().renewalIntervalMs = 5000;
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 40'000, 2), "leader", 1000), dead,
+        refusedLock(locks, "lock:c", 40'000, 3) }));
+    QStringList rules;
+    for (const char* key : { "lock:a", "lock:b", "lock:c", "lock:d" }) {
+        const Assessment verdict = locks.verdict(key);
+        rules += verdict.isWarning() ? ruleName(verdict.rule) : QLatin1StringView("-");
+        QCOMPARE(isProbablyStuck(locks.shown(key)), verdict.isWarning());
+    }
+    QCOMPARE(rules.join(u' '), expected);
+}
+
+void PeriodRulesTest::theSuggestedDeclarationEndsTheWarning()
+{
+    AssessedLocks locks;
+    locks.put("lock:tenant:7:poller", periodToken(1), 29'000);
+    locks.put("lock:refresh", periodToken(2), 300'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:tenant:7:poller", 40'000, 2), "leader", 1000),
+        refusedLock(locks, "lock:refresh", 40'000, 3) }));
+    locks.publish();
+    const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
+    QCOMPARE(found.problems.size(), 2U);
+    QVERIFY(incidentToText({ found, {}, {} }, false).contains(u"   key = lock:tenant:*:poller\n"));
+    QStringList declarations;
+    for (const Problem& problem : found.problems)
+        declarations += nextSteps(problem, {}, 10).last().declaration;
+    declareGroups(declarations.join(u'\n'));
+    QCOMPARE(periodProblems(locks), u"");
+}
+
+void PeriodRulesTest::aRefusalOutlastsItsClient()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", periodToken(1), 86'400'000);
+    TracedLock lock = locks.traced("lock:a", 25'000, 0);
+    lock.refusalsOnHold = 1;
+    QVERIFY(needsMoreObservation(locks.report({ lock }), defaultDiagnosisDuration));
+    lock.refusalsOnHold = 2;
+    locks.ledger.add(locks.report({ lock }));
+    QCOMPARE(periodProblems(locks), u"warning no_handover lock:a");
+    locks.clock.advance(30s);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 0) }));
+    QCOMPARE(periodProblems(locks), u"");
+}
 
 void PeriodRulesTest::anEndedProblemIsReported()
 {
