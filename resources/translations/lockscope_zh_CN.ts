@@ -2274,6 +2274,18 @@
         <source>If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, exclude it with a filter in this rule.</source>
         <translation>如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本应过期的限流键，请在此规则中用筛选条件将其排除。</translation>
     </message>
+    <message>
+        <source>blocks other clients or is abandoned, and no other rule reports it</source>
+        <translation>阻塞了其他客户端或已被遗弃，且没有其他规则报告它</translation>
+    </message>
+    <message>
+        <source>%1 appears to be stuck</source>
+        <translation>%1 似乎已卡住</translation>
+    </message>
+    <message>
+        <source>%1 locks appear to be stuck</source>
+        <translation>%1 个锁似乎已卡住</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertsPanel</name>
@@ -3150,6 +3162,18 @@
     <message>
         <source>Groups beyond the first %1 are counted together as other.</source>
         <translation>前 %1 个之外的分组合并计入“其他”。</translation>
+    </message>
+    <message>
+        <source>No client is waiting now. Refused attempts: at least %1.</source>
+        <translation>当前没有客户端在等待。被拒绝的获取次数：至少 %1。</translation>
+    </message>
+    <message>
+        <source>If this is a leader with standbys, add these lines to families.conf:</source>
+        <translation>如果这是带有备用进程的领导者，请将以下几行添加到 families.conf：</translation>
+    </message>
+    <message>
+        <source>If this key is meant to expire, add these lines to families.conf:</source>
+        <translation>如果该键本应自行过期，请将以下几行添加到 families.conf：</translation>
     </message>
 </context>
 <context>

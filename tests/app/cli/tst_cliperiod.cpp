@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/tracefixture.h"
+
+#include <QJsonArray>
+#include <QTimer>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+CliResult runPeriodCommand(TraceFixture& fixture, const char* line)
+{
+    return fixture.cli.run(QString::fromLatin1(line).split(u' '));
+}
+
+/// `rule:key,key` for each problem.
+QString periodRulesOf(const CliResult& result)
+{
+    QStringList lines;
+    for (const QJsonArray problems = result.json()[u"problems"].toArray(); const QJsonValue& problem : problems)
+        lines += problem[u"rule"].toString() + u':' + problem[u"keys"].toVariant().toStringList().join(u',');
+    return lines.join(u' ');
+}
+
+} // namespace
+
+/// What a diagnosis keeps from its whole period, and what it passes to the next command.
+class CliPeriodTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void evidenceDoesNotSurviveARestart();
+    void aPatternKeepsItsAbandonedLocks();
+    void reportsAFlushErrorsAndGroups();
+};
+
+void CliPeriodTest::evidenceDoesNotSurviveARestart()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "SET", "lock:nightly", "1", "PX", "200000" });
+    {
+        TracedApplication waiter(fixture.server->port());
+        QTimer retry;
+        connect(&retry, &QTimer::timeout, &retry, [&waiter] { waiter.tryLock("lock:nightly", "1"); });
+        retry.start(100ms);
+        QCOMPARE(periodRulesOf(runPeriodCommand(fixture, "diagnose --yes --force --duration 6s --json")),
+            u"no_handover:lock:nightly");
+    }
+    QCOMPARE(runPeriodCommand(fixture, "list --stuck --json").json()[u"locks"].toArray().size(), 1);
+    // Even the deadline is the same, so only the server's identity tells the holds apart.
+    const QByteArray ttlMs
+        = QByteArray::number(runPeriodCommand(fixture, "show lock:nightly --json").json()[u"ttl_ms"].toInteger() - 200);
+    fixture.server->kill();
+    QVERIFY(fixture.server->restart());
+    TracedApplication(fixture.server->port()).run({ "SET", "lock:nightly", "1", "PX", ttlMs });
+    QVERIFY(runPeriodCommand(fixture, "show lock:nightly --json").json()[u"problem"].isNull());
+    runPeriodCommand(fixture, "force-release --filter stuck: --reason cleanup --yes");
+    QCOMPARE(runPeriodCommand(fixture, "list --json").json()[u"locks"].toArray().size(), 1);
+}
+
+void CliPeriodTest::aPatternKeepsItsAbandonedLocks()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    for (const QByteArray& key : QByteArrayList { "lock:import:1", "lock:import:2", "lock:other" }) {
+        fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
+        fixture.client.run(
+            { "RESTORE", key, "0", fixture.client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
+    }
+    // The first diagnosis resets the idle times on a server without CLIENT NO-TOUCH.
+    for (int run = 0; run < 2; ++run) {
+        QCOMPARE(periodRulesOf(runPeriodCommand(fixture, "diagnose lock:import:* --no-trace --duration 2s --json")),
+            u"no_ttl:lock:import:1,lock:import:2");
+    }
+    QCOMPARE(
+        periodRulesOf(runPeriodCommand(fixture, "diagnose --key lock:import:* --no-trace --duration 1s --json")), u"");
+}
+
+void CliPeriodTest::reportsAFlushErrorsAndGroups()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TracedApplication application(fixture.server->port());
+    application.tryLock("lock:report", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b");
+    QTimer work;
+    int step = 0;
+    connect(&work, &QTimer::timeout, &work, [&] {
+        application.run({ "EVALSHA", QByteArray(40, 'a'), "1", "lock:missing" });
+        application.run({ "DEL", "lock:order:" + QByteArray::number(step) });
+        if (++step == 50)
+            application.run({ "FLUSHALL" });
+        application.tryLock("lock:order:" + QByteArray::number(step), "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d");
+    });
+    work.start(100ms);
+    const CliResult result = runPeriodCommand(fixture, "diagnose --no-trace --duration 16s --json");
+    const QString rules = periodRulesOf(result);
+    QVERIFY2(
+        rules.contains(u"command_errors:") && rules.contains(u"dropped_by_server:") && rules.contains(u"lock:report"),
+        result.out.constData());
+    const QJsonValue orders = result.json()[u"groups"][0];
+    QCOMPARE(orders[u"pattern"].toString(), u"lock:order:*");
+    QVERIFY(orders[u"acquisitions"].toInt() > 10 && orders[u"hold_p50_ms"].toInt() > 0 && orders[u"refusals"].isNull());
+}
+
+QTEST_GUILESS_MAIN(CliPeriodTest)
+#include "tst_cliperiod.moc"
