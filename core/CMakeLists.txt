@@ -16,7 +16,7 @@ set(fast
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
-    "assessment/(assessment|evidenceledger|expirystreaks|holdfacts|holdidentity|lockaccount|problemfinder|rules/[a-z]+)"
+    "assessment/(assessment|carriedevidence|evidenceledger|expirystreaks|holdfacts|holdidentity|lockaccount|problemfinder|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/lockjson"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"

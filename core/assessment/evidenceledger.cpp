@@ -2,6 +2,7 @@
 #include "assessment/evidenceledger.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/carriedevidence.h"
 #include "assessment/holderpods.h"
 #include "assessment/thresholds.h"
 
@@ -28,33 +29,6 @@ bool endsLedgerHold(LockEventKind kind)
 bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 {
     return std::ranges::any_of(one, [&other](quint64 id) { return other.contains(id); });
-}
-
-/// Whether the evidence is worth showing, marked as presumed, for a hold that compareHolds() cannot tell from its own.
-bool mayPresume(const HoldEvidence& hold, const HoldIdentity& earlier, const HoldIdentity& observed)
-{
-    const bool hasNoTtl = hold.deadline == noDeadline && observed.deadline == noDeadline;
-    // Idle times have a resolution of one second, so they cannot prove that Lockscope's own read was the last access.
-    if (hasNoTtl && observed.heldSince != unknownTime && observed.heldSince <= hold.observedUntil + 3 * ledgerSlack)
-        return true;
-    const bool isLong
-        = identifiesHold(observed.scope) || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
-    return mayContinue(earlier, observed) && isLong
-        && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
-}
-
-/// What remains true of a client that may have released the lock and acquired it again.
-HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
-{
-    HoldEvidence holder;
-    holder.holders = hold.holders;
-    holder.lease = hold.lease;
-    holder.isLeaseFromHolder = hold.isLeaseFromHolder;
-    holder.renewalInterval = hold.renewalInterval;
-    holder.observedUntil = hold.observedUntil;
-    holder.heldSince = heldSince;
-    holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
-    return holder;
 }
 
 /// Keeps what an earlier process has learned about the group, because a short command sees few endings.
@@ -178,6 +152,9 @@ void EvidenceLedger::add(const TraceReport& report)
     const EvidenceMoment end { EvidenceMoment::of(m_clock).steadyOf(endMs), endMs };
     if (end.steady == unknownTime)
         return;
+    // The start of a live trace shifts from report to report, with the estimate of the server's clock.
+    const bool continues = m_trace.isRunning && report.durationMs >= m_trace.durationMs;
+    m_trace = { continues ? m_trace.startedMs : report.startedMs, report.durationMs, !report.isFinal };
     // A trace of one key may run on only one of the masters that the watch knows.
     if (m_servers.isEmpty() || !isSameDeployment(report.servers, m_servers))
         setServers(report.servers);
@@ -207,7 +184,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         observed.servers = m_servers;
         observed.scope = entry->scope;
         observed.watched = entry->id;
-        const bool isSameTrace = entry->traceStartedMs == report.startedMs;
+        const bool isSameTrace = entry->traceStartedMs == m_trace.startedMs;
         const bool wasAcquiredSince = traced.isStartKnown && traced.heldSince > entry->hold.heldSince + ledgerSlack;
         std::optional<HoldEvidence> before = isSameTrace ? std::nullopt : evidenceFor(*entry, observed);
         if (wasAcquiredSince || (isSameTrace ? !shareToken(entry->tokenIds, lock.tokenIds) : !before))
@@ -220,14 +197,14 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         && end.steady - traced.quietSince >= 2 * threshold::slowestRetry)
         entry->beforeTrace.reset();
     stampServers(*entry);
-    if (entry->tokenIds.isEmpty() || entry->traceStartedMs != report.startedMs)
+    if (entry->tokenIds.isEmpty() || entry->traceStartedMs != m_trace.startedMs)
         entry->firstTracedDeadline = traced.deadline;
     const bool hasHandovers = lock.acquisitions + lock.releases > 0;
     traced.isExtendedByOthers = !hasHandovers && lock.renewals == 0 && traced.lastSign == unknownTime
         && traced.waiterCount > 0 && !lock.onlyChecked && traced.deadline != noDeadline
         && traced.deadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     entry->tokenIds = lock.tokenIds;
-    entry->traceStartedMs = report.startedMs;
+    entry->traceStartedMs = m_trace.startedMs;
     entry->hold = entry->beforeTrace ? accumulated(traced, *entry->beforeTrace) : traced;
     // One reader or permit can stay while the others change hands.
     if (hasHandovers)
@@ -279,7 +256,7 @@ void EvidenceLedger::correct(TraceReport& report) const
             continue;
         const TracedLock* lock = report.find(finding.database, finding.keys.value(0));
         const auto entry = lock ? m_entries.constFind({ lock->database, lock->key }) : m_entries.cend();
-        if (entry == m_entries.cend() || !entry->beforeTrace || entry->traceStartedMs != report.startedMs)
+        if (entry == m_entries.cend() || !entry->beforeTrace || entry->traceStartedMs != m_trace.startedMs)
             continue;
         const LockRecord record = tracedRecord(*lock, entry->hold);
         const Assessment verdict = assess(record);
@@ -329,7 +306,6 @@ void EvidenceLedger::merge(const LedgerEntries& stored)
         if (entry->id.isValid()
             && compareHolds(identityOf(it.key(), *entry), identityOf(it.key(), { merged })) == Sameness::Same) {
             merged.hold = accumulated(merged.hold, entry->hold);
-            merged.hold.refusals = std::max(it->hold.refusals, entry->hold.refusals); // both may have the same ones
         } else {
             m_listed.remove(std::exchange(entry->id, {}));
         }
@@ -374,24 +350,10 @@ HoldIdentity EvidenceLedger::identityOf(const LockPlace& place, const Tracked& e
 
 std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, const HoldIdentity& observed) const
 {
-    const HoldIdentity earlier = identityOf({ observed.database, observed.key }, entry);
-    const Sameness sameness = compareHolds(earlier, observed);
     // The clients of another server's evidence are not connected to this one.
-    if (sameness == Sameness::Different || !isSameDeployment(entry.servers, m_servers))
+    if (!isSameDeployment(entry.servers, m_servers))
         return {};
-    HoldEvidence hold = entry.hold;
-    const SteadyTime now = m_clock.now();
-    const bool hasLapsed = hold.isPresumed() && now - hold.presumedFrom > threshold::longestPresumption
-        && (hold.waiterCount > 0 || hold.wasPolled);
-    if (!hasLapsed && sameness == Sameness::Same)
-        return hold;
-    if (!hasLapsed && mayPresume(hold, earlier, observed)) {
-        hold.presumedFrom = hold.isPresumed() ? hold.presumedFrom : std::max(observed.observedAt, hold.observedUntil);
-        return hold;
-    }
-    if (!identifiesHold(observed.scope))
-        return {};
-    return holderEvidenceOf(hold, observed.heldSince == unknownTime ? now : observed.heldSince);
+    return carriedEvidence(entry.hold, identityOf({ observed.database, observed.key }, entry), observed, m_clock.now());
 }
 
 SharedLock EvidenceLedger::annotated(const SharedLock& lock) const

@@ -95,7 +95,14 @@ private:
     void endHold(const LockPlace& place);
     void touch(const LockPlace& place, Tracked& entry);
 
+    struct LatestTrace {
+        qint64 startedMs = 0; ///< as in its first report
+        qint64 durationMs = 0;
+        bool isRunning = false;
+    };
+
     const Clock& m_clock;
+    LatestTrace m_trace;
     QList<ServerIdentity> m_servers;
     LockAccount m_account;
     QHash<LockPlace, Tracked> m_entries;

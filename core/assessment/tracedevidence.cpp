@@ -127,7 +127,10 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.findings = earlier.findings;
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
-    if (later.refusals > 0 || !isConclusive)
+    // Traces that overlap have seen the same attempts.
+    if (later.isTraced() && later.quietSince < earlier.tracedUntil)
+        later.refusals = std::max(later.refusals, earlier.refusals);
+    else if (later.refusals > 0 || !isConclusive)
         later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
     later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;

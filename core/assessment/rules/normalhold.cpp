@@ -22,22 +22,23 @@ bool isLongHoldNormal(const Hold& hold)
     if (hold.role.role != LockRole::QueuedJob && hold.role.role != LockRole::Throttle
         && (facts.liveness == Liveness::Gone || facts.haveRenewalsStopped))
         return false;
+    const std::optional<qint64> deadlineMs = hold.record.hasDeadline() ? std::nullopt : storedDeadlineMs(hold.record);
+    const bool isValidByValue = deadlineMs && *deadlineMs > QDateTime::currentMSecsSinceEpoch();
+    const bool willExpire = hold.record.hasDeadline() || isValidByValue;
     if (hold.role.role == LockRole::Leader)
         return facts.liveness != Liveness::Silent;
     if (hold.role.usualHold.count() > 0)
         return facts.heldFor <= threshold::unusualHoldFactor * hold.role.usualHold;
     switch (hold.role.role) {
     case LockRole::Schedule:
-        return hold.record.hasDeadline() && hold.length() != HoldLength::LongerThanPeers;
+        return willExpire && hold.length() != HoldLength::LongerThanPeers;
     case LockRole::Throttle:
-        return hold.record.hasDeadline();
+        return willExpire;
     case LockRole::QueuedJob:
         return true;
     default:
-        break;
+        return isValidByValue && !facts.isContended;
     }
-    const std::optional<qint64> deadlineMs = hold.record.hasDeadline() ? std::nullopt : storedDeadlineMs(hold.record);
-    return deadlineMs && !facts.isContended && *deadlineMs > QDateTime::currentMSecsSinceEpoch();
 }
 
 } // namespace lockscope::rules

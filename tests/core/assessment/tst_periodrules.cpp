@@ -67,6 +67,8 @@ private Q_SLOTS:
     void rolesSayWhatIsNormal();
     void theSuggestedDeclarationEndsTheWarning();
     void aRefusalOutlastsItsClient();
+    void liveReportsCountEachRefusalOnce();
+    void aDeadlineInTheValueIsATtl();
     void anEndedProblemIsReported();
     void aFlushIsOneLoss();
     void eachShortLeaseIsReported();
@@ -154,6 +156,32 @@ void PeriodRulesTest::aRefusalOutlastsItsClient()
     locks.clock.advance(30s);
     locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 0) }));
     QCOMPARE(periodProblems(locks), u"");
+}
+
+void PeriodRulesTest::liveReportsCountEachRefusalOnce()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", periodToken(1), 86'400'000);
+    for (int seconds = 1; seconds <= 20; ++seconds) {
+        locks.clock.advance(1s);
+        TraceReport report = locks.report({ refusedLock(locks, "lock:a", seconds * 1000, 1) });
+        report.isFinal = false;
+        report.startedMs += seconds % 3;
+        locks.ledger.add(report);
+    }
+    QCOMPARE(locks.verdict("lock:a").refusals, 1);
+}
+
+void PeriodRulesTest::aDeadlineInTheValueIsATtl()
+{
+    AssessedLocks locks;
+    const auto nanosecondsIn = [](qint64 seconds) {
+        return QByteArray(QByteArray::number(QDateTime::currentSecsSinceEpoch() + seconds) + "000000000");
+    };
+    locks.put("machinery_lock_nightly", nanosecondsIn(54'000), -1).setIdleSeconds(32'400);
+    locks.put("lock:lease", nanosecondsIn(3600), -1).setIdleSeconds(32'400);
+    locks.put("machinery_lock_old", nanosecondsIn(-432'000), -1).setIdleSeconds(432'000);
+    QCOMPARE(periodProblems(locks), u"warning no_ttl machinery_lock_old");
 }
 
 void PeriodRulesTest::anEndedProblemIsReported()
