@@ -40,6 +40,10 @@ void DiagnosisRun::pull()
     const std::optional<LockDelta> delta = m_deployment.takeDelta();
     if (!delta)
         return;
+    for (size_t i = 0; m_key && i < delta->events.size(); ++i) {
+        if (const LockEvent& event = delta->events[i]; event.key == *m_key)
+            m_holds[event.database].take(event);
+    }
     m_locks.apply(*delta);
     m_finder.take(*delta);
     m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
@@ -106,6 +110,19 @@ bool DiagnosisRun::hasUnjudgedWaiters() const
         isOpen = isOpen || (verdict.isContended && !verdict.problem && verdict.heldFor >= m_limit * 3 / 4);
     });
     return isOpen;
+}
+
+bool DiagnosisRun::isReachable() const { return std::ranges::any_of(m_locks.status().nodes, &NodeStatus::isAnswering); }
+
+QList<std::pair<QByteArray, NotedHold>> DiagnosisRun::timeline(qint64 nowMs) const
+{
+    QList<std::pair<QByteArray, NotedHold>> timeline;
+    for (const ObservedHolds& database : m_holds) {
+        for (const QList<NotedHold> holds = database.holds(nowMs); const NotedHold& hold : holds)
+            timeline.append({ m_key.value_or(QByteArray()), hold });
+    }
+    std::ranges::stable_sort(timeline, {}, [](const auto& entry) { return entry.second.fromMs; });
+    return timeline;
 }
 
 ProblemReport DiagnosisRun::diagnosis() const

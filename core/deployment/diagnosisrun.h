@@ -4,6 +4,7 @@
 #include "assessment/problemfinder.h"
 #include "deployment/deployment.h"
 #include "locks/changes/lockmirror.h"
+#include "reports/observedholds.h"
 
 namespace lockscope {
 
@@ -36,6 +37,10 @@ public:
     /// Takes the latest state of all locks, which can be more recent than the deltas.
     void setSnapshot(const LockSnapshot& snapshot);
     [[nodiscard]] ProblemReport diagnosis() const;
+    /// The holds of the key that the watch saw, oldest first; empty without a key.
+    [[nodiscard]] QList<std::pair<QByteArray, NotedHold>> timeline(qint64 nowMs) const;
+    /// Whether any server replies at present.
+    [[nodiscard]] bool isReachable() const;
 
 private:
     void pull();
@@ -49,6 +54,7 @@ private:
     SteadyTime m_start = steadyNow();
     LockMirror m_locks;
     ProblemFinder m_finder;
+    QMap<qint32, ObservedHolds> m_holds; // of the key, by database
     std::optional<TraceReport> m_trace;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;

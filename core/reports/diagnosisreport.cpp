@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/ownerhints.h"
@@ -22,6 +23,7 @@ struct IncidentText {
 };
 
 constexpr size_t mostBriefProblems = 4;
+constexpr qsizetype mostBriefHolds = 6;
 constexpr qsizetype mostBriefGroups = 5;
 constexpr qsizetype mostFullGroups = 100;
 constexpr int incidentLabelWidth = 9;
@@ -38,6 +40,41 @@ struct IncidentSection {
     TraceSeverity severity = TraceSeverity::Info;
     QList<IncidentLine> lines {};
 };
+
+/// Whether the problem will clear by itself.
+QString expiryOutlook(const Problem& problem, SteadyTime now)
+{
+    if (!problem.isAboutCurrentHolds() || problem.locks.empty() || problem.verdict.liveness == Liveness::Alive)
+        return {};
+    SteadyTime last = now;
+    for (const SharedLock& lock : problem.locks) {
+        if (evidenceIn(*lock).isExtendedByOthers || lock->state == LockState::Stale)
+            return {};
+        last = std::max(last, lock->deadline);
+    }
+    return last == noDeadline ? IncidentText::tr("Without a TTL, the problem will not clear by itself.")
+                              : IncidentText::tr("Without a renewal, the TTL clears the problem in %1.")
+                                    .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));
+}
+
+/// The latest holds of one key, for a terminal.
+QString observedHoldsText(const Incident& incident, bool isFull)
+{
+    const qsizetype shown = isFull ? incident.timeline.size() : std::min(incident.timeline.size(), mostBriefHolds);
+    QString text = shown == 0 ? QString() : QString(u'\n' + IncidentText::tr("Latest holds:") + u'\n');
+    for (const auto& [key, hold] : incident.timeline.last(shown)) {
+        const QString holder = !hold.owner.isEmpty() ? ownerText(hold.owner)
+            : hold.fingerprint.isEmpty()             ? IncidentText::tr("unknown holder")
+                                                     : QString(u'#' + hold.fingerprint);
+        const bool isExact = hold.isFromKnown && hold.ended != HoldEnd::StillHeld;
+        text += QStringLiteral("   %1%2  %3  %4%5  %6\n")
+                    .arg(hold.isFromKnown ? u" " : u"\u2264",
+                        QDateTime::fromMSecsSinceEpoch(hold.fromMs).toString(u"HH:mm:ss.zzz"), holder,
+                        isExact ? u"" : u"\u2265", durationText(Milliseconds(hold.untilMs - hold.fromMs)),
+                        holdEndText(hold.ended));
+    }
+    return text;
+}
 
 IncidentSection problemSection(const Incident& incident, size_t index, bool isFull)
 {
@@ -58,6 +95,8 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
         add(IncidentText::tr("Job"), lock->extras->job);
     if (lock && problem.isContended && !problem.finding && !problem.hasEnded())
         add(IncidentText::tr("Waiters"), waitersText(*lock, problem.verdict, now));
+    if (isFull || index == 0)
+        add(IncidentText::tr("Expiry"), expiryOutlook(problem, now));
     const QStringList evidence = problemEvidence(problem, now);
     for (qsizetype i = 0; i < (isFull ? evidence.size() : needsEvidence(problem) ? 1 : 0); ++i)
         add(IncidentText::tr("Evidence"), evidence[i]);
@@ -204,7 +243,7 @@ QString incidentToText(const Incident& incident, bool isFull)
             + u'\n';
     }
     const QStringList closing = QStringList(incidentHeadline(diagnosis)) + incidentClosingLines(diagnosis, isFull);
-    text += (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n';
+    text += (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n' + observedHoldsText(incident, isFull);
     const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
     return groups.isEmpty() ? text : QString(text + u'\n' + groups.join(u'\n') + u'\n');
 }

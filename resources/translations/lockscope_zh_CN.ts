@@ -3175,6 +3175,26 @@
         <source>If this key is meant to expire, add these lines to families.conf:</source>
         <translation>如果该键本应自行过期，请将以下几行添加到 families.conf：</translation>
     </message>
+    <message>
+        <source>Without a TTL, the problem will not clear by itself.</source>
+        <translation>没有 TTL，此问题不会自行消除。</translation>
+    </message>
+    <message>
+        <source>Without a renewal, the TTL clears the problem in %1.</source>
+        <translation>如果不再续期，此问题将在 %1 后随 TTL 到期而消除。</translation>
+    </message>
+    <message>
+        <source>Latest holds:</source>
+        <translation>最近的持有：</translation>
+    </message>
+    <message>
+        <source>unknown holder</source>
+        <translation>未知持有者</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>过期</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -17857,6 +17877,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Other clients keep polling for a lock</source>
         <translation>其他客户端持续轮询某个锁</translation>
+    </message>
+    <message>
+        <source>A lock is stuck, and no other default rule applies</source>
+        <translation>锁已卡住，且不适用其他默认规则</translation>
     </message>
 </context>
 <context>

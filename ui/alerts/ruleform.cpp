@@ -42,6 +42,7 @@ constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Consecutive expiries reach"), 3 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Other clients keep polling for a lock"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A trace finds a deadlock"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock is stuck, and no other default rule applies"), -1 },
 } };
 static_assert(conditionChoices.back().title != nullptr);
 

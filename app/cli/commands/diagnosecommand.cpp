@@ -20,6 +20,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr int diagnoseUnreachableStatus = 3;
 constexpr int diagnoseFindingsStatus = 5;
 
 /// Runs the event loop until `isDone` returns true, the time is over, or a signal arrives.
@@ -48,7 +49,7 @@ private:
     [[nodiscard]] Status scan(Session& session, const DiagnosisRun& run) const;
     /// Whether the trace ran to its end. If not, the reason has been reported.
     [[nodiscard]] bool trace(Session& session, DiagnosisRun& run);
-    [[nodiscard]] Result<int> present(Session& session, const ProblemReport& diagnosis) const;
+    [[nodiscard]] Result<int> present(Session& session, const DiagnosisRun& run) const;
 
     TraceRequest m_request;
     Milliseconds m_limit = defaultDiagnosisDuration;
@@ -182,22 +183,29 @@ Result<int> DiagnoseCommand::run(Session& session)
     else if (!run.wasConnected() && !session.interrupted())
         return fail(run.failure().value_or(
             last.error().kind == ErrorKind::Cancelled ? makeError(ErrorKind::Timeout) : last.error()));
-    return present(session, run.diagnosis());
+    return present(session, run);
 }
 
-Result<int> DiagnoseCommand::present(Session& session, const ProblemReport& diagnosis) const
+Result<int> DiagnoseCommand::present(Session& session, const DiagnosisRun& run) const
 {
+    const ProblemReport diagnosis = run.diagnosis();
     const DeploymentOptions& deployment = invocation().deployment;
     Incident incident { diagnosis, session.deployment().title(),
         commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
+    incident.timeline = run.timeline(diagnosis.takenAtMs);
     session.write(invocation().json ? QByteArray(incidentToJson(incident) + '\n')
                                     : incidentToText(incident, invocation().verbose).toUtf8());
     if (!m_output.isEmpty()) {
+        const auto observed = std::exchange(incident.timeline, {});
         if (const Status read = addIncidentHistory(incident, deployment.specs, deployment.auditFile); !read)
             session.complain(errorMessage(read.error()));
+        if (incident.timeline.isEmpty())
+            incident.timeline = observed;
         if (const Status saved = saveFile(m_output, incidentFileContents(incident, m_output)); !saved)
             return fail(saved.error());
     }
+    if (diagnosis.problems.empty() && !run.isReachable())
+        return session.exitStatus(diagnoseUnreachableStatus);
     return session.exitStatus(m_failsOnFindings && diagnosis.hasWarnings() ? diagnoseFindingsStatus : 0);
 }
 

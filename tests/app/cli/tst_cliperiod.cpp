@@ -32,6 +32,7 @@ private Q_SLOTS:
     void evidenceDoesNotSurviveARestart();
     void aPatternKeepsItsAbandonedLocks();
     void reportsAFlushErrorsAndGroups();
+    void aKeyListsItsHolds();
 };
 
 void CliPeriodTest::evidenceDoesNotSurviveARestart()
@@ -98,6 +99,24 @@ void CliPeriodTest::reportsAFlushErrorsAndGroups()
     const QJsonValue orders = result.json()[u"groups"][0];
     QCOMPARE(orders[u"pattern"].toString(), u"lock:order:*");
     QVERIFY(orders[u"acquisitions"].toInt() > 10 && orders[u"hold_p50_ms"].toInt() > 0 && orders[u"refusals"].isNull());
+}
+
+void CliPeriodTest::aKeyListsItsHolds()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TracedApplication application(fixture.server->port());
+    QTimer job;
+    int step = 0;
+    connect(&job, &QTimer::timeout, &job, [&] {
+        if (++step % 2 == 0)
+            application.run({ "DEL", "lock:cron" });
+        else
+            application.tryLock("lock:cron", step % 4 == 1 ? "web-1:4711" : "web-2:4712");
+    });
+    job.start(300ms);
+    const QByteArray text = runPeriodCommand(fixture, "diagnose lock:cron --no-trace --duration 5s").out;
+    const QByteArray holds = text.mid(text.indexOf("Latest holds:"));
+    QVERIFY2(holds.contains("web-1") && holds.contains("web-2") && holds.contains("released"), text.constData());
 }
 
 QTEST_GUILESS_MAIN(CliPeriodTest)

@@ -30,7 +30,7 @@ Notice storm()
     notice.sinceMs = notice.changedMs = 1'700'000'000'000;
     notice.keyCount = 5000;
     notice.locks = { { "orders:4711", 0, QStringLiteral("10.0.0.5:6379"), QStringLiteral("worker-7"), 60'000,
-        HeldBound::AtLeast, 12, {}, QStringLiteral("It has no TTL.") } };
+        HeldBound::AtLeast, 12, true, {}, QStringLiteral("It has no TTL.") } };
     notice.holder = QStringLiteral("worker-7");
     notice.cause = QStringLiteral("worker-7 is gone: 5000 locks have no TTL");
     notice.evidence = QStringLiteral("It has no TTL.");

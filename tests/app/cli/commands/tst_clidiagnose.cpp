@@ -292,7 +292,7 @@ void CliDiagnoseTest::admitsALostServer()
     QVERIFY(fixture.waitUntilMonitored());
     fixture.server.reset();
     const CliResult result = CliFixture::finish(*process);
-    QVERIFY2(result.status == 0 && !result.json()[u"complete"].toBool(true),
+    QVERIFY2(result.status == 3 && !result.json()[u"complete"].toBool(true),
         QByteArray(result.out + result.err).constData());
 }
 

@@ -39,11 +39,15 @@ void LockEventWriterTest::aHandoverNamesThePreviousToken()
 {
     TrackedTable table;
     LockEventWriter writer(table.clock, table.locks, true);
+    LockRecord previous;
+    previous.token = "old";
+    previous.firstSeen = table.clock.now() - std::chrono::seconds(7);
     writer.addEnding(
-        table.add("lock").record(), { LockEventKind::HolderChanged, false }, LockEventSource::Pass, QByteArray("old"));
+        table.add("lock").record(), { LockEventKind::HolderChanged, false }, LockEventSource::Pass, &previous);
     const LockEvent event = table.locks.events->take().at(0);
     QVERIFY(event.hasPreviousToken && !event.certain);
     QCOMPARE(event.previousToken, QByteArray("old"));
+    QCOMPARE(event.hold.heldMs, 7000);
     QCOMPARE(event.token, QByteArray("token"));
 }
 

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockevent.h"
+#include "reports/incidentnote.h"
+
+namespace lockscope {
+
+/// Lists the successive holds of one key from the events of a watch, to show who ran when. No I/O; one thread.
+class ObservedHolds {
+public:
+    static constexpr qsizetype mostHolds = 100;
+
+    /// Every event of that key, in order.
+    void take(const LockEvent& event);
+    /// The latest `mostHolds` holds, oldest first. A current hold lasts until `nowMs` (wall clock).
+    [[nodiscard]] QList<NotedHold> holds(qint64 nowMs) const;
+
+private:
+    QList<NotedHold> m_holds;
+};
+
+} // namespace lockscope
