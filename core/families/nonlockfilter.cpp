@@ -23,12 +23,13 @@ void removeNonLocks(TraceReport& report, const KeyMarks& marks, const FamilyRegi
     });
     report.groups.removeIf(
         [&](const TracedGroup& group) { return !group.pattern.isEmpty() && isData(group.database, group.pattern); });
-    for (auto finding = report.findings.begin(); finding != report.findings.end();) {
+    QList<TraceFinding> findings = std::exchange(report.findings, {});
+    for (TraceFinding& finding : findings) {
         const qsizetype count
-            = finding->keys.removeIf([&](const QByteArray& key) { return isData(finding->database, key); });
-        finding->keyCount = std::max<qint64>(finding->keyCount - count, 0);
-        const bool isVoid = count > 0 && (finding->keys.isEmpty() || finding->kind == TraceFinding::Kind::Deadlock);
-        finding = isVoid ? report.findings.erase(finding) : std::next(finding);
+            = finding.keys.removeIf([&](const QByteArray& key) { return isData(finding.database, key); });
+        finding.keyCount = std::max<qint64>(finding.keyCount - count, 0);
+        if (count == 0 || (!finding.keys.isEmpty() && finding.kind != TraceFinding::Kind::Deadlock))
+            report.findings += finding;
     }
     if (removed.isEmpty())
         return;
