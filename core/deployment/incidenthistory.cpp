@@ -4,12 +4,16 @@
 #include "audit/auditplace.h"
 #include "deployment/auditbook.h"
 #include "deployment/recordingplace.h"
+#include "recording/incidentfile.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
 namespace {
+
+constexpr qint64 exportedPeriodMs = 24LL * 3600 * 1000;
+constexpr qsizetype mostExportedIncidents = 20;
 
 /// Each key costs one read of the recording, so their number is limited.
 QList<std::pair<int, QByteArray>> timelineLocks(const Incident& incident)
@@ -34,9 +38,8 @@ QList<std::pair<int, QByteArray>> timelineLocks(const Incident& incident)
 Status addIncidentActions(Incident& incident, const QString& auditFile)
 {
     constexpr int mostActions = 100;
-    constexpr qint64 dayMs = 24LL * 3600 * 1000;
     AuditQuery query;
-    query.sinceMs = incident.diagnosis.takenAtMs - dayMs;
+    query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
     query.limit = mostActions;
     query.nodes = incident.diagnosis.nodes;
     // Without a node, the query would match the actions on every server.
@@ -53,18 +56,75 @@ Status addIncidentActions(Incident& incident, const QString& auditFile)
     });
 }
 
+bool isSelectedIncident(const RecordedIncident& incident, const HistoryQuery& query)
+{
+    if (incident.startedMs > query.untilMs || std::max(incident.endedMs, incident.lastSeenMs) < query.sinceMs)
+        return false;
+    const QByteArray family = incident.holds.value(0).family.toUtf8();
+    return query.isEverything() || std::ranges::any_of(incident.keys, [&](const QByteArray& key) {
+        return query.accepts(key, incident.database, family);
+    });
+}
+
+bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& incident)
+{
+    const auto isOfHold = [&entry](const IncidentHold& hold) {
+        return hold.key == entry.key && (hold.endedMs == 0 || entry.atMs <= hold.endedMs)
+            && (entry.tokenFingerprint.isEmpty() || entry.tokenFingerprint == hold.fingerprint);
+    };
+    return entry.database == incident.database && entry.atMs >= incident.startedMs
+        && entry.atMs <= std::max(incident.endedMs, incident.lastSeenMs)
+        && (incident.holds.isEmpty() ? incident.keys.contains(entry.key)
+                                     : std::ranges::any_of(incident.holds, isOfHold))
+        && wasSentTo(entry, incident.servers);
+}
+
+Status addPastIncidents(Incident& incident, const QString& recording, const QString& auditFile)
+{
+    HistoryQuery query;
+    query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
+    return recordedIncidents(recording, query, auditFile).map([&incident](QList<RecordedIncident> past) {
+        const QList<qint32>& databases = incident.diagnosis.databases;
+        past.removeIf(
+            [&](const RecordedIncident& one) { return !databases.isEmpty() && !databases.contains(one.database); });
+        // An incident that has just ended matters more than one that began later.
+        std::stable_sort(
+            past.begin(), past.end(), [](const auto& a, const auto& b) { return a.lastSeenMs < b.lastSeenMs; });
+        incident.past = past.last(std::min(past.size(), mostExportedIncidents));
+    });
+}
+
 } // namespace
+
+Result<QList<RecordedIncident>> recordedIncidents(
+    const QString& recording, const HistoryQuery& query, const QString& auditFile)
+{
+    Result<QList<RecordedIncident>> incidents = readIncidents(incidentFileOf(recording));
+    if (incidents)
+        incidents->removeIf([&query](const RecordedIncident& one) { return !isSelectedIncident(one, query); });
+    if (!incidents || incidents->isEmpty())
+        return incidents;
+    AuditQuery actions;
+    actions.sinceMs = incidents->constFirst().startedMs;
+    const QList<AuditEntry> entries = AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+    for (RecordedIncident& incident : *incidents) {
+        std::ranges::copy_if(entries, std::back_inserter(incident.actions),
+            [&incident](const AuditEntry& entry) { return isActionOfIncident(entry, incident); });
+    }
+    return incidents;
+}
 
 Status addIncidentHistory(Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile)
 {
+    const QString recording = existingRecording(specs);
     Status actionsRead = addIncidentActions(incident, auditFile);
+    const Status pastRead = addPastIncidents(incident, recording, auditFile);
     for (const auto& [database, key] : timelineLocks(incident)) {
-        for (const NotedHold& hold :
-            recordedHolds(standardRecording(specs), key, database, incident.diagnosis.takenAtMs))
+        for (const NotedHold& hold : recordedHolds(recording, key, database, incident.diagnosis.takenAtMs))
             incident.timeline.append({ key, hold });
     }
     std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });
-    return actionsRead;
+    return actionsRead ? pastRead : actionsRead;
 }
 
 } // namespace lockscope

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "recording/lockhistory.h"
 #include "reports/diagnosisreport.h"
 
 namespace lockscope {
 
-/// Adds the last day's actions on this server, and the recorded holds of their keys and of the worst problems' keys.
-/// An empty `auditFile` is the default location. Blocks while it reads the recording and the audit log; any thread.
-/// Errors: those of reading the audit log.
+/// The incidents beside `recording` that concern the locks and the period of `query`, with their actions if the audit
+/// log can be read. Blocks; any thread. Errors: as readIncidents().
+[[nodiscard]] Result<QList<RecordedIncident>> recordedIncidents(
+    const QString& recording, const HistoryQuery& query, const QString& auditFile);
+
+/// Adds the last day's incidents and actions on this server, and the recorded holds of their keys and of the worst
+/// problems' keys. An empty `auditFile` is the default location. Blocks while it reads the recording and the audit log;
+/// any thread. Errors: those of reading the audit log and the incidents.
 [[nodiscard]] Status addIncidentHistory(
     Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile);
 

@@ -2,6 +2,7 @@
 #include "deployment/recordingplace.h"
 
 #include "alerts/alertstate.h"
+#include "base/files/savefile.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
 #include "base/platform/hostsystem.h"
@@ -9,11 +10,18 @@
 #include "watch/holds/holdhistory.h"
 
 #include <QCryptographicHash>
+#include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
 
 namespace lockscope {
+
+namespace {
+
+QString recordingPointerOf(const QList<ConnectionSpec>& specs) { return standardRecording(specs) + u".path"; }
+
+} // namespace
 
 QString standardRecording(const QList<ConnectionSpec>& specs)
 {
@@ -46,6 +54,25 @@ bool loadHoldTimes(const QList<ConnectionSpec>& masters, HoldHistory& history)
         return true;
     qCWarning(logDeployment).noquote() << file << "cannot be read; usual hold times are learned again";
     return QJsonDocument::fromJson(*text).object().value(u"version").toInt() <= HoldHistory::jsonVersion;
+}
+
+Status noteRecordingPlace(const QList<ConnectionSpec>& specs, const QString& recording)
+{
+    const QString pointer = recordingPointerOf(specs);
+    if (recording == standardRecording(specs))
+        return {};
+    return makeFolderOf(pointer).and_then(
+        [&] { return saveFile(pointer, QFileInfo(recording).absoluteFilePath().toUtf8()); });
+}
+
+QString existingRecording(const QList<ConnectionSpec>& specs)
+{
+    constexpr qint64 longestPath = 4096;
+    QString standard = standardRecording(specs);
+    if (QFileInfo::exists(standard))
+        return standard;
+    const QString other = QString::fromUtf8(readText(recordingPointerOf(specs), longestPath).value_or(QByteArray()));
+    return QFileInfo(other).isFile() ? other : standard;
 }
 
 } // namespace lockscope

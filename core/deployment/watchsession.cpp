@@ -129,6 +129,11 @@ Status WatchSession::startAlerts()
     options.setting.target = m_options.target;
     options.rulesFile = m_options.rulesFile;
     options.files = AlertFiles::beside(standardRecording(m_options.masters));
+    // Whoever can read these alerts also expects their history.
+    if (const Status noted
+        = m_options.recording ? noteRecordingPlace(m_options.masters, m_options.recording->file) : Status();
+        !noted)
+        qCWarning(logDeployment).noquote() << errorMessage(noted.error());
     m_tracer = std::make_unique<AlertTracer>(*m_deployment);
     options.trace = [this](const Notice& notice, AlertKeeper::TraceHandler handler) {
         return m_tracer->trace(notice, std::move(handler));

@@ -2,6 +2,7 @@
 #include "recording/lockrecorder.h"
 
 #include "base/files/savefile.h"
+#include "recording/incidentwriter.h"
 
 namespace lockscope {
 
@@ -117,6 +118,7 @@ void LockRecorder::run()
     SteadyTime nextTick = steadyNow();
     SteadyTime nextTry = steadyNow() + reopenInterval;
     RecorderPauses pauses(m_writer, m_clock);
+    IncidentWriter incidents(m_options.file, m_options.limits);
     while (true) {
         std::vector<Taken> queue;
         bool isEnding = false;
@@ -131,6 +133,7 @@ void LockRecorder::run()
             pauses.noteRunning(taken.now, taken.wallMs);
             m_writer.write(taken.delta, taken.now, taken.wallMs);
             pauses.noteStatus(taken.delta.status);
+            incidents.take(taken.delta);
         }
         pauses.noteRunning(m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch());
         m_writer.flush();
@@ -139,12 +142,14 @@ void LockRecorder::run()
             m_status.events = m_writer.events();
         }
         if (isEnding) {
+            incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), true);
             m_writer.tick(m_clock.now()); // until this moment all is known
             return m_writer.writeTo(nullptr);
         }
         const SteadyTime now = steadyNow();
         if (now >= nextTick) {
             lookAtFile();
+            incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting());
             nextTick = now + tickInterval;
         }
         if (!m_writer.isWriting() && now >= nextTry) {

@@ -8,6 +8,7 @@
 #include "reports/diagnosisreport.h"
 #include "reports/groupreport.h"
 #include "reports/lockjson.h"
+#include "reports/pastincidents.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
 
@@ -142,18 +143,10 @@ void writeIncidentHistory(JsonWriter& json, const Incident& incident)
         json.endObject();
     }
     json.endArray();
-    json.beginArray("actions");
-    for (const AuditEntry& entry : incident.actions) {
-        json.beginObject();
-        writeProblemCount(json, "audit_id", entry.id);
-        json.timeField("at", entry.atMs);
-        json.bytes("key", entry.key);
-        json.fieldOrNull("action", entry.action);
-        json.fieldOrNull("outcome", entry.outcome);
-        json.fieldOrNull("user", entry.osUser);
-        json.fieldOrNull("reason", entry.reason);
-        json.endObject();
-    }
+    writeIncidentActions(json, incident.actions);
+    json.beginArray("incidents");
+    for (const RecordedIncident& past : incident.past)
+        writePastIncident(json, past);
     json.endArray();
 }
 
@@ -176,7 +169,7 @@ QByteArray incidentToJson(const Incident& incident)
         writeProblem(json, problem, incident);
     json.endArray();
     writeGroups(json, diagnosis.groups);
-    if (!incident.timeline.isEmpty() || !incident.actions.isEmpty())
+    if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
         writeIncidentHistory(json, incident);
     json.endObject();
     return json.take();

@@ -10,6 +10,7 @@
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/groupreport.h"
+#include "reports/pastincidents.h"
 #include "reports/tracehtml.h"
 
 #include <QCoreApplication>
@@ -164,6 +165,11 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     QList<IncidentSection> sections { summary };
     for (size_t i = 0; i < diagnosis.problems.size(); ++i)
         sections += problemSection(incident, i, true);
+    for (const RecordedIncident& past : incident.past) {
+        sections.append({ IncidentText::tr("Recorded incident. %1").arg(pastIncidentTitle(past)) });
+        for (const auto& [label, text] : pastIncidentLines(past))
+            sections.last().lines.append({ label, text });
+    }
     IncidentSection timeline { IncidentText::tr("Timeline") };
     for (const auto& [key, hold] : incident.timeline) {
         const QString holder = hold.owner.isEmpty() ? QString(u'#' + hold.fingerprint) : ownerText(hold.owner);
@@ -173,15 +179,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
                     incidentTimeText(hold.untilMs), displayText(key), holder, holdEndText(hold.ended)) });
     }
     IncidentSection actions { IncidentText::tr("Actions") };
-    for (const AuditEntry& entry : incident.actions) {
-        actions.lines.append({ {},
-            QStringLiteral("%1  %2@%3  %4  %5  (%6)  %7")
-                .arg(incidentTimeText(entry.atMs), entry.osUser, entry.host, auditActionTitle(entry.action),
-                    entry.database == 0 ? displayText(entry.key)
-                                        : IncidentText::tr("%1 in database %2")
-                                              .arg(displayText(entry.key), QString::number(entry.database)),
-                    auditOutcomeTitle(entry.outcome), displayText(entry.reason.toUtf8())) });
-    }
+    for (const AuditEntry& entry : incident.actions)
+        actions.lines.append({ {}, incidentActionText(entry) });
     IncidentSection groups { IncidentText::tr("Groups") };
     if (!diagnosis.groups.isEmpty())
         groups.lines.append({ {}, groupTable(diagnosis.groups, mostFullGroups).join(u'\n'), true });

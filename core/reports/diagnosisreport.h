@@ -3,6 +3,7 @@
 
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
+#include "recording/recordedincident.h"
 #include "reports/incidentnote.h"
 
 // A diagnosis in each output format. No format contains a token or a value; a token appears as its fingerprint.
@@ -17,6 +18,7 @@ struct Incident {
     int batchSize = 10; ///< the safety limit of a release
     QList<std::pair<QByteArray, NotedHold>> timeline {}; ///< recorded holds of the problems' keys, oldest first
     QList<AuditEntry> actions {}; ///< on those keys, oldest first
+    QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
 };
 
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

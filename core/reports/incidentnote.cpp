@@ -204,12 +204,18 @@ QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, 
     query.sinceMs = nowMs - noteHours;
     const LockHistory history = historyOf(*read, query);
     QList<NotedHold> holds;
-    const size_t first = history.intervals.size() > mostNotedHolds ? history.intervals.size() - mostNotedHolds : 0;
-    for (size_t i = first; i < history.intervals.size(); ++i) {
+    // After a recovery, healthy holds soon outnumber the one that matters.
+    const auto longest = std::ranges::max_element(
+        history.intervals, {}, [](const HeldInterval& held) { return held.untilMs - held.fromMs; });
+    size_t forced = 0;
+    for (size_t i = history.intervals.size(); i-- > 0;) {
         const HeldInterval& held = history.intervals[i];
+        const bool isForced = held.ended == HoldEnd::Forced && ++forced <= mostNotedHolds;
+        if (history.intervals.size() - i > mostNotedHolds && !isForced && &held != &*longest)
+            continue;
         const HistoryHolder holder = history.holderOf(held);
         const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token)).mid(1);
-        holds.append({ print, holder.owner, held.fromMs, held.untilMs, held.ended, held.isFromKnown });
+        holds.prepend({ print, holder.owner, held.fromMs, held.untilMs, held.ended, held.isFromKnown });
     }
     return holds;
 }

@@ -31,7 +31,8 @@ struct IncidentFacts {
     Environment environment = Environment::Unspecified;
 };
 
-/// Of the last day. No recording: none. Blocks while it reads.
+/// The latest, the force-released and the longest holds of the last day, oldest first. No recording: none. Blocks while
+/// it reads.
 [[nodiscard]] QList<NotedHold> recordedHolds(
     const QString& recording, const QByteArray& key, int database, qint64 nowMs);
 

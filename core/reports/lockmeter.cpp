@@ -86,6 +86,7 @@ void LockMeter::count(const LockEvent& event)
         ++m_gaps;
         return;
     }
+    m_holds.count(event);
     Counts& counts = m_counts[placeOf(event.family)];
     const bool isAcquisition = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
     counts.acquisitions += isAcquisition ? 1 : 0;
@@ -242,6 +243,7 @@ void LockMeter::write(MetricsWriter& writer, const Beside& beside)
     writeWatch(writer);
     writeFamilies(writer);
     writeEndings(writer);
+    m_holds.write(writer);
     writer.begin(Kind::Counter, "lockscope_forced_ends", "Total force-releases in the local audit log.");
     writer.sample(double(beside.forcedEnds));
     if (beside.alerts)

@@ -6,6 +6,7 @@
 #include "audit/auditentry.h"
 #include "locks/changes/lockmirror.h"
 #include "recording/lockrecorder.h"
+#include "reports/holdhistogram.h"
 #include "reports/metricswriter.h"
 
 #include <array>
@@ -13,7 +14,7 @@
 namespace lockscope {
 
 /// What a watch tells, as figures for a monitoring system. They are counted out of its deltas: whoever reads them asks
-/// no server. No key and no token is in them. One thread.
+/// no server. They contain no token, and no key name unless groups are labeled. One thread.
 class LockMeter {
 public:
     /// What others than the watch know.
@@ -25,13 +26,15 @@ public:
     };
     /// Families that have figures of their own; those seen later share theirs.
     static constexpr size_t mostFamilies = 30;
-    /// No text is larger.
+    /// No text without labeled groups is larger.
     static constexpr qsizetype mostBytes = 64'000;
 
     explicit LockMeter(const Clock& clock = SystemClock::instance())
         : m_clock(clock)
     {
     }
+    /// See HoldHistogram::setLabeledGroups().
+    void setLabeledGroups(int count) { m_holds.setLabeledGroups(count); }
     /// Every delta of one watch, in their order. Cheap: shares the records.
     void take(const LockDelta& delta);
     [[nodiscard]] const WatchStatus& status() const { return m_locks.status(); }
@@ -61,6 +64,7 @@ private:
 
     const Clock& m_clock;
     LockMirror m_locks;
+    HoldHistogram m_holds;
     std::vector<Counts> m_counts;
     std::array<quint8, 256> m_places {}; // by FamilyId, from 1; 0: not seen yet
     std::array<quint64, size_t(LossCause::Flush) + 1> m_lossesByCause {};

@@ -36,7 +36,10 @@ void MetricsWriter::begin(Kind kind, const char* name, const char* help)
         return;
     // OpenMetrics names a counter without its suffix, Prometheus with it.
     const QByteArray family = m_form == MetricsForm::OpenMetrics ? bare : sampleName;
-    QByteArray text = "# TYPE " + family + (kind == Kind::Counter ? " counter\n" : " gauge\n");
+    QByteArray text = "# TYPE " + family
+        + (kind == Kind::Counter      ? " counter\n"
+                : kind == Kind::Gauge ? " gauge\n"
+                                      : " histogram\n");
     for (const char* unit : { "seconds", "bytes" }) {
         if (m_form == MetricsForm::OpenMetrics && family.endsWith(QByteArray('_' + QByteArray(unit))))
             text += "# UNIT " + family + ' ' + unit + '\n';
@@ -47,8 +50,13 @@ void MetricsWriter::begin(Kind kind, const char* name, const char* help)
 
 void MetricsWriter::sample(double value, std::initializer_list<Label> labels)
 {
+    sample("", value, { labels.begin(), labels.size() });
+}
+
+void MetricsWriter::sample(const char* suffix, double value, std::span<const Label> labels)
+{
     Metric& metric = m_metrics[m_current];
-    metric.text += metric.sampleName;
+    metric.text += metric.sampleName + suffix;
     char before = '{';
     const auto write = [&metric, &before](const Label& label) {
         metric.text += before + QByteArray(label.name) + "=\"" + escapedLabel(label.value) + '"';

@@ -5,6 +5,7 @@
 #include <QList>
 
 #include <initializer_list>
+#include <span>
 
 namespace lockscope {
 
@@ -19,7 +20,7 @@ enum class MetricsForm : quint8 { OpenMetrics, Prometheus };
 /// and its samples stay together, as both formats require.
 class MetricsWriter {
 public:
-    enum class Kind : quint8 { Gauge, Counter };
+    enum class Kind : quint8 { Gauge, Counter, Histogram };
     struct Label {
         const char* name;
         QByteArray value; ///< UTF-8, escaped here
@@ -35,6 +36,8 @@ public:
     void begin(Kind kind, const char* name, const char* help);
     /// Of the metric that was begun last; finite.
     void sample(double value, std::initializer_list<Label> labels = {});
+    /// One series of the histogram that was begun last; `suffix` is `_bucket`, `_sum` or `_count`.
+    void sample(const char* suffix, double value, std::span<const Label> labels);
     /// All of it, and its end.
     [[nodiscard]] QByteArray finish();
 

@@ -12,16 +12,6 @@ namespace {
 
 QString tracedUtf8(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
 
-void writeTracedClient(JsonWriter& json, const TracedClient& client)
-{
-    json.field("addr", tracedUtf8(client.address));
-    json.fieldOrNull("name", client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
-    json.fieldOrNull("host", client.host);
-    json.fieldOrNull("client_name", tracedUtf8(client.name));
-    json.fieldOrNull("library", tracedUtf8(client.library));
-    json.fieldOrNull("thread", tracedUtf8(client.thread));
-}
-
 void writeTracedTime(JsonWriter& json, QByteArrayView name, qint64 epochMs)
 {
     json.timeField(name, epochMs > 0 ? std::optional(epochMs) : std::nullopt);
@@ -148,6 +138,16 @@ void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& 
 }
 
 } // namespace
+
+void writeTracedClient(JsonWriter& json, const TracedClient& client)
+{
+    json.field("addr", tracedUtf8(client.address));
+    json.fieldOrNull("name", client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
+    json.fieldOrNull("host", client.host);
+    json.fieldOrNull("client_name", tracedUtf8(client.name));
+    json.fieldOrNull("library", tracedUtf8(client.library));
+    json.fieldOrNull("thread", tracedUtf8(client.thread));
+}
 
 void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder)
 {

@@ -8,6 +8,8 @@ namespace lockscope {
 
 /// One JSON document without a line end; docs/trace.md describes its fields.
 [[nodiscard]] QByteArray traceToJson(const TraceReport& report);
+/// The fields of a client, inside an object that the caller has begun.
+void writeTracedClient(JsonWriter& json, const TracedClient& client);
 /// The fields of a holder, inside an object that the caller has begun.
 void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder);
 

@@ -37,20 +37,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: a {{ $labels.family }} lock has been held for {{ $value | humanizeDuration }}"
-          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --sort -held"
+          description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LocksExpireUnderTheirHolders
         expr: increase(lockscope_expiries_total[10m]) > 10
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $labels.family }} locks are expiring while held"
-          description: "Work may continue without its lock. The TTL is too short, or renewals are late. Run: lockscope-cli history{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --since 10m"
+          description: "Work may continue without its lock. The TTL is too short, or renewals are late. Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockWaitersPileUp
         expr: lockscope_waiters > 20
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} clients are waiting for {{ $labels.family }} locks"
-          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --sort -waiters"
+          description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LocksLost
         expr: increase(lockscope_losses_total[10m]) > 0
         labels: {severity: critical}
@@ -62,7 +62,7 @@ groups:
         for: 1m
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} locks match the rule {{ $labels.rule }}"
-          description: "For details, run: lockscope-cli alerts{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
+          description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockscopeHookFailing
         expr: increase(lockscope_hook_failures_total[10m]) > 2 or increase(lockscope_hook_dropped_total[10m]) > 0
         labels: {severity: warning}

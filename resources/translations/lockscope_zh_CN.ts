@@ -2886,10 +2886,6 @@
         <translation>下一个持有者可能写入相同的令牌，该命令无法区分它的锁与当前的锁。请在运行命令前再次确认持有者，并且只运行一次。</translation>
     </message>
     <message>
-        <source>%1 in database %2</source>
-        <translation>数据库 %2 中的 %1</translation>
-    </message>
-    <message>
         <source>The holder&apos;s status is unknown: the lock was renewed within the last %1.</source>
         <translation>持有者状态未知：该锁在最近 %1 内被续期过。</translation>
     </message>
@@ -3194,6 +3190,10 @@
     <message>
         <source>Expiry</source>
         <translation>过期</translation>
+    </message>
+    <message>
+        <source>Recorded incident. %1</source>
+        <translation>已记录的故障。%1</translation>
     </message>
 </context>
 <context>
@@ -7554,6 +7554,30 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>lock groups declared: %1</source>
         <translation>已声明的锁分组：%1</translation>
+    </message>
+    <message>
+        <source>list past problems with their holders, waiters and endings</source>
+        <translation>列出过去的问题及其持有者、等待者和结束方式</translation>
+    </message>
+    <message>
+        <source>--incidents cannot be used with --stats, --holder or --out</source>
+        <translation>--incidents 不能与 --stats、--holder 或 --out 同时使用</translation>
+    </message>
+    <message>
+        <source>no matching incidents were recorded. Exports and recordings from version 0.3.0 or earlier contain none</source>
+        <translation>没有记录到匹配的故障。导出文件以及 0.3.0 及更早版本的记录不包含故障</translation>
+    </message>
+    <message>
+        <source>label the hold times of the N busiest lock groups; the metrics then contain key names</source>
+        <translation>为最繁忙的 N 个锁组的持有时长添加标签；指标中将包含键名</translation>
+    </message>
+    <message>
+        <source>--metrics-groups requires --metrics</source>
+        <translation>--metrics-groups 需要 --metrics</translation>
+    </message>
+    <message>
+        <source>no running recorder or window reads %1. To silence the alerts of a service, run this command on its host, with its XDG_DATA_HOME</source>
+        <translation>没有正在运行的记录器或窗口读取 %1。如需静默某个服务的告警，请在其主机上使用其 XDG_DATA_HOME 运行此命令</translation>
     </message>
 </context>
 <context>
@@ -13683,6 +13707,53 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Not listed: entries for the same key on another server, in another database, or before a restart of this server (%1).</source>
         <translation>未列出：同名键在其他服务器、其他数据库或本服务器重启之前的条目（%1 条）。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Incidents</name>
+    <message>
+        <source>%1 is damaged or was written by a later version of Lockscope</source>
+        <translation>%1 已损坏，或由更高版本的 Lockscope 写入</translation>
+    </message>
+    <message>
+        <source>%1 in database %2</source>
+        <translation>数据库 %2 中的 %1</translation>
+    </message>
+    <message>
+        <source>since %1; no end was recorded, last seen at %2</source>
+        <translation>自 %1 起；未记录到结束，最后一次出现于 %2</translation>
+    </message>
+    <message>
+        <source>ending unknown</source>
+        <translation>结束方式未知</translation>
+    </message>
+    <message>
+        <source>force-released by %1</source>
+        <translation>由 %1 强制释放</translation>
+    </message>
+    <message>
+        <source>clients waited, but their number is unknown</source>
+        <translation>有客户端等待，但数量未知</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>时段</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
     </message>
 </context>
 <context>

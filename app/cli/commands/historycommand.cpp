@@ -8,9 +8,12 @@
 #include "cli/session/pastoptions.h"
 #include "cli/session/session.h"
 #include "deployment/auditbook.h"
+#include "deployment/incidenthistory.h"
+#include "deployment/recordingplace.h"
 #include "locks/lockage.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
+#include "reports/pastincidents.h"
 #include "reports/recordingjson.h"
 
 #include <algorithm>
@@ -159,6 +162,7 @@ private:
     [[nodiscard]] Result<int> cut(Session& session, Recording& recording, const HistoryQuery& query) const;
     void writeHolds(Session& session, const LockHistory& history) const;
     void writeStatistics(Session& session, const LockHistory& history) const;
+    [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     void noteForced(Session& session, LockHistory& history) const;
 
     QString m_file;
@@ -168,6 +172,7 @@ private:
     std::optional<qint64> m_until;
     QString m_by = QStringLiteral("lock");
     bool m_statistics = false;
+    bool m_incidents = false;
     bool m_hidesNames = false;
 };
 
@@ -189,8 +194,10 @@ HistoryCommand::HistoryCommand()
     add(recordingOption(m_file));
     add({ "stats", "", Cli::tr("show total hold times (longest first) instead of individual records"),
         flag(m_statistics) });
-    add({ "by", "lock|prefix|holder", Cli::tr("grouping for the --stats results (default: lock)"),
-        oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
+    add({ "by", "lock|group|prefix|holder", Cli::tr("grouping for the --stats results (default: lock)"),
+        oneWord({ QStringLiteral("lock"), QStringLiteral("group"), QStringLiteral("prefix"), QStringLiteral("holder") },
+            m_by) });
+    add({ "incidents", "", Cli::tr("list past problems with their holders, waiters and endings"), flag(m_incidents) });
     add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
     add({ "hide-names", "", Cli::tr("anonymize keys, holders and servers in the --out file"), flag(m_hidesNames) });
 }
@@ -199,6 +206,8 @@ Status HistoryCommand::check()
 {
     if (m_since && m_until && *m_since > *m_until)
         return usage(Cli::tr("--since is later than --until"));
+    if (m_incidents && (m_statistics || !m_out.isEmpty() || !m_holder.isEmpty()))
+        return usage(Cli::tr("--incidents cannot be used with --stats, --holder or --out"));
     if (m_hidesNames && m_out.isEmpty())
         return usage(Cli::tr("--hide-names requires --out"));
     return {};
@@ -248,8 +257,8 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
 void HistoryCommand::writeStatistics(Session& session, const LockHistory& history) const
 {
     const HistoryGrouping grouping = m_by == QLatin1StringView("lock") ? HistoryGrouping::Lock
-        : m_by == QLatin1StringView("prefix")                          ? HistoryGrouping::Prefix
-                                                                       : HistoryGrouping::Holder;
+        : m_by == QLatin1StringView("holder")                          ? HistoryGrouping::Holder
+                                                                       : HistoryGrouping::Prefix;
     std::vector<HistoryRow> rows { { Cli::tr("NAME"), Cli::tr("HOLDS"), Cli::tr("IN ALL"), Cli::tr("LONGEST"),
         Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE"), Cli::tr("LOST") } };
     Lines lines(session);
@@ -271,6 +280,31 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
     writeTable(session, rows);
 }
 
+Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& query) const
+{
+    constexpr int labelWidth = 8;
+    const DeploymentOptions& deployment = invocation().deployment;
+    const QString recording = m_file.isEmpty() ? existingRecording(deployment.specs) : m_file;
+    const Result<QList<RecordedIncident>> incidents = recordedIncidents(recording, query, deployment.auditFile);
+    if (!incidents)
+        return fail(incidents.error());
+    for (const RecordedIncident& incident : *incidents) {
+        if (invocation().json) {
+            JsonWriter json;
+            writePastIncident(json, incident);
+            session.write(json.take() + '\n');
+            continue;
+        }
+        session.writeLine(pastIncidentTitle(incident));
+        for (const auto& [label, text] : pastIncidentLines(incident))
+            session.writeLine(u"   " + fitted(label, labelWidth) + u' ' + text);
+    }
+    if (incidents->isEmpty())
+        session.note(Cli::tr("no matching incidents were recorded. Exports and recordings from version 0.3.0 or "
+                             "earlier contain none"));
+    return {};
+}
+
 Result<int> HistoryCommand::run(Session& session)
 {
     Result<Recording> recording = openRecording(session, m_file);
@@ -289,8 +323,14 @@ Result<int> HistoryCommand::run(Session& session)
     LockHistory history = historyOf(*recording, query);
     if (recording->wasEnded())
         return fail(ErrorKind::Cancelled);
-    noteForced(session, history);
     const Coverage coverage = coverageOf(history, query);
+    if (m_incidents) {
+        return writeIncidents(session, query).map([&] {
+            noteBlindSpots(session, coverage);
+            return session.exitStatus(0);
+        });
+    }
+    noteForced(session, history);
     if (invocation().json)
         writeCoverage(session, history, coverage);
     if (m_statistics)

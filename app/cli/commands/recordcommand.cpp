@@ -36,6 +36,7 @@ private:
     qint64 m_mebibytes = RecordingLimits().bytes / mebibyte;
     std::optional<Milliseconds> m_duration;
     std::optional<MetricsAddress> m_metricsAddress;
+    int m_metricsGroups = 0;
     bool m_waitsForPort = false;
     std::vector<NamedDeployment> m_named;
     QList<RecordJob*> m_jobs; ///< while recording
@@ -84,6 +85,9 @@ RecordCommand::RecordCommand()
             m_metricsAddress = *read;
             return {};
         } });
+    add({ "metrics-groups", "N",
+        Cli::tr("label the hold times of the N busiest lock groups; the metrics then contain key names"),
+        number(m_metricsGroups, 0, HoldHistogram::mostLabeledGroups) });
     add({ "wait-for-port", "",
         Cli::tr(
             "if the --metrics port is in use, keep recording and wait for the port to become free instead of exiting"),
@@ -99,6 +103,8 @@ Status RecordCommand::check()
 {
     if (!m_rulesFile.isEmpty() && !m_judges)
         return usage(Cli::tr("--rules requires --alerts"));
+    if (m_metricsGroups > 0 && !m_metricsAddress)
+        return usage(Cli::tr("--metrics-groups requires --metrics"));
     if (m_waitsForPort && !m_metricsAddress)
         return usage(Cli::tr("--wait-for-port requires --metrics"));
     const QStringList& names = invocation().typed.deployments;
@@ -113,7 +119,8 @@ Status RecordCommand::check()
 
 RecordJob::Plan RecordCommand::planFor(const Invocation& target) const
 {
-    RecordJob::Plan plan { m_options, m_metricsAddress.has_value(), m_judges ? rulesFile(m_rulesFile) : QString() };
+    RecordJob::Plan plan { m_options, m_metricsAddress.has_value(), m_judges ? rulesFile(m_rulesFile) : QString(),
+        m_metricsGroups };
     if (plan.recording.file.isEmpty())
         plan.recording.file = standardRecording(target.deployment.specs);
     return plan;

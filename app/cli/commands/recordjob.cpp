@@ -18,6 +18,7 @@ RecordJob::RecordJob(Session& session, const Invocation& invocation, QString nam
     , m_name(std::move(name))
     , m_plan(std::move(plan))
 {
+    m_idleMeter.setLabeledGroups(m_plan.metricsGroups);
 }
 
 QString RecordJob::labeled(const QString& text) const
@@ -40,6 +41,7 @@ Status RecordJob::attach(LiveDeployment& deployment)
         return fail(opened.error());
     m_deployment = &deployment;
     m_watch = std::move(*opened);
+    m_watch->meter().setLabeledGroups(m_plan.metricsGroups);
     if (m_watch->alerts())
         reportAlerts(*m_watch->alerts());
     connect(&deployment, &Deployment::failed, m_watch.get(), [this](const Error& error) { Q_EMIT failed(error); });

@@ -16,6 +16,7 @@ public:
         RecordingOptions recording;
         bool hasMetrics = false;
         QString rulesFile; ///< empty: no alerts
+        int metricsGroups = 0; ///< lock groups with a label of their own
     };
     /// `session` and `invocation` outlive the job. `name` labels all output; empty: the only deployment, unlabeled.
     RecordJob(Session& session, const Invocation& invocation, QString name, Plan plan);

@@ -185,7 +185,7 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
     facts.connectionName = commandTarget(invocation()).savedName;
     facts.environment = deployment.environment;
     facts.holds
-        = recordedHolds(standardRecording(deployment.specs), impact.seen.key, impact.seen.database, facts.nowMs);
+        = recordedHolds(existingRecording(deployment.specs), impact.seen.key, impact.seen.database, facts.nowMs);
     session.write(incidentNote(facts).toUtf8());
     return 0;
 }

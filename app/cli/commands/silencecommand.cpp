@@ -85,6 +85,13 @@ Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertR
     else
         session.note(
             Cli::tr("silenced until %1: alerts that match %2").arg(wallTimeText(silence.untilMs), silence.match));
+    const auto isRunning = [&silence](const AlertFiles& files) {
+        return readAlertState(files).value_or(AlertState()).isCurrent(silence.madeMs);
+    };
+    if (const AlertFiles files = alertFiles(invocation); !isRunning(files) && !isRunning(files.ofWindow()))
+        session.complain(Cli::tr("no running recorder or window reads %1. To silence the alerts of a service, run this "
+                                 "command on its host, with its XDG_DATA_HOME")
+                             .arg(files.silences));
     return 0;
 }
 

@@ -15,7 +15,7 @@ Option recordingOption(QString& file)
 
 Result<Recording> openRecording(Session& session, const QString& file)
 {
-    const QString path = file.isEmpty() ? standardRecording(session.invocation().deployment.specs) : file;
+    const QString path = file.isEmpty() ? existingRecording(session.invocation().deployment.specs) : file;
     if (file.isEmpty() && !QFileInfo::exists(path))
         return fail(ErrorKind::Unreadable,
             Cli::tr("there is no recording for this server yet (expected at %2). To create one, run %1, or open the "

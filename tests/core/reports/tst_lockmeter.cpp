@@ -18,6 +18,7 @@ private Q_SLOTS:
     void anIncompletePictureSaysSo_data();
     void anIncompletePictureSaysSo();
     void lossesStartAtZero();
+    void holdTimesAreAHistogram();
     void noKeyIsInIt();
     void itStaysSmall();
     void bothFormsHaveTheSameFigures();
@@ -172,6 +173,36 @@ void LockMeterTest::lossesStartAtZero()
     QVERIFY(after.contains("\nlockscope_losses_total{family=\"plain\"} 1\n"));
     QVERIFY(after.contains("\nlockscope_lost_locks_total{cause=\"failover\"} 1\n"));
     QVERIFY(after.contains("\nlockscope_ambiguous_endings_total 1\n"));
+}
+
+void LockMeterTest::holdTimesAreAHistogram()
+{
+    LockMeter plain(m_clock);
+    LockMeter labeled(m_clock);
+    labeled.setLabeledGroups(1);
+    const auto release = [&](const QByteArray& key, qint64 heldMs, size_t times, bool isStartKnown = true) {
+        LockEvent event;
+        event.kind = LockEventKind::Released;
+        event.key = key;
+        event.hold.heldMs = heldMs;
+        event.hold.isStartKnown = isStartKnown;
+        LockDelta delta;
+        delta.events.assign(times, event);
+        plain.take(delta);
+        labeled.take(delta);
+    };
+    release("lock:leader", 7'200'000, 1);
+    release("lock:orders:1", 50, 2);
+    release("lock:orders:2", 1000, 1);
+    release("lock:orders:3", 1000, 1, false);
+    QVERIFY(textOf(labeled).contains("lockscope_hold_seconds_count{group=\"other\"} 1\n"));
+    release("lock:leader", 1, 10); // busier, but the label is taken
+    const QByteArray text = textOf(labeled);
+    for (const char* line : { R"(_bucket{group="lock:orders:*",le="0.05"} 2)",
+             R"(_bucket{group="lock:orders:*",le="1.0"} 3)", R"(_sum{group="lock:orders:*"} 1.1)",
+             R"(_bucket{group="other",le="3600.0"} 10)", R"(_bucket{group="other",le="+Inf"} 11)" })
+        QVERIFY2(text.contains(QByteArray("\nlockscope_hold_seconds" + QByteArray(line) + '\n')), line);
+    QVERIFY(textOf(plain).contains("\nlockscope_hold_seconds_count 14\n") && !textOf(plain).contains("orders"));
 }
 
 void LockMeterTest::noKeyIsInIt()

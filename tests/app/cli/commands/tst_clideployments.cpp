@@ -107,14 +107,18 @@ void CliDeploymentsTest::eachDeploymentIsRecordedSeparately()
     QVERIFY(serves("lockscope_locks{deployment=\"b\\\"ill\\\\ing\",family=\"plain\",state=\"held\"} 2"));
     QSet<QByteArray> families;
     QByteArray family;
+    QByteArrayList suffixes;
     const QByteArrayList lines = metrics().trimmed().split('\n');
     for (const QByteArray& line : lines) {
         if (line.startsWith("# TYPE ")) {
             family = line.split(' ').at(2);
             QVERIFY2(!families.contains(family), line.constData());
             families.insert(family);
+            suffixes
+                = line.endsWith(" histogram") ? QByteArrayList { "_bucket", "_sum", "_count" } : QByteArrayList { "" };
         } else if (!line.startsWith('#')) {
-            QVERIFY2(line.startsWith(QByteArray(family + "{deployment=\"")), line.constData());
+            const QByteArray name = line.left(line.indexOf("{deployment=\""));
+            QVERIFY2(name.startsWith(family) && suffixes.contains(name.mid(family.size())), line.constData());
         }
     }
     QTRY_VERIFY_WITH_TIMEOUT(m_recorder->canReadLine(), patienceMs);

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/incidenttracker.h"
+
+#include "assessment/holdidentity.h"
+#include "base/text/bytetext.h"
+#include "families/familyregistry.h"
+#include "families/model/jobname.h"
+#include "locks/names/keypattern.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+QString fingerprintOfHold(const LockRecord& lock) { return lock.hasToken ? tokenFingerprint(lock.token) : QString(); }
+
+void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    hold.family = registry.name(lock.family);
+    if (hold.owner.isEmpty())
+        hold.owner = withJobName(
+            lock.hasToken ? registry.ownerHints(lock.family, lock.token) : QList<OwnerHint>(), lock.extras->job);
+    const HoldEvidence* evidence = lock.extras->evidence.get();
+    const LockDoubts* doubts = lock.extras->doubts.get();
+    if (evidence && !evidence->holders.isEmpty()) {
+        hold.client = evidence->holders.first().client;
+        hold.clientCertainty = evidence->isPresumed() ? TraceCertainty::Probable : evidence->holders.first().certainty;
+    } else if (doubts && doubts->link != HolderLink::Unknown && !hold.client) {
+        hold.client.emplace();
+        hold.client->address = doubts->address;
+        hold.client->name = doubts->identity;
+    }
+}
+
+QByteArray groupOfKeys(const QByteArrayList& keys)
+{
+    return keys.isEmpty() ? QByteArray() : keyPatternOf(keys.first());
+}
+
+RecordedIncident withNamedHolds(RecordedIncident incident)
+{
+    incident.holds = incident.holds.mid(0, RecordedIncident::mostNamed);
+    return incident;
+}
+
+} // namespace
+
+void IncidentTracker::resume(const QList<RecordedIncident>& stored)
+{
+    m_open.clear();
+    m_byKey.clear();
+    m_ended.clear();
+    for (const RecordedIncident& incident : stored) {
+        if (incident.endedMs != 0) {
+            m_ended.append(incident);
+            continue;
+        }
+        Open& open = m_open.emplace_back(Open { .incident = incident, .isResumed = true });
+        for (qsizetype i = 0; i < incident.holds.size(); ++i) {
+            if (incident.holds[i].ending != HoldEnd::StillHeld)
+                continue;
+            open.heldKeys.insert(incident.holds[i].key, i);
+            m_byKey.insert({ incident.database, incident.holds[i].key }, &open);
+        }
+    }
+}
+
+void IncidentTracker::take(const LockDelta& delta)
+{
+    m_seesLocks = delta.status.link == LinkState::Ready && !delta.status.gapOpen && delta.status.completeness.complete;
+    if (m_byKey.isEmpty())
+        return;
+    for (const LockEvent& event : delta.events) {
+        const std::optional<HoldEnd> ending = holdEndOf(event);
+        Open* open = ending ? m_byKey.value({ event.database, event.key }) : nullptr;
+        if (!open || open->isResumed)
+            continue;
+        IncidentHold& hold = open->incident.holds[open->heldKeys.value(event.key)];
+        const bool isHandover = event.kind == LockEventKind::HolderChanged;
+        if ((isHandover ? event.hasPreviousToken : event.hasToken) && !hold.fingerprint.isEmpty()
+            && tokenFingerprint(isHandover ? event.previousToken : event.token) != hold.fingerprint)
+            continue; // another holder of the same lock
+        hold.ending = event.inGap && !isLoss(event) ? HoldEnd::Unknown : *ending;
+        hold.endedMs = event.atMs;
+        hold.forcedBy = event.forcedBy;
+        open->heldKeys.remove(event.key);
+        m_byKey.remove({ event.database, event.key });
+    }
+}
+
+IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowMs)
+{
+    if (!problem.isAboutCurrentHolds()) {
+        const auto found = std::ranges::find_if(m_open, [&, group = groupOfKeys(problem.keys)](const Open& open) {
+            const RecordedIncident& incident = open.incident;
+            return incident.holds.isEmpty() && incident.kind == problem.kind && incident.database == problem.database
+                && groupOfKeys(incident.keys) == group;
+        });
+        return found == m_open.end() ? nullptr : &*found;
+    }
+    for (const SharedLock& lock : problem.locks) {
+        Open* open = m_byKey.value({ lock->database, lock->key });
+        if (!open || open->incident.holds[open->heldKeys.value(lock->key)].fingerprint != fingerprintOfHold(*lock))
+            continue;
+        // Nobody watched the lock meanwhile, so a token that recurs needs an age that spans the interruption.
+        if (!open->isResumed || identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family))
+            || nowMs - problem.verdict.heldFor.count() <= open->incident.lastSeenMs)
+            return open;
+    }
+    return nullptr;
+}
+
+void IncidentTracker::addHold(Open& open, const LockRecord& lock)
+{
+    RecordedIncident& incident = open.incident;
+    const LockPlace place { lock.database, lock.key };
+    const QString fingerprint = fingerprintOfHold(lock);
+    Open* former = m_byKey.value(place);
+    if (former != &open || incident.holds[open.heldKeys.value(lock.key)].fingerprint != fingerprint) {
+        if (former)
+            former->incident.holds[former->heldKeys.take(lock.key)].ending = HoldEnd::Unknown;
+        open.heldKeys.insert(lock.key, incident.holds.size());
+        m_byKey.insert(place, &open);
+        incident.holds.append({ .key = lock.key, .fingerprint = fingerprint });
+    }
+    if (const qsizetype index = open.heldKeys.value(lock.key); index < RecordedIncident::mostNamed)
+        describeIncidentHolder(incident.holds[index], lock);
+    const HoldEvidence* evidence = lock.extras->evidence.get();
+    for (const TracedClient& waiter : evidence ? evidence->waiters : QList<TracedClient>()) {
+        if (incident.waiterClients.size() < RecordedIncident::mostNamed && !incident.waiterClients.contains(waiter))
+            incident.waiterClients.append(waiter);
+    }
+}
+
+void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
+{
+    RecordedIncident& incident = open.incident;
+    if (incident.rule.isEmpty() || problem.severity >= incident.severity) {
+        incident.kind = problem.kind;
+        incident.rule = ruleName(problem.rule);
+        incident.severity = problem.severity;
+        incident.certainty = problem.certainty;
+    }
+    incident.liveness = problem.verdict.liveness;
+    incident.lastSeenMs = nowMs;
+    for (const QByteArray& key : problem.keys.mid(0, RecordedIncident::mostNamed)) {
+        if (incident.keys.size() < RecordedIncident::mostNamed && !incident.keys.contains(key))
+            incident.keys.append(key);
+    }
+    incident.keyCount
+        = std::max<qint64>({ incident.keyCount, incident.keys.size(), problem.keys.size(), problem.keyCount });
+    if (problem.waiters >= incident.waiters)
+        incident.isWaiterCountExact = problem.isWaiterCountExact;
+    incident.waiters = std::max(incident.waiters, problem.waiters);
+    incident.waiting = std::max(incident.waiting, problem.waiting);
+    incident.wasContended = incident.wasContended || problem.isContended;
+    if (problem.isAboutCurrentHolds()) {
+        incident.heldMs = std::max<qint64>(incident.heldMs, problem.verdict.heldFor.count());
+        for (const SharedLock& lock : problem.locks)
+            addHold(open, *lock);
+    }
+    open.isSeen = true;
+    open.isResumed = false;
+    open.absentSinceMs = 0;
+}
+
+bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
+{
+    if (open.isSeen)
+        return false;
+    if (!open.incident.holds.isEmpty() && open.heldKeys.isEmpty())
+        return true;
+    // A problem that cannot be observed has not ended.
+    open.absentSinceMs = !m_seesLocks ? 0 : open.absentSinceMs == 0 ? nowMs : open.absentSinceMs;
+    return open.absentSinceMs != 0 && nowMs - open.absentSinceMs >= graceMs;
+}
+
+/// The hold that ended last decides, unless an operator ended one of them: that also resolves a deadlock.
+void IncidentTracker::close(Open& open)
+{
+    RecordedIncident& incident = open.incident;
+    incident.ending = HoldEnd::Unknown;
+    incident.endedMs = incident.lastSeenMs;
+    const auto last = std::ranges::max_element(incident.holds, {}, &IncidentHold::endedMs);
+    if (last != incident.holds.end() && last->endedMs >= incident.lastSeenMs) {
+        incident.ending = last->ending == HoldEnd::HandedOver ? HoldEnd::Unknown : last->ending;
+        incident.endedMs = last->endedMs;
+    }
+    if (std::ranges::count(incident.holds, HoldEnd::Forced, &IncidentHold::ending) > 0)
+        incident.ending = HoldEnd::Forced;
+    for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
+        m_byKey.remove({ incident.database, held.key() });
+        incident.holds[held.value()].ending = HoldEnd::Unknown;
+    }
+    m_ended.append(withNamedHolds(incident));
+}
+
+bool IncidentTracker::update(const ProblemReport& report)
+{
+    const qint64 nowMs = report.takenAtMs;
+    bool isChanged = false;
+    for (Open& open : m_open)
+        open.isSeen = false;
+    for (const Problem& problem : report.problems) {
+        if (problem.severity == TraceSeverity::Info || problem.hasEnded())
+            continue;
+        Open* open = find(problem, nowMs);
+        if (!open) {
+            open = &m_open.emplace_back();
+            open->incident.database = problem.database;
+            open->incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, nowMs) : nowMs;
+            open->incident.servers = report.servers;
+            isChanged = true;
+        }
+        add(*open, problem, nowMs);
+    }
+    for (auto open = m_open.begin(); open != m_open.end();) {
+        if (!isOver(*open, nowMs)) {
+            ++open;
+            continue;
+        }
+        close(*open);
+        open = m_open.erase(open);
+        isChanged = true;
+    }
+    return isChanged;
+}
+
+bool IncidentTracker::prune(qint64 ms, qsizetype most)
+{
+    const qsizetype before = m_ended.size();
+    m_ended.removeIf([ms](const RecordedIncident& incident) { return incident.endedMs < ms; });
+    m_ended.remove(0, std::max<qsizetype>(m_ended.size() - most, 0));
+    return m_ended.size() != before;
+}
+
+QList<RecordedIncident> IncidentTracker::incidents() const
+{
+    QList<RecordedIncident> all = m_ended;
+    for (const Open& open : m_open)
+        all.append(withNamedHolds(open.incident));
+    std::stable_sort(all.begin(), all.end(),
+        [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
+    return all;
+}
+
+} // namespace lockscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "locks/changes/lockdelta.h"
+#include "recording/recordedincident.h"
+
+#include <list>
+
+namespace lockscope {
+
+/// Follows the warnings in successive problem reports, and turns them into incidents with a start and an end. Takes all
+/// times from its inputs. No I/O; one thread.
+class IncidentTracker {
+public:
+    /// A problem that is absent for less than this continues, because waiters come and go.
+    static constexpr qint64 graceMs = 30'000;
+
+    /// Continues from stored incidents, before the first update().
+    void resume(const QList<RecordedIncident>& stored);
+    /// Every delta of one watch, in order.
+    void take(const LockDelta& delta);
+    /// `report` was made after the latest delta. Returns whether an incident has started or ended.
+    bool update(const ProblemReport& report);
+    /// Forgets the incidents that ended before `ms`, and the oldest ended ones beyond `most`. Returns whether it did.
+    bool prune(qint64 ms, qsizetype most);
+
+    [[nodiscard]] bool hasOpenIncidents() const { return !m_open.empty(); }
+    /// In the order of their start, with at most RecordedIncident::mostNamed holds each.
+    [[nodiscard]] QList<RecordedIncident> incidents() const;
+
+private:
+    struct Open {
+        RecordedIncident incident;
+        QHash<QByteArray, qsizetype> heldKeys {}; ///< indexes of the holds that have not ended
+        qint64 absentSinceMs = 0; ///< of the first complete report without the problem
+        bool isSeen = false; ///< in the current report
+        bool isResumed = false; ///< the holds have not been seen since an interruption
+    };
+
+    [[nodiscard]] Open* find(const Problem& problem, qint64 nowMs);
+    void add(Open& open, const Problem& problem, qint64 nowMs);
+    void addHold(Open& open, const LockRecord& lock);
+    [[nodiscard]] bool isOver(Open& open, qint64 nowMs) const;
+    void close(Open& open);
+
+    std::list<Open> m_open; // m_byKey points into it
+    QHash<LockPlace, Open*> m_byKey;
+    QList<RecordedIncident> m_ended;
+    bool m_seesLocks = false;
+};
+
+} // namespace lockscope

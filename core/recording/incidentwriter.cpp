@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/incidentwriter.h"
+
+#include "base/errortext.h"
+#include "base/logging.h"
+#include "recording/incidentfile.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype mostEndedIncidents = 2000;
+/// How outdated the stored state of a lasting incident may be, and how soon a failed save is repeated.
+constexpr qint64 incidentRefreshMs = 30'000;
+/// The file may take one part in so many of the recording's size limit.
+constexpr qint64 incidentShare = 16;
+
+} // namespace
+
+IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& limits)
+    : m_file(incidentFileOf(recording))
+    , m_limits(limits)
+{
+}
+
+void IncidentWriter::take(const LockDelta& delta)
+{
+    m_finder.take(delta);
+    m_tracker.take(delta);
+}
+
+void IncidentWriter::load()
+{
+    const Result<QList<RecordedIncident>> stored = readIncidents(m_file);
+    if (!stored)
+        qCWarning(logDeployment).noquote() << errorMessage(stored.error());
+    m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
+    m_tracker.resume(stored.value_or(QList<RecordedIncident>()));
+}
+
+void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool isLast)
+{
+    // Another process may change the file while it has the recording.
+    const bool wasLoaded = std::exchange(m_isLoaded, ownsRecording);
+    if (!ownsRecording)
+        return;
+    if (!wasLoaded)
+        load();
+    const bool isChanged = m_tracker.update(m_finder.diagnose(nullptr, now));
+    const bool isPruned
+        = m_tracker.prune(m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0, mostEndedIncidents);
+    m_isUnsaved = m_isUnsaved || isChanged || isPruned || m_tracker.hasOpenIncidents();
+    const bool isDue = isLast || (isChanged && !m_hasFailed) || std::abs(now.wallMs - m_savedMs) >= incidentRefreshMs;
+    if (!m_isUnsaved || !isDue || !m_maySave)
+        return;
+    const qint64 share = m_limits.bytes > 0 ? m_limits.bytes / incidentShare : mostIncidentFileBytes;
+    const Status saved = saveIncidents(m_file, m_tracker.incidents(), std::min(share, mostIncidentFileBytes));
+    if (!saved && !m_hasFailed)
+        qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+    m_savedMs = now.wallMs;
+    m_isUnsaved = m_hasFailed = !saved;
+}
+
+} // namespace lockscope

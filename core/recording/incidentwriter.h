@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemfinder.h"
+#include "recording/incidenttracker.h"
+#include "recording/segmentfile.h"
+
+namespace lockscope {
+
+/// Finds the incidents in the deltas of a recorder, and saves them beside its recording. Blocks; the recorder's thread.
+class IncidentWriter {
+public:
+    IncidentWriter(const QString& recording, const RecordingLimits& limits);
+
+    /// Every delta of one watch, in order.
+    void take(const LockDelta& delta);
+    /// Call it about once a second. Only the process that writes the recording may write its incidents, which
+    /// `ownsRecording` says. With `isLast`, everything is saved now.
+    void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
+
+private:
+    void load();
+
+    const QString m_file;
+    const RecordingLimits m_limits;
+    ProblemFinder m_finder;
+    IncidentTracker m_tracker;
+    qint64 m_savedMs = 0; // of the last attempt
+    bool m_isLoaded = false;
+    bool m_maySave = true; // false: the file is from a later version
+    bool m_isUnsaved = false;
+    bool m_hasFailed = false; // the last attempt
+};
+
+} // namespace lockscope

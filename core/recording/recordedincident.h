@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/assessment.h"
+#include "audit/auditentry.h"
+#include "families/model/lockfamily.h"
+#include "locks/holdend.h"
+#include "locks/status/serveridentity.h"
+
+namespace lockscope {
+
+/// One hold that was part of an incident.
+struct IncidentHold {
+    QByteArray key;
+    QString family {};
+    QString fingerprint {}; ///< tokenFingerprint(); empty if the lock has no token
+    QList<OwnerHint> owner {};
+    std::optional<TracedClient> client {}; ///< if a trace or CLIENT LIST identified the holder
+    TraceCertainty clientCertainty = TraceCertainty::Probable;
+    HoldEnd ending = HoldEnd::StillHeld;
+    qint64 endedMs = 0; ///< wall clock; 0 if no end was observed
+    QString forcedBy {}; ///< `user@host` of a force-release
+};
+
+/// A problem from its start to its end. A value without tokens or translated text. Times are wall clock.
+struct RecordedIncident {
+    /// Of `keys`, `holds` and `waiterClients`, so many are stored.
+    static constexpr qsizetype mostNamed = 20;
+
+    // These four describe the incident at its worst.
+    ProblemKind kind = ProblemKind::Blocking;
+    QString rule; ///< ruleName()
+    TraceSeverity severity = TraceSeverity::Warning;
+    TraceCertainty certainty = TraceCertainty::Probable;
+    Liveness liveness = Liveness::Unknown; ///< as last seen
+
+    QList<ServerIdentity> servers;
+    qint32 database = 0;
+    QByteArrayList keys;
+    qint64 keyCount = 0; ///< the most at one time
+    QList<IncidentHold> holds; ///< the worst first; empty if the problem was not about current holds
+    qint32 waiters = -1; ///< the most at one time; -1: unknown
+    qint32 waiting = -1; ///< likewise, of those that were known to wait
+    bool isWaiterCountExact = true;
+    bool wasContended = false; ///< clients waited, even if their number is unknown
+    QList<TracedClient> waiterClients;
+    qint64 heldMs = -1; ///< without a handover; a lower bound. -1: does not apply
+
+    qint64 startedMs = 0; ///< the problem began no later than this
+    qint64 lastSeenMs = 0;
+    qint64 endedMs = 0; ///< 0 if no end was observed
+    HoldEnd ending = HoldEnd::StillHeld;
+    QList<AuditEntry> actions; ///< oldest first; read from the audit log, and not stored
+};
+
+} // namespace lockscope

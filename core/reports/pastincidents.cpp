@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/pastincidents.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "families/model/ownerhints.h"
+#include "recording/historytext.h"
+#include "reports/auditwords.h"
+#include "reports/serverjson.h"
+#include "reports/tracejson.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct PastIncidentText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Incidents)
+};
+
+constexpr qsizetype mostPastHolders = 5;
+
+QString pastMomentText(qint64 ms) { return rfc3339(QDateTime::fromMSecsSinceEpoch(ms)); }
+
+QString pastKeyText(const QByteArray& key, qint32 database)
+{
+    return database == 0 ? displayText(key)
+                         : PastIncidentText::tr("%1 in database %2").arg(displayText(key), QString::number(database));
+}
+
+QString pastPeriodText(const RecordedIncident& incident)
+{
+    const QString start = pastMomentText(incident.startedMs);
+    if (incident.endedMs == 0)
+        return PastIncidentText::tr("since %1; no end was recorded, last seen at %2")
+            .arg(start, pastMomentText(incident.lastSeenMs));
+    return QStringLiteral("%1 \u2013 %2 (%3), %4")
+        .arg(start, pastMomentText(incident.endedMs), durationText(Milliseconds(incident.endedMs - incident.startedMs)),
+            incident.ending == HoldEnd::Unknown ? PastIncidentText::tr("ending unknown")
+                                                : holdEndText(incident.ending));
+}
+
+QString pastHolderText(const IncidentHold& hold, qint32 database)
+{
+    QStringList names { hold.client ? clientNameText(*hold.client) : QString(),
+        displayText(ownerText(hold.owner).toUtf8()),
+        hold.fingerprint.isEmpty() ? QString() : QString(u'#' + hold.fingerprint) };
+    names.removeAll(QString());
+    const QString ending = hold.forcedBy.isEmpty()
+        ? holdEndText(hold.ending)
+        : PastIncidentText::tr("force-released by %1").arg(displayText(hold.forcedBy.toUtf8()));
+    return QStringLiteral("%1  %2  (%3)").arg(pastKeyText(hold.key, database), names.join(u", "), ending);
+}
+
+QString pastWaitersText(const RecordedIncident& incident)
+{
+    if (incident.waiters <= 0)
+        return incident.wasContended ? PastIncidentText::tr("clients waited, but their number is unknown") : QString();
+    QStringList names;
+    for (const TracedClient& client : incident.waiterClients)
+        names += clientNameText(client);
+    const QString count = (incident.isWaiterCountExact ? u"" : u"\u2265 ") + QString::number(incident.waiters);
+    return names.isEmpty() ? count : QStringLiteral("%1 (%2)").arg(count, names.join(u", "));
+}
+
+void writePastCount(JsonWriter& json, const char* name, qint64 count)
+{
+    json.field(name, count < 0 ? std::nullopt : std::optional(count));
+}
+
+void writePastHolder(JsonWriter& json, const IncidentHold& hold)
+{
+    json.name("holder");
+    if (!hold.client && hold.owner.isEmpty())
+        return json.null();
+    json.beginObject();
+    if (hold.client) {
+        writeTracedHolderFields(json, { .client = *hold.client, .certainty = hold.clientCertainty, .isConnected = {} });
+    } else {
+        json.fieldOrNull("addr", {});
+        json.fieldOrNull("name", {});
+        json.fieldOrNull("certainty", traceCertaintyName(TraceCertainty::Probable));
+    }
+    writeOwner(json, hold.owner);
+    json.endObject();
+}
+
+void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
+{
+    json.beginArray("keys");
+    for (const QByteArray& key : incident.keys)
+        json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key));
+    json.endArray();
+    json.field("key_count", incident.keyCount);
+    json.field("db", incident.database);
+    json.beginArray("locks");
+    for (const IncidentHold& hold : incident.holds) {
+        json.beginObject();
+        json.bytes("key", hold.key);
+        json.fieldOrNull("family", hold.family);
+        json.fieldOrNull("token_fingerprint", hold.fingerprint);
+        writePastHolder(json, hold);
+        json.fieldOrNull("ended", holdEndName(hold.ending));
+        json.timeField("ended_at", hold.endedMs == 0 ? std::nullopt : std::optional(hold.endedMs));
+        json.fieldOrNull("forced_by", hold.forcedBy);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+} // namespace
+
+QString pastIncidentTitle(const RecordedIncident& incident)
+{
+    Problem problem;
+    problem.keys = incident.keys;
+    problem.keyCount = incident.keyCount;
+    return PastIncidentText::tr("%1: %2").arg(problemKindTitle(incident.kind), problemSubject(problem));
+}
+
+QString incidentActionText(const AuditEntry& entry)
+{
+    const QString token = entry.tokenFingerprint.isEmpty() ? QString() : QString(u" #" + entry.tokenFingerprint);
+    return QStringLiteral("%1  %2@%3  %4  %5%6  (%7)  %8")
+        .arg(pastMomentText(entry.atMs), entry.osUser, entry.host, auditActionTitle(entry.action),
+            pastKeyText(entry.key, entry.database), token, auditOutcomeTitle(entry.outcome),
+            displayText(entry.reason.toUtf8()));
+}
+
+QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident)
+{
+    QList<std::pair<QString, QString>> lines { { PastIncidentText::tr("Period"), pastPeriodText(incident) } };
+    for (const IncidentHold& hold : incident.holds.mid(0, mostPastHolders))
+        lines.append({ PastIncidentText::tr("Holder"), pastHolderText(hold, incident.database) });
+    if (const QString waiters = pastWaitersText(incident); !waiters.isEmpty())
+        lines.append({ PastIncidentText::tr("Waiters"), waiters });
+    for (const AuditEntry& entry : incident.actions)
+        lines.append({ PastIncidentText::tr("Action"), incidentActionText(entry) });
+    return lines;
+}
+
+void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions)
+{
+    json.beginArray("actions");
+    for (const AuditEntry& entry : actions) {
+        json.beginObject();
+        json.field("audit_id", entry.id);
+        json.timeField("at", entry.atMs);
+        json.bytes("key", entry.key);
+        json.field("db", entry.database);
+        json.fieldOrNull("token_fingerprint", entry.tokenFingerprint);
+        json.fieldOrNull("action", entry.action);
+        json.fieldOrNull("outcome", entry.outcome);
+        json.fieldOrNull("user", entry.osUser);
+        json.fieldOrNull("reason", entry.reason);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+void writePastIncident(JsonWriter& json, const RecordedIncident& incident)
+{
+    json.beginObject();
+    json.fieldOrNull("kind", problemKindName(incident.kind));
+    json.fieldOrNull("rule", incident.rule);
+    json.fieldOrNull("severity", traceSeverityName(incident.severity));
+    json.fieldOrNull("certainty", traceCertaintyName(incident.certainty));
+    writePastLocks(json, incident);
+    json.fieldOrNull("summary", pastIncidentTitle(incident));
+    json.beginArray("evidence");
+    for (const auto& [label, text] : pastIncidentLines(incident))
+        json.string(PastIncidentText::tr("%1: %2").arg(label, text));
+    json.endArray();
+    // The holders of a group of locks may be unrelated.
+    const bool hasOneHolder = incident.holds.size() == 1 || incident.kind == ProblemKind::Deadlock;
+    writePastHolder(json, hasOneHolder ? incident.holds.value(0) : IncidentHold());
+    json.fieldOrNull("liveness", livenessName(incident.liveness));
+    writePastCount(json, "waiters", incident.waiters);
+    json.fieldOrNull("waiters_bound",
+        incident.waiters < 0 ? QLatin1StringView()
+                             : heldBoundName(incident.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast));
+    writePastCount(json, "waiting", incident.waiting);
+    json.beginArray("waiter_clients");
+    for (const TracedClient& client : incident.waiterClients) {
+        json.beginObject();
+        writeTracedClient(json, client);
+        json.endObject();
+    }
+    json.endArray();
+    writePastCount(json, "blocked_ms", incident.wasContended ? incident.heldMs : -1);
+    json.timeField("started_at", incident.startedMs);
+    json.timeField("last_seen_at", incident.lastSeenMs);
+    json.timeField("ended_at", incident.endedMs == 0 ? std::nullopt : std::optional(incident.endedMs));
+    json.fieldOrNull("ending", incident.endedMs == 0 ? QLatin1StringView() : holdEndName(incident.ending));
+    writeIncidentActions(json, incident.actions);
+    json.beginArray("next"); // the locks may have other holders by now
+    json.endArray();
+    json.endObject();
+}
+
+} // namespace lockscope

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/text/jsonwriter.h"
+#include "recording/recordedincident.h"
+
+// Output for recorded incidents. Texts are translated; any thread.
+
+namespace lockscope {
+
+/// `Blocking: lock:billing:run`
+[[nodiscard]] QString pastIncidentTitle(const RecordedIncident& incident);
+/// Labels and texts: the period, the holders, the waiters and the operators' actions.
+[[nodiscard]] QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident);
+/// One object with the fields of a problem, and `ending`, `last_seen_at`, `waiter_clients` and `actions`.
+void writePastIncident(JsonWriter& json, const RecordedIncident& incident);
+/// The array `actions`.
+void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions);
+/// One line: when, who, what and why.
+[[nodiscard]] QString incidentActionText(const AuditEntry& entry);
+
+} // namespace lockscope

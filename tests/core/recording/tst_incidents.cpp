@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
+#include "families/familyregistry.h"
+#include "recording/incidentfile.h"
+#include "recording/incidentwriter.h"
+#include "reports/pastincidents.h"
+#include "support/steppedclock.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+/// From the deltas of a watch to the stored incidents, on a virtual clock.
+class IncidentsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void incidentEndsWithItsHold_data();
+    void incidentEndsWithItsHold();
+    void nextHoldWithTheSameTokenIsAnotherIncident();
+    void outageEndsNoIncident();
+    void restartContinuesTheIncident();
+    void oldIncidentsAreDeleted();
+    void fileOfVersionOneOpens();
+    void laterVersionIsKept();
+
+private:
+    void restart() { m_writer = std::make_unique<IncidentWriter>(recording(), RecordingLimits()); }
+    [[nodiscard]] QString recording() const { return m_folder->filePath(QStringLiteral("shop.lockrec")); }
+    [[nodiscard]] QList<RecordedIncident> stored() const { return readIncidents(incidentFileOf(recording())).value(); }
+    [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch(); }
+    void send(LockDelta delta, LinkState link = LinkState::Ready);
+    void pass(std::chrono::seconds time);
+    void block(); ///< a hold of ten minutes with three waiters
+    void end(LockEventKind kind, bool isForced = false);
+    void writeFile(const QByteArray& text) const;
+
+    SteppedClock m_clock;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<IncidentWriter> m_writer;
+    LockRecord m_lock;
+};
+
+void IncidentsTest::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    restart();
+}
+
+void IncidentsTest::send(LockDelta delta, LinkState link)
+{
+    delta.status.link = link;
+    delta.status.completeness.complete = link == LinkState::Ready;
+    m_writer->take(delta);
+    pass(1s);
+}
+
+void IncidentsTest::pass(std::chrono::seconds time)
+{
+    for (; time > 0s; --time) {
+        m_clock.advance(1s);
+        m_writer->tick(EvidenceMoment::of(m_clock), true);
+    }
+}
+
+void IncidentsTest::block()
+{
+    m_lock.id = { 1, m_lock.id.generation + 1 };
+    m_lock.key = "lock:billing:\xff";
+    m_lock.token = "worker-7:4711";
+    m_lock.family = FamilyRegistry::instance().byName("plain");
+    m_lock.confidence = 1.0F;
+    m_lock.acquiredAt = m_lock.firstSeen = m_clock.now() - 10min;
+    m_lock.verifiedAt = m_clock.now();
+    m_lock.deadline = m_clock.now() + 1h;
+    m_lock.extras.set(&LockExtras::waiters, 3);
+    LockDelta delta;
+    delta.changed = { m_lock };
+    send(delta);
+}
+
+void IncidentsTest::end(LockEventKind kind, bool isForced)
+{
+    LockDelta delta;
+    delta.removed = { m_lock.id };
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = kind;
+    event.atMs = nowMs();
+    event.key = m_lock.key;
+    event.token = m_lock.token;
+    event.hasToken = true;
+    event.forced = isForced;
+    event.forcedBy = isForced ? QStringLiteral("anna@ops-1") : QString();
+    send(delta);
+}
+
+void IncidentsTest::writeFile(const QByteArray& text) const
+{
+    QFile file(incidentFileOf(recording()));
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
+}
+
+void IncidentsTest::incidentEndsWithItsHold_data()
+{
+    QTest::addColumn<int>("ending");
+    for (const HoldEnd ending : { HoldEnd::Released, HoldEnd::Forced, HoldEnd::Expired })
+        QTest::newRow(holdEndName(ending).data()) << int(ending);
+}
+
+void IncidentsTest::incidentEndsWithItsHold()
+{
+    QFETCH(const int, ending);
+    block();
+    QCOMPARE(stored().size(), 1);
+    pass(2min);
+    QCOMPARE(stored().constFirst().endedMs, 0);
+    const qint64 endedMs = nowMs();
+    end(HoldEnd(ending) == HoldEnd::Expired ? LockEventKind::Expired : LockEventKind::Released,
+        HoldEnd(ending) == HoldEnd::Forced);
+    pass(10min);
+    QCOMPARE(stored().size(), 1);
+    const RecordedIncident incident = stored().constFirst();
+    QCOMPARE(incident.kind, ProblemKind::Blocking);
+    QCOMPARE(incident.keys, QByteArrayList { m_lock.key });
+    QVERIFY(incident.startedMs > 0 && incident.startedMs <= endedMs - 120'000);
+    QCOMPARE(incident.endedMs, endedMs);
+    QCOMPARE(incident.ending, HoldEnd(ending));
+    QCOMPARE(incident.waiters, 3);
+    const QString holder = pastIncidentLines(incident).value(1).second;
+    QVERIFY2(holder.contains(u"worker-7") && holder.contains(tokenFingerprint(m_lock.token)), qPrintable(holder));
+    QCOMPARE(holder.contains(u"anna@ops-1"), HoldEnd(ending) == HoldEnd::Forced);
+    QFile file(incidentFileOf(recording()));
+    QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains(m_lock.token));
+}
+
+void IncidentsTest::nextHoldWithTheSameTokenIsAnotherIncident()
+{
+    block();
+    end(LockEventKind::Released);
+    block();
+    const QList<RecordedIncident> incidents = stored();
+    QCOMPARE(incidents.size(), 2);
+    QVERIFY(incidents[0].endedMs != 0 && incidents[1].endedMs == 0);
+}
+
+void IncidentsTest::outageEndsNoIncident()
+{
+    block();
+    LockDelta forgotten;
+    forgotten.reset = true;
+    send(forgotten, LinkState::Lost);
+    pass(5min);
+    QCOMPARE(stored().constFirst().endedMs, 0);
+    send({});
+    pass(1min);
+    QVERIFY(stored().constFirst().endedMs != 0);
+    QCOMPARE(stored().constFirst().ending, HoldEnd::Unknown);
+}
+
+void IncidentsTest::restartContinuesTheIncident()
+{
+    block();
+    restart();
+    m_clock.advance(1min);
+    block();
+    end(LockEventKind::Released);
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
+}
+
+void IncidentsTest::oldIncidentsAreDeleted()
+{
+    block();
+    end(LockEventKind::Released);
+    m_clock.advance(RecordingLimits().age - 1min);
+    pass(1s);
+    QCOMPARE(stored().size(), 1);
+    pass(2min);
+    QCOMPARE(stored().size(), 0);
+}
+
+void IncidentsTest::fileOfVersionOneOpens()
+{
+    writeFile(R"({"version":1,"incidents":[{"kind":"abandoned","rule":"no_ttl","severity":"critical","db":2,
+        "keys":["lock:%FF"],"key_count":1,"waiters":4,"started_ms":1000,"last_seen_ms":2000,"ended_ms":3000,
+        "ending":"forced","holds":[{"key":"lock:%FF","fingerprint":"a1b2c3d4","ending":"forced",
+        "owner":[{"name":"host","value":"web-1"}],"client":{"address":"10.0.0.7:5000","name":"billing"}}]}]})");
+    const RecordedIncident incident = stored().value(0);
+    QCOMPARE(incident.kind, ProblemKind::Abandoned);
+    QCOMPARE(incident.severity, TraceSeverity::Critical);
+    QCOMPARE(incident.database, 2);
+    QCOMPARE(incident.keys, QByteArrayList { "lock:\xff" });
+    QCOMPARE(incident.ending, HoldEnd::Forced);
+    QCOMPARE(incident.holds.value(0).owner.value(0).value, u"web-1");
+    QCOMPARE(incident.holds.value(0).client.value_or(TracedClient()).name, "billing");
+}
+
+void IncidentsTest::laterVersionIsKept()
+{
+    writeFile(R"({"version":2})");
+    block();
+    QVERIFY(!readIncidents(incidentFileOf(recording())));
+    writeFile("{damaged");
+    restart();
+    block();
+    QCOMPARE(stored().size(), 1);
+}
+
+QTEST_GUILESS_MAIN(IncidentsTest)
+#include "tst_incidents.moc"
