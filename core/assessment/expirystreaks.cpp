@@ -91,8 +91,8 @@ std::optional<ExpiryStreaks::Streak> ExpiryStreaks::noteExpiry(
         return {};
     if (m_expired.size() >= mostExpiredKeys)
         m_expiredEarlier = std::exchange(m_expired, {});
-    m_expired.insert(
-        expiredKeyOf(event), { qHash(event.token), identifiesHold(tokenScopeOf(event.token)), event.atMs, ttl });
+    const bool isTokenUnique = identifiesHold(tokenScopeOf(event.token)) || valueSenseOf(event.token).isProcess;
+    m_expired.insert(expiredKeyOf(event), { qHash(event.token), isTokenUnique, event.atMs, ttl });
     return {};
 }
 

@@ -112,6 +112,14 @@ bool isHolderGone(const HoldFacts& facts, const LockRecord& record)
     return doubts && doubts->link == HolderLink::Gone && facts.lastSign <= doubts->goneSince;
 }
 
+/// A proxy or a sidecar gives all clients its own address, and closes connections regardless of their processes.
+bool sharesAddressWithWaiter(const HoldEvidence& evidence)
+{
+    const auto hostOf = [](const TracedClient& client) { return client.address.left(client.address.lastIndexOf(':')); };
+    const QByteArray holder = hostOf(evidence.holders.first().client);
+    return std::ranges::any_of(evidence.waiters, [&](const TracedClient& waiter) { return hostOf(waiter) == holder; });
+}
+
 Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
     if (isHolderGone(facts, record))
@@ -120,7 +128,7 @@ Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime
         // A closed connection alone may belong to a pool. It counts only if no other connection continues to renew.
         const QList<TracedHolder>& holders = evidenceIn(record).holders;
         const bool isClosed = holders.size() == 1 && holders.first().certainty == TraceCertainty::Observed
-            && !holders.first().isConnected.value_or(true);
+            && !holders.first().isConnected.value_or(true) && !sharesAddressWithWaiter(evidenceIn(record));
         return isClosed ? Liveness::Gone : Liveness::Silent;
     }
     const Milliseconds lease = currentLease(facts, record, now);

@@ -51,7 +51,8 @@ bool mayBeHostName(QByteArrayView token)
     const auto isNamePart = [](char c) { return isSmall(c) || isDigit(c) || c == '-' || c == '.'; };
     if (!std::ranges::all_of(token, isNamePart) || tokenShape(token) != TokenShape::None)
         return false;
-    return token.contains('-') || token.contains('.') ? isSmall(token.front())
+    const bool hasWord = std::ranges::any_of(token, [](char c) { return c > 'f'; });
+    return token.contains('-') || token.contains('.') ? isSmall(token.front()) && hasWord
                                                       : token.size() == containerIdSize && isLowerHex(token);
 }
 

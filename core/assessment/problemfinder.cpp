@@ -48,7 +48,9 @@ const QByteArray& processOfCandidate(const Candidate& candidate)
     const HoldEvidence* evidence = lock.extras->evidence.get();
     if (candidate.process->isEmpty() && evidence && evidence->holders.size() == 1) {
         const TracedHolder& holder = evidence->holders.first();
-        if (holder.certainty == TraceCertainty::Observed && !holder.client.address.startsWith("unix:"))
+        // A multiplexing proxy sends the commands of many processes on one connection.
+        const bool isShared = std::ranges::count(evidence->waiters, holder.client.address, &TracedClient::address) > 0;
+        if (holder.certainty == TraceCertainty::Observed && !holder.client.address.startsWith("unix:") && !isShared)
             candidate.process = holder.client.address;
     }
     return *candidate.process;

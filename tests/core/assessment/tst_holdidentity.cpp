@@ -61,6 +61,7 @@ private Q_SLOTS:
     void anOldIdleTimeReachesTheNextCommand();
     void anEstimateIsNoFact();
     void anUnseenRenewalIsNoSilence();
+    void aSharedAddressIsNoProcess();
     void aCappedCountKeepsItsBound();
     void aFullLedgerIsABlindSpot();
 };
@@ -279,6 +280,25 @@ void HoldIdentityTest::anUnseenRenewalIsNoSilence()
     next.put("lock:a", identityToken, 28'000);
     QCOMPARE(next.summary("lock:a"), u"blocking/unknown/1");
     QVERIFY(reportOf(next).contains(u"renewed within the last 50 s"));
+}
+
+void HoldIdentityTest::aSharedAddressIsNoProcess()
+{
+    for (const bool isProxied : { false, true }) {
+        AssessedLocks locks;
+        QList<TracedLock> traced;
+        for (const QByteArray& key : QByteArrayList { "lock:billing", "lock:mail" }) {
+            locks.put(key, identityToken, 5000);
+            TracedLock& lock = traced.emplace_back(locks.renewedBy(locks.traced(key, 40'000, 1), "", 25'000));
+            lock.holders.first().renewalIntervalMs = 5000;
+            lock.holders.first().isConnected = false;
+            if (isProxied)
+                lock.waiters.first().client.address = lock.holders.first().client.address;
+        }
+        locks.ledger.add(locks.report(traced));
+        QCOMPARE(locks.summary("lock:mail"), QLatin1StringView(isProxied ? "abandoned/silent/1" : "abandoned/gone/1"));
+        QCOMPARE(reportOf(locks).contains(u"One process"), !isProxied);
+    }
 }
 
 void HoldIdentityTest::aCappedCountKeepsItsBound()

@@ -67,7 +67,7 @@ void CliListTest::jsonIsWhatTheContractSays()
         QStringLiteral("mode"), QStringLiteral("node"), QStringLiteral("owner"), QStringLiteral("problem"),
         QStringLiteral("renewal_period_ms"), QStringLiteral("renewals"), QStringLiteral("state"),
         QStringLiteral("suspicions"), QStringLiteral("token"), QStringLiteral("ttl_ms"), QStringLiteral("type"),
-        QStringLiteral("votes"), QStringLiteral("waiters") };
+        QStringLiteral("votes"), QStringLiteral("waiters"), QStringLiteral("waiters_bound") };
     QCOMPARE(lock.keys(), fields);
     QCOMPARE(
         lock.value(QLatin1StringView("token")).toString(), QStringLiteral("4f1c2b0e9d8a7b6c5d4e3f2a1b0c9d8e5f6a7b8c"));
