@@ -12,7 +12,7 @@ namespace {
 
 LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed, SteadyTime verifiedAt)
 {
-    if (now.link == HolderLink::Unknown) {
+    if (now.link == HolderLink::Unknown && !now.isLinkUnobserved()) {
         now.link = before.link;
         now.identity = before.identity;
         now.address = before.address;
@@ -28,7 +28,8 @@ LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed, Stea
     }
     // A new watch needs some seconds to see the polling again.
     constexpr auto longestCarriedPolling = std::chrono::minutes(2);
-    if (!now.isPollingKnown && before.isPolled() && verifiedAt - before.lastPolled < longestCarriedPolling) {
+    if (!now.isPollingKnown && !now.isPollingUnobserved() && before.isPolled()
+        && verifiedAt - before.lastPolled < longestCarriedPolling) {
         now.polledSince = before.polledSince;
         now.lastPolled = before.lastPolled;
     }

@@ -9,6 +9,7 @@
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "locks/holdend.h"
+#include "locks/lockage.h"
 #include "locks/suspicion.h"
 
 #include <QCoreApplication>
@@ -189,7 +190,8 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
     switch (verdict.liveness) {
     case Liveness::Alive:
         if (verdict.isLastSignEstimated)
-            return AssessmentText::tr("The holder is alive: it renewed the lock within the last %1.").arg(quiet);
+            return AssessmentText::tr("The holder is alive: it renewed or reacquired the lock within the last %1.")
+                .arg(quiet);
         return verdict.wasRenewed ? AssessmentText::tr("The holder is alive: it renewed the lock %1 ago.").arg(quiet)
                                   : AssessmentText::tr("The holder is alive: it checked its lock %1 ago.").arg(quiet);
     case Liveness::Silent:
@@ -250,6 +252,9 @@ QString withEvidenceAge(const QString& phrase, const Assessment& verdict)
     if (verdict.isPresumed && (!verdict.finding || verdict.rule == Rule::WaitCycle))
         return AssessmentText::tr("%1 (presumed from an earlier observation)").arg(phrase);
     const Milliseconds age = ageOfVerdict(verdict);
+    if (age.count() == 0 && !verdict.isAgeProven && !verdict.finding && verdict.rule != Rule::RenewalsStopped
+        && verdict.rule != Rule::HolderGone)
+        return AssessmentText::tr("%1 (the age is unproven)").arg(phrase);
     return age.count() > 0 ? AssessmentText::tr("%1 (observed %2 earlier)").arg(phrase, evidenceAgeText(age)) : phrase;
 }
 
@@ -319,6 +324,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     const HoldEvidence* evidence = record.extras->evidence.get();
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
         texts += findingText(finding, now);
+    if (!verdict.isAgeProven && verdict.problem)
+        texts += AssessmentText::tr("The age is unproven: %1.").arg(ageDoubtText(record.ageDoubt));
     if (rules::isTakenOver(record))
         texts += AssessmentText::tr("An operator has taken this lock over with Lockscope.");
     for (const Suspicion& suspicion : suspicionsOf(record))

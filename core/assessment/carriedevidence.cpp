@@ -10,18 +10,20 @@ namespace {
 /// Whether the evidence is worth showing, marked as presumed, for a hold that compareHolds() cannot tell from its own.
 bool mayPresume(const HoldEvidence& hold, const HoldIdentity& earlier, const HoldIdentity& observed)
 {
-    const bool hasNoTtl = hold.deadline == noDeadline && observed.deadline == noDeadline;
-    // Idle times have a resolution of one second, so they cannot prove that Lockscope's own read was the last access.
-    if (hasNoTtl && observed.heldSince != unknownTime
-        && observed.heldSince <= hold.observedUntil + 3 * threshold::slack)
-        return true;
+    // A lock that is old by its own idle time needs no presumption.
+    if (isUntouchedSince(earlier, observed))
+        return observed.observedAt - observed.touchedAt < threshold::oldWithoutTtl;
+    // Without waiters, only the holder can have accessed the key.
+    if (hold.deadline == noDeadline && hold.waiterCount <= 0 && !hold.wasPolled && hold.lastSign == unknownTime)
+        return false;
     const bool isLong
         = identifiesHold(observed.scope) || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
     return mayContinue(earlier, observed) && isLong
         && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
 }
 
-/// What remains true of a client that may have released the lock and acquired it again.
+} // namespace
+
 HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
 {
     HoldEvidence holder;
@@ -34,8 +36,6 @@ HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
     holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
     return holder;
 }
-
-} // namespace
 
 std::optional<HoldEvidence> carriedEvidence(
     HoldEvidence hold, const HoldIdentity& earlier, const HoldIdentity& observed, SteadyTime now)

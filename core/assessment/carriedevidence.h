@@ -11,5 +11,7 @@ namespace lockscope {
 /// that; otherwise nothing. A pure function.
 [[nodiscard]] std::optional<HoldEvidence> carriedEvidence(
     HoldEvidence hold, const HoldIdentity& earlier, const HoldIdentity& observed, SteadyTime now);
+/// What remains true of a client that may have released the lock and acquired it again, no later than `heldSince`.
+[[nodiscard]] HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince);
 
 } // namespace lockscope

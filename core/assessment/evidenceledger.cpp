@@ -184,6 +184,8 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         observed.servers = m_servers;
         observed.scope = entry->scope;
         observed.watched = entry->id;
+        if (lock.idleSeconds >= 0)
+            observed.touchedAt = end.steady - Milliseconds(lock.observedMs) - std::chrono::seconds(lock.idleSeconds);
         const bool isSameTrace = entry->traceStartedMs == m_trace.startedMs;
         const bool wasAcquiredSince = traced.isStartKnown && traced.heldSince > entry->hold.heldSince + ledgerSlack;
         std::optional<HoldEvidence> before = isSameTrace ? std::nullopt : evidenceFor(*entry, observed);
@@ -192,10 +194,14 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         else if (!isSameTrace)
             entry->beforeTrace = std::move(before);
     }
-    // A trace that has lasted long enough to see every waiter needs no presumption.
-    if (entry->beforeTrace && entry->beforeTrace->isPresumed() && traced.isTraced() && traced.waiterCount > 0
-        && end.steady - traced.quietSince >= 2 * threshold::slowestRetry)
-        entry->beforeTrace.reset();
+    // A trace that has found the deadlock again, or has lasted long enough to see every waiter, needs no presumption.
+    const bool isConclusive = traced.isTraced() && (traced.waiterCount > 0 || traced.deadline != noDeadline)
+        && end.steady - traced.quietSince >= 2 * threshold::slowestRetry;
+    if (entry->beforeTrace && entry->beforeTrace->isPresumed() && (isConclusive || !traced.findings.isEmpty())) {
+        entry->beforeTrace = identifiesHold(entry->scope)
+            ? std::optional(holderEvidenceOf(*entry->beforeTrace, traced.heldSince))
+            : std::nullopt;
+    }
     stampServers(*entry);
     if (entry->tokenIds.isEmpty() || entry->traceStartedMs != m_trace.startedMs)
         entry->firstTracedDeadline = traced.deadline;

@@ -209,7 +209,15 @@ void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     // The key of a shared lock outlives its holders, so only a trace can tell that they did not change.
     if (record.mode != LockMode::Exclusive && record.mode != LockMode::Write && evidence.isTraced())
         return;
+    // The same token has been written again, and only a trace can tell whether that was a new hold.
+    if (record.ageDoubt == AgeDoubt::Rewritten && !record.hasDeadline()) {
+        facts.heldFor = evidence.isTraced() ? std::min(facts.heldFor, elapsedSince(evidence.quietSince, now)) : 0ms;
+        facts.quietFor = std::min(facts.quietFor, facts.heldFor);
+        return;
+    }
     facts.heldFor = std::max(facts.heldFor, record.surelyHeldFor(now));
+    facts.isAgeProven = record.ageDoubt == AgeDoubt::None || record.heldBound(now) == HeldBound::Exact
+        || facts.heldFor <= elapsedSince(record.firstSeen, now) + threshold::currentEvidence;
     const Milliseconds inferred = elapsedSince(inferredWriteTime(record, now), now);
     const bool isStartKnown = evidence.isStartKnown || record.heldBound(now) == HeldBound::Exact;
     // An observed acquisition or the token's timestamp disproves an older age.
@@ -240,10 +248,10 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
 {
     HoldFacts facts;
     findLastSign(facts, record, now);
+    measureHold(facts, record, now);
     facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, now);
     facts.liveness = livenessOf(facts, record, now);
     countWaiters(facts, record, now);
-    measureHold(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
     return facts;
 }

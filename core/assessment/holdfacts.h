@@ -35,6 +35,7 @@ struct HoldFacts {
     bool isContended = false; ///< clients wait or are refused, also if their number is unknown
 
     Milliseconds heldFor { 0 }; ///< without a handover; a lower bound
+    bool isAgeProven = true; ///< false: `heldFor` and `quietFor` rest on an idle time that may be too high
     /// The age if the holder requested the same TTL as the other clients; 0 unless that is greater than `heldFor`.
     Milliseconds estimatedAge { 0 };
 

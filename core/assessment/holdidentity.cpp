@@ -14,9 +14,8 @@ namespace lockscope {
 
 namespace {
 
-/// Some clients keep one random token for all their holds. Within this gap, a holder that is known to renew has more
-/// probably renewed its lock than released and reacquired it.
-constexpr Milliseconds longestRenewedGap { 60'000 };
+/// Idle times have a resolution of one second, and Lockscope's own read may have been the last access.
+constexpr Milliseconds idleResolution { 3000 };
 /// Shorter values collide too often to tell holds apart, however they were generated.
 constexpr qsizetype shortestRandomToken = 8;
 
@@ -121,14 +120,11 @@ Sameness continuityOf(const HoldIdentity& earlier, const HoldIdentity& later)
         return Sameness::Same;
     const bool hasDeadlineMoved = earlier.deadline && later.deadline && earlier.deadline != later.deadline;
     // A watch can miss a release if the same token is written again before it reads the key.
-    if (earlier.watched.isValid() && earlier.watched == later.watched
+    if (earlier.watched.isValid() && earlier.watched == later.watched && earlier.wasRewritten == later.wasRewritten
         && (!hasDeadlineMoved || earlier.isRenewed || identifiesHold(later.scope)))
         return Sameness::Same;
-    if (!identifiesHold(later.scope))
-        return Sameness::CannotTell;
-    const bool isRecent
-        = isTimeKnown && later.observedAt != unknownTime && later.observedAt - earlier.observedAt <= longestRenewedGap;
-    return !hasDeadlineMoved || (earlier.isRenewed && isRecent) ? Sameness::Same : Sameness::CannotTell;
+    // Several libraries keep one random token for the lifetime of a lock object, so it proves nothing by itself.
+    return identifiesHold(later.scope) && isUntouchedSince(earlier, later) ? Sameness::Same : Sameness::CannotTell;
 }
 
 } // namespace
@@ -161,8 +157,10 @@ HoldIdentity holdIdentityOf(const LockRecord& record, const QList<ServerIdentity
     if (record.heldBound(record.verifiedAt) == HeldBound::Exact)
         hold.acquiredAt = record.acquiredAt;
     // With a token that recurs, a new acquisition looks like a renewal.
-    if (!hold.isRenewed || identifiesHold(hold.scope))
+    hold.wasRewritten = record.ageDoubt == AgeDoubt::Rewritten;
+    if (!hold.wasRewritten && (!hold.isRenewed || identifiesHold(hold.scope)))
         hold.heldSince = record.ageDoubt == AgeDoubt::None ? record.surelyHeldSince() : record.firstSeen;
+    hold.touchedAt = hold.wasRewritten || record.idleSeconds() < 0 ? unknownTime : record.idleSince();
     return hold;
 }
 
@@ -189,6 +187,12 @@ Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later)
     HoldIdentity last = earlier;
     last.scope = std::max(earlier.scope, later.scope); // an observation without the token cannot know it
     return continuityOf(later, last);
+}
+
+bool isUntouchedSince(const HoldIdentity& earlier, const HoldIdentity& later)
+{
+    return earlier.deadline == noDeadline && later.deadline == noDeadline && earlier.observedAt != unknownTime
+        && later.touchedAt != unknownTime && later.touchedAt <= earlier.observedAt + idleResolution;
 }
 
 bool mayContinue(const HoldIdentity& earlier, const HoldIdentity& later)

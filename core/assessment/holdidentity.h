@@ -22,7 +22,7 @@ enum class TokenScope : quint8 {
 /// `type` is that of the key, and `family` the library if it is known.
 [[nodiscard]] TokenScope tokenScopeOf(
     QByteArrayView token, KeyType type = KeyType::String, FamilyId family = FamilyId::None);
-/// Whether a comparison of the token protects the next hold of the key.
+/// Whether the next hold of the key probably has another token. Only TokenScope::Timed guarantees that.
 [[nodiscard]] inline bool identifiesHold(TokenScope scope) { return scope >= TokenScope::Random; }
 
 /// Two readings of one deadline differ by the latency of the connection.
@@ -40,6 +40,8 @@ struct HoldIdentity {
     std::optional<SteadyTime> deadline {}; ///< noDeadline for a lock without a TTL
     SteadyTime acquiredAt = unknownTime; ///< only if the acquisition was observed
     SteadyTime heldSince = unknownTime; ///< the hold began no later than this
+    SteadyTime touchedAt = unknownTime; ///< the last access before the observation began, by the key's idle time
+    bool wasRewritten = false; ///< the key has no TTL, and was written again with the same token
     bool isRenewed = false; ///< the holder is known to renew the lock
     qint64 storedMs = 0; ///< LockHolder::storedMs
     LockId watched {}; ///< the record of a watch that would have noticed the end of this hold
@@ -55,6 +57,9 @@ enum class Sameness : quint8 { Different, CannotTell, Same };
 /// A display may continue a hold across CannotTell if it says so. A selection for release may not.
 [[nodiscard]] Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later);
 
+/// Whether a lock without a TTL seems not to have been accessed between the observations. The idle time is too coarse
+/// to prove that by itself.
+[[nodiscard]] bool isUntouchedSince(const HoldIdentity& earlier, const HoldIdentity& later);
 /// For holds that compareHolds() cannot tell apart: whether the earlier one may well have continued. If its holder did
 /// not renew, a new deadline under a token that everybody writes is most probably a new hold.
 [[nodiscard]] bool mayContinue(const HoldIdentity& earlier, const HoldIdentity& later);

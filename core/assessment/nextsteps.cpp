@@ -64,8 +64,8 @@ QString commandForFirstKey(const char* name, const Problem& problem, const Comma
 QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
 {
     if (problem.verdict.isPresumed) {
-        return { { StepText::tr(
-                       "This may be a new hold with the same token. Observe the lock again before you release it."),
+        return { { StepText::tr("This may be a new hold with the same token. Diagnose the lock again in a minute "
+                                "before you release it."),
             commandForFirstKey("diagnose", problem, target) } };
     }
     std::vector<SharedLock> locks;
@@ -194,11 +194,15 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
         SuggestedHold hold { lock->key,
             isPrint ? lock->token : QByteArray('#' + tokenFingerprint(lock->token).toLatin1()),
             lock->hasDeadline() ? "any" : "never" };
-        const bool isOwnToken = !isPrint && identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family));
-        if (!isOwnToken && hasSteadyDeadline(*lock, now)) {
+        // Several libraries keep one random token for the lifetime of a lock object.
+        const TokenScope scope = isPrint ? TokenScope::Shared : tokenScopeOf(lock->token, lock->type, lock->family);
+        if (scope != TokenScope::Timed && hasSteadyDeadline(*lock, now)) {
             const qint64 leftMs = std::chrono::duration_cast<Milliseconds>(lock->deadline - now).count();
             hold.expiry = rfc3339(QDateTime::fromMSecsSinceEpoch(wallMs + leftMs)).toLatin1();
-        } else if (!isOwnToken) {
+        } else if (scope == TokenScope::Random && release.warning.isEmpty()) {
+            release.warning = StepText::tr("If the application reuses its token, the command cannot distinguish the "
+                                           "next hold from this one, so run it only once and without delay.");
+        } else if (!identifiesHold(scope)) {
             release.warning = StepText::tr("The next holder may write the same token, and the command cannot "
                                            "distinguish its lock from this one. Check the holder right before you "
                                            "run the command, and run it only once.");

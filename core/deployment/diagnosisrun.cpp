@@ -19,6 +19,8 @@ void DiagnosisRun::configure(WatchOptions& options, const std::optional<QByteArr
     options.probesEagerly = true;
 }
 
+QByteArrayList DiagnosisRun::matchesFor(const QByteArray& pattern) { return { pattern, globEscaped(pattern) }; }
+
 DiagnosisRun::DiagnosisRun(Deployment& deployment, Milliseconds limit, std::optional<QByteArray> key)
     : m_deployment(deployment)
     , m_limit(limit)

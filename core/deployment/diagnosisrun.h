@@ -4,7 +4,7 @@
 #include "assessment/problemfinder.h"
 #include "deployment/deployment.h"
 #include "locks/changes/lockmirror.h"
-#include "reports/observedholds.h"
+#include "reports/diagnosis/observedholds.h"
 
 namespace lockscope {
 
@@ -17,6 +17,8 @@ public:
     /// Sets what a diagnosis needs from the watch. Call it before the deployment is created. A `key` limits
     /// the watch to that key; the trace still sees the other locks of its wait chain.
     static void configure(WatchOptions& options, const std::optional<QByteArray>& key);
+    /// The globs that select the keys of this pattern, and the key with exactly this name.
+    [[nodiscard]] static QByteArrayList matchesFor(const QByteArray& pattern);
     /// `deployment` outlives this object. With a `key`, only the problems that involve that key are reported.
     DiagnosisRun(Deployment& deployment, Milliseconds limit, std::optional<QByteArray> key);
 

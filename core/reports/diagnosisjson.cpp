@@ -5,10 +5,10 @@
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
+#include "reports/diagnosis/groupreport.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosisreport.h"
-#include "reports/groupreport.h"
 #include "reports/lockjson.h"
-#include "reports/pastincidents.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
 
@@ -113,6 +113,7 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     writeProblemCount(json, "waiting", problem.waiting);
     const bool isStanding = problem.isAboutCurrentHolds() || (problem.hasEnded() && lock);
     writeProblemCount(json, "blocked_ms", isStanding && problem.isContended ? problem.verdict.heldFor.count() : -1);
+    json.field("held_proven", problem.verdict.isAgeProven);
     json.field("presumed", problem.verdict.isPresumed);
     writeProblemTime(json, "started_at", problem.startedAtMs);
     writeProblemTime(json, "ended_at", problem.endedAtMs);

@@ -9,8 +9,8 @@
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
-#include "reports/groupreport.h"
-#include "reports/pastincidents.h"
+#include "reports/diagnosis/groupreport.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "reports/tracehtml.h"
 
 #include <QCoreApplication>

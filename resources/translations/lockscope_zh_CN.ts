@@ -2957,10 +2957,6 @@
         <translation>命令失败</translation>
     </message>
     <message>
-        <source>The holder is alive: it renewed the lock within the last %1.</source>
-        <translation>持有者存活：它在最近 %1 内续期过该锁。</translation>
-    </message>
-    <message>
         <source>%1 refused, and none of them retried promptly: %2</source>
         <translation>%1 个被拒绝，且均未立即重试：%2</translation>
     </message>
@@ -3023,10 +3019,6 @@
     <message>
         <source>If the holder requested the same TTL as the other clients (%1), the lock was last acquired or renewed about %2 ago. This is an estimate.</source>
         <translation>如果持有者请求的 TTL 与其他客户端相同（%1），则该锁最近一次获取或续期大约在 %2 前。这是估计值。</translation>
-    </message>
-    <message>
-        <source>This may be a new hold with the same token. Observe the lock again before you release it.</source>
-        <translation>这可能是使用相同令牌的一次新的持有。释放前请再次观察该锁。</translation>
     </message>
     <message>
         <source>An operator has taken this lock over. Ask that operator before you change it.</source>
@@ -3194,6 +3186,26 @@
     <message>
         <source>Recorded incident. %1</source>
         <translation>已记录的故障。%1</translation>
+    </message>
+    <message>
+        <source>The holder is alive: it renewed or reacquired the lock within the last %1.</source>
+        <translation>持有者存活：它在最近 %1 内续期或重新获取过该锁。</translation>
+    </message>
+    <message>
+        <source>%1 (the age is unproven)</source>
+        <translation>%1（持有时长未经证实）</translation>
+    </message>
+    <message>
+        <source>The age is unproven: %1.</source>
+        <translation>持有时长未经证实：%1。</translation>
+    </message>
+    <message>
+        <source>This may be a new hold with the same token. Diagnose the lock again in a minute before you release it.</source>
+        <translation>这可能是使用相同令牌的一次新的持有。释放前请在一分钟后再次诊断该锁。</translation>
+    </message>
+    <message>
+        <source>If the application reuses its token, the command cannot distinguish the next hold from this one, so run it only once and without delay.</source>
+        <translation>如果应用会重复使用令牌，该命令无法区分下一次持有与本次持有，因此请立即执行，且只执行一次。</translation>
     </message>
 </context>
 <context>

@@ -12,7 +12,6 @@
 #include "deployment/diagnosisrun.h"
 #include "deployment/incidenthistory.h"
 #include "operations/model/safetysettings.h"
-#include "watch/discovery/keytemplate.h"
 
 namespace lockscope::cli {
 
@@ -106,7 +105,7 @@ Status DiagnoseCommand::open(Session& session)
     const std::optional<QByteArray>& key = m_request.scope.key;
     if (key && key->contains('*') && !invocation().isKeyExact) {
         m_pattern = std::exchange(m_request.scope.key, {});
-        watch.matches = m_request.scope.matches = { *m_pattern, globEscaped(*m_pattern) };
+        watch.matches = m_request.scope.matches = DiagnosisRun::matchesFor(*m_pattern);
     }
     DiagnosisRun::configure(watch, key);
     const Status opened = session.open();

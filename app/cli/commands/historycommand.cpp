@@ -13,7 +13,7 @@
 #include "locks/lockage.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
-#include "reports/pastincidents.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "reports/recordingjson.h"
 
 #include <algorithm>

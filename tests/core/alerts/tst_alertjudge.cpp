@@ -312,7 +312,7 @@ void TestAlertJudge::rolesKeepAlertsQuiet()
     watch.change(leader);
     QCOMPARE(watch.wait(10min).size(), 0);
     watch.change(watch.unrenewed("lock:poller"));
-    watch.wait(1s);
+    watch.wait(10s);
     QCOMPARE(noticeOfRule(watch, "renewals-missed").state, NoticeState::Firing);
 }
 

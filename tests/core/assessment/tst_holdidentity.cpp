@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
@@ -61,6 +62,8 @@ private Q_SLOTS:
     void anOldIdleTimeReachesTheNextCommand();
     void anEstimateIsNoFact();
     void anUnseenRenewalIsNoSilence();
+    void aReusedRandomTokenProvesNothing();
+    void aDoubtfulAgeSaysSo();
     void aSharedAddressIsNoProcess();
     void aCappedCountKeepsItsBound();
     void aFullLedgerIsABlindSpot();
@@ -125,8 +128,7 @@ void HoldIdentityTest::aNewHoldIsNeverProvenStuck()
     const QByteArrayList tokens { "1", "locked", "worker-0:1", "4711", identityToken };
     for (int round = 0; round < 400; ++round) {
         const QByteArray& token = tokens[random.bounded(tokens.size())];
-        // A client that keeps one random token and renews cannot be told from one that reacquires.
-        const bool isRenewed = token != identityToken && random.bounded(2) == 0;
+        const bool isRenewed = random.bounded(2) == 0;
         AssessedLocks locks;
         diagnoseBlocked(locks, token, isRenewed);
         AssessedLocks next;
@@ -280,6 +282,39 @@ void HoldIdentityTest::anUnseenRenewalIsNoSilence()
     next.put("lock:a", identityToken, 28'000);
     QCOMPARE(next.summary("lock:a"), u"blocking/unknown/1");
     QVERIFY(reportOf(next).contains(u"renewed within the last 50 s"));
+}
+
+void HoldIdentityTest::aReusedRandomTokenProvesNothing()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", identityToken, -1);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 3) }));
+    locks.publish();
+    AssessedLocks next;
+    next.continueFrom(locks, 10s);
+    next.put("lock:a", identityToken, -1).setIdleSeconds(2);
+    QVERIFY(next.verdict("lock:a").isPresumed && !assess(provenRecord(next.shown("lock:a"))).problem);
+    // The command is bound to the deadline if there is one, and otherwise it has a warning.
+    for (const qint64 ttlMs : { 600'000, -1 }) {
+        const SharedLock lock = next.put("lock:b", identityToken, ttlMs);
+        const SuggestedRelease release = suggestedRelease({ &lock, 1 }, "x", {}, next.clock.now(), next.now().wallMs);
+        QCOMPARE(release.command.contains(u"--expect-expiry 2023-"), ttlMs > 0);
+        QCOMPARE(release.warning.isEmpty(), ttlMs > 0);
+    }
+}
+
+void HoldIdentityTest::aDoubtfulAgeSaysSo()
+{
+    AssessedLocks locks;
+    LockRecord& record = locks.put("lock:a", identityToken, -1);
+    record.setIdleSeconds(7200);
+    record.ageDoubt = AgeDoubt::Scripts;
+    QVERIFY2(reportOf(locks).contains(u"no activity (the age is unproven)"), qPrintable(reportOf(locks)));
+    // A worker that releases and reacquires faster than the watch can read leaves only this trace.
+    locks.clock.advance(70s);
+    locks.edit("lock:a").ageDoubt = AgeDoubt::Rewritten;
+    locks.edit("lock:a").verifiedAt = locks.clock.now();
+    QCOMPARE(locks.summary("lock:a"), u"none/unknown/-1");
 }
 
 void HoldIdentityTest::aSharedAddressIsNoProcess()

@@ -4,8 +4,8 @@
 #include "assessment/problemtext.h"
 #include "base/diagnosis.h"
 #include "families/declared/familyfile.h"
+#include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosisreport.h"
-#include "reports/groupreport.h"
 #include "support/assessedlocks.h"
 
 #include <QCryptographicHash>
@@ -277,11 +277,11 @@ void PeriodRulesTest::refusalsNeedASecondAttempt()
 void PeriodRulesTest::refusalsBehindAUsualHoldAreNormal()
 {
     AssessedLocks locks;
-    locks.put("SINGLETONLOCK_" + periodToken(1), periodToken(1), -1);
-    const QByteArray key = "SINGLETONLOCK_" + periodToken(2);
+    locks.put("TASKLOCK_" + periodToken(1), periodToken(1), -1);
+    const QByteArray key = "TASKLOCK_" + periodToken(2);
     locks.put(key, periodToken(2), -1);
     locks.clock.advance(20s);
-    locks.end("SINGLETONLOCK_" + periodToken(1), LockEventKind::Released);
+    locks.end("TASKLOCK_" + periodToken(1), LockEventKind::Released);
     locks.clock.advance(10s);
     locks.ledger.add(locks.report({ refusedLock(locks, key, 30'000, 5) }));
     QCOMPARE(periodProblems(locks), u"");

@@ -3,7 +3,7 @@
 #include "families/familyregistry.h"
 #include "recording/incidentfile.h"
 #include "recording/incidentwriter.h"
-#include "reports/pastincidents.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "support/steppedclock.h"
 
 #include <QTemporaryDir>

@@ -102,6 +102,7 @@ void LockJsonTest::aLockHasEveryFieldOfTheContract()
         { QStringLiteral("liveness"), QStringLiteral("unknown") },
         { QStringLiteral("problem"), QJsonValue::Null },
         { QStringLiteral("waiters"), QJsonValue::Null },
+        { QStringLiteral("waiters_bound"), QJsonValue::Null },
         { QStringLiteral("fence"), QJsonValue::Null },
         { QStringLiteral("state"), QStringLiteral("held") },
         { QStringLiteral("votes"), QJsonObject() },

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "reports/pastincidents.h"
+#include "reports/diagnosis/pastincidents.h"
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"

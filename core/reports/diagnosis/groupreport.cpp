@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "reports/groupreport.h"
+#include "reports/diagnosis/groupreport.h"
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"

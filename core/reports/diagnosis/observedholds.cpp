@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "reports/observedholds.h"
+#include "reports/diagnosis/observedholds.h"
 
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
