@@ -546,7 +546,7 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
     const bool isFree = state() == TracedLock::State::Free && (!trail || trail->isAmbiguous);
     if (m_mistakes.judgeRefusedRenewal(effect, token, isFree))
         m_waits.endWait(effect.peer(), token);
-    else if (effect.type == KeyType::String)
+    else if (effect.type == KeyType::String && !effect.servesOtherWork)
         noteFailure(effect, token, true);
 }
 

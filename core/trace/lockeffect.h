@@ -65,6 +65,7 @@ struct LockEffect {
     bool wasChecked = false; ///< Grant: the client read the key first
     bool checkedOwner = false; ///< Grant: the script read the value or a member, not only the key's existence
     bool asksToAcquire = false; ///< Check, Grant: the script tested whether the key is free
+    bool servesOtherWork = false; ///< Check: the script did its work on other keys, so this key did not refuse it
     bool hasTtlArgument = false; ///< Check: the script received a number, as acquire and renew scripts do
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
 

@@ -104,6 +104,7 @@ void ScriptCall::addStep(const MonitorLine& line, std::span<const CommandEffect>
         KeyUse* use = useOf(line.database, step.key);
         if (!use)
             return;
+        use->hasWriteCommand = use->hasWriteCommand || (canChangeKeys(line.verb) && line.verb != MonitorVerb::Prune);
         if (isMemberVerb(line.verb))
             return addMemberStep(*use, line.verb, effects);
         addKeyStep(*use, line.verb, step);
@@ -164,6 +165,8 @@ void ScriptCall::addMemberStep(KeyUse& use, MonitorVerb verb, std::span<const Co
         ++use.memberReads;
         const std::string_view own = callersMember(steps);
         use.readsOwnMember = use.readsOwnMember || !own.empty();
+        use.readsArgument = use.readsArgument
+            || std::ranges::any_of(steps, [this](const CommandEffect& read) { return isArgument(read.member); });
         if (use.token.empty())
             use.token.assign(own);
     } else if (step.kind == Delete && !use.writes && !use.removesMember) {
@@ -237,6 +240,20 @@ std::string_view ScriptCall::likeliestToken() const
     return candidates.empty() ? std::string_view() : candidates.front();
 }
 
+/// Whether the script only consulted the key and changed others. A refused script can change other keys too: it joins a
+/// queue after it has looked for its caller among the holders, or it reserves another part of the lock with its token.
+bool ScriptCall::isReadForOtherWork(const KeyUse& use) const
+{
+    if (use.hasWriteCommand || use.changesMembers || use.readsArgument)
+        return false;
+    return std::ranges::any_of(std::span(m_uses).first(m_useCount), [this](const KeyUse& other) {
+        if (!other.hasWriteCommand)
+            return false;
+        const bool reserves = other.readsValue && other.expiresUs != traceNever && isArgument(other.token);
+        return !reserves;
+    });
+}
+
 std::optional<LockEffect::Kind> ScriptCall::kindOf(const KeyUse& use, const LockEffect& effect)
 {
     using enum LockEffect::Kind;
@@ -292,7 +309,14 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.checkedOwner = use.readsValue || (use.writes ? use.readsOwnMember : use.memberReads > 0);
     effect.hasTtlArgument = m_numberCount > 0;
     effect.readsTtl = use.readsTtl;
-    effect.asksToAcquire = use.testsVacancy || (!use.writes && (use.readsTtl || use.memberReads > 1));
+    effect.servesOtherWork = isReadForOtherWork(use);
+    // A value or a field may still have been compared with the caller's token.
+    if (effect.servesOtherWork && !effect.checkedOwner)
+        return {};
+    // Fields that the caller did not name are settings or data, however many the script reads.
+    const bool comparesHolders = use.memberReads > 1 && use.readsArgument;
+    effect.asksToAcquire
+        = !effect.servesOtherWork && (use.testsVacancy || (!use.writes && (use.readsTtl || comparesHolders)));
     const std::optional<LockEffect::Kind> kind = kindOf(use, effect);
     if (!kind)
         return {};

@@ -36,6 +36,7 @@ private:
         int memberReads = 0;
         bool readsValue = false;
         bool readsOwnMember = false; ///< one that the caller named
+        bool readsArgument = false; ///< like readsOwnMember, but the member may be a number
         bool testsVacancy = false;
         bool readsTtl = false;
         bool attempts = false;
@@ -49,6 +50,7 @@ private:
         bool setsTtl = false;
         bool changesMembers = false; ///< in a way that names no holder
         bool changesKey = false; ///< in a way that is not modeled
+        bool hasWriteCommand = false; ///< other than the removal of a range, with which locks drop expired entries
     };
     /// What the script did to one key.
     struct KeyUse : KeyFlags {
@@ -68,6 +70,7 @@ private:
     [[nodiscard]] std::string_view callersMember(std::span<const CommandEffect> steps) const;
     [[nodiscard]] bool isArgument(std::string_view value) const;
     [[nodiscard]] std::string_view likeliestToken() const;
+    [[nodiscard]] bool isReadForOtherWork(const KeyUse& use) const;
     [[nodiscard]] static std::optional<LockEffect::Kind> kindOf(const KeyUse& use, const LockEffect& effect);
 
     qint64 m_callUs = 0;

@@ -67,6 +67,8 @@ private Q_SLOTS:
     void waitingTimeIsAddedUp();
     void groupsIncludeDroppedKeys();
     void aPreparingScriptIsNotRefused();
+    void aScriptThatConsultsAKeyIsNotRefused_data();
+    void aScriptThatConsultsAKeyIsNotRefused();
     void hsetexNxTestsTheKey();
     void readerCountsAreLocks();
     void ownCommandsAreNoLoad();
@@ -422,6 +424,43 @@ void TraceCountsTest::aPreparingScriptIsNotRefused()
     QCOMPARE(QList({ lock.acquisitions, lock.failedAttempts }), QList<qint64>({ 1, 0 }));
     call(3, {});
     QCOMPARE(capture.lock(locked).failedAttempts, 1);
+}
+
+void TraceCountsTest::aScriptThatConsultsAKeyIsNotRefused_data()
+{
+    QTest::addColumn<QList<QByteArrayList>>("steps");
+    QTest::addColumn<bool>("isRefused");
+    const auto row = [](const char* name, bool isRefused, const QList<QByteArrayList>& steps) {
+        QTest::newRow(name) << steps << isRefused;
+    };
+    const QByteArray own = Counted::token(1);
+    const QByteArrayList work { "LPUSH", "other", "7" };
+    row("settings", false, { { "HGET", "orders", "limit" }, { "HMGET", "orders", "paused", "rate" } });
+    row("settings and work", false, { { "HGET", "orders", "limit" }, work, { "HMGET", "orders", "paused", "rate" } });
+    row("existence and work", false, { { "EXISTS", "orders" }, work });
+    row("value, TTL and work", false, { { "GET", "orders" }, { "PTTL", "orders" }, work });
+    row("plain", true, { { "EXISTS", "orders" }, { "HEXISTS", "orders", own }, { "PTTL", "orders" } });
+    row("fair", true,
+        { { "EXISTS", "orders" }, { "HEXISTS", "orders", own }, { "PTTL", "orders" }, { "RPUSH", "other", own } });
+    row("writer behind readers", true, { { "HGET", "orders", "mode" }, { "PTTL", "orders" } });
+    row("writer that reserves", true,
+        { { "GET", "other" }, { "SCARD", "orders" }, { "SET", "other", own + "_WAITING", "PX", "30000" } });
+    row("reader behind a writer", true,
+        { { "ZREMRANGEBYSCORE", "orders", "-inf", "5" }, { "ZSCORE", "orders", own }, { "ZSCORE", "orders", "w" } });
+    row("numbered field", true, { { "HGET", "orders", "42" }, { "HGET", "orders", "42:expire_time" } });
+    row("semaphore", true, { { "ZREMRANGEBYSCORE", "other", "-inf", "5" }, { "SCARD", "orders" } });
+}
+
+void TraceCountsTest::aScriptThatConsultsAKeyIsNotRefused()
+{
+    QFETCH(const QList<QByteArrayList>, steps);
+    QFETCH(const bool, isRefused);
+    Counted capture;
+    for (int call = 0; call < 5; ++call, capture.wait(500))
+        capture.script(Counted::client(1), { "orders", "other" }, { Counted::token(1), "30000", "42" }, steps);
+    const TraceReport report = capture.report();
+    QCOMPARE(report.find(0, "orders") != nullptr, isRefused);
+    QCOMPARE(capture.lock("orders").failedAttempts, isRefused ? 5 : 0);
 }
 
 void TraceCountsTest::hsetexNxTestsTheKey()
