@@ -398,6 +398,16 @@ void TestAlertJudge::unobservedPollingCannotBeTold()
     show(false, false);
     QVERIFY(watch.wait(1h).isEmpty());
     QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::CannotTell);
+    // What an earlier recorder saw does not stand in for polling that this one has lost sight of.
+    show(true, true);
+    watch.wait(1min);
+    watch.restart();
+    watch.setLink(LinkState::Ready, false);
+    show(true, true);
+    watch.wait(10s);
+    show(false, false);
+    watch.wait(10s);
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::CannotTell);
     show(false, true);
     QCOMPARE(watch.wait(1min).value(0).state, NoticeState::Resolved);
 }
