@@ -350,6 +350,7 @@ HoldIdentity EvidenceLedger::identityOf(const LockPlace& place, const Tracked& e
         .deadline = hold.deadline,
         .acquiredAt = hold.isStartKnown ? hold.heldSince - ledgerSlack : unknownTime,
         .heldSince = hold.isPresumed() ? hold.presumedFrom : hold.heldSince,
+        .wasContended = hold.waiterCount > 0 || hold.wasPolled || hold.refusals > 0,
         .isRenewed = hold.wasRenewed || hold.isExtendedByOthers,
         .watched = entry.id };
 }

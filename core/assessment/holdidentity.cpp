@@ -124,7 +124,10 @@ Sameness continuityOf(const HoldIdentity& earlier, const HoldIdentity& later)
         && (!hasDeadlineMoved || earlier.isRenewed || identifiesHold(later.scope)))
         return Sameness::Same;
     // Several libraries keep one random token for the lifetime of a lock object, so it proves nothing by itself.
-    return identifiesHold(later.scope) && isUntouchedSince(earlier, later) ? Sameness::Same : Sameness::CannotTell;
+    // If waiters have stopped accessing the key, they have probably been served.
+    return identifiesHold(later.scope) && !earlier.wasContended && isUntouchedSince(earlier, later)
+        ? Sameness::Same
+        : Sameness::CannotTell;
 }
 
 } // namespace

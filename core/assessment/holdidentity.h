@@ -41,6 +41,7 @@ struct HoldIdentity {
     SteadyTime acquiredAt = unknownTime; ///< only if the acquisition was observed
     SteadyTime heldSince = unknownTime; ///< the hold began no later than this
     SteadyTime touchedAt = unknownTime; ///< the last access before the observation began, by the key's idle time
+    bool wasContended = false; ///< other clients kept accessing the key
     bool wasRewritten = false; ///< the key has no TTL, and was written again with the same token
     bool isRenewed = false; ///< the holder is known to renew the lock
     qint64 storedMs = 0; ///< LockHolder::storedMs

@@ -201,7 +201,11 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
 {
     switch (kind) {
     case SuspicionKind::NoTtl:
-        return noTtlText(record, now);
+        // A release and a new acquisition with the same token look like one write.
+        return record.ageDoubt == AgeDoubt::Rewritten
+            ? SuspicionText::tr("The lock has no TTL and never expires, even if its holder crashes. Its age is "
+                                "unknown, because the key has been written again with the same token.")
+            : noTtlText(record, now);
     case SuspicionKind::RenewedWithoutHolder:
     case SuspicionKind::HolderGone:
         return record.extras->doubts ? linkText(record, now) : QString();

@@ -20684,6 +20684,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>The lock has been held for %1. Locks matching %3 are usually held for at most %4 (sample size: %2).</source>
         <translation>该锁已被持有 %1。匹配 %3 的锁通常最多持有 %4（样本数：%2）。</translation>
     </message>
+    <message>
+        <source>The lock has no TTL and never expires, even if its holder crashes. Its age is unknown, because the key has been written again with the same token.</source>
+        <translation>该锁没有 TTL，即使持有者崩溃也不会过期。该键曾以相同令牌被再次写入，因此持有时长未知。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TabSummaryText</name>

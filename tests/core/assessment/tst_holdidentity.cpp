@@ -292,7 +292,7 @@ void HoldIdentityTest::aReusedRandomTokenProvesNothing()
     locks.publish();
     AssessedLocks next;
     next.continueFrom(locks, 10s);
-    next.put("lock:a", identityToken, -1).setIdleSeconds(2);
+    next.put("lock:a", identityToken, -1).setIdleSeconds(9); // reacquired right after the diagnosis
     QVERIFY(next.verdict("lock:a").isPresumed && !assess(provenRecord(next.shown("lock:a"))).problem);
     // The command is bound to the deadline if there is one, and otherwise it has a warning.
     for (const qint64 ttlMs : { 600'000, -1 }) {
@@ -315,6 +315,7 @@ void HoldIdentityTest::aDoubtfulAgeSaysSo()
     locks.edit("lock:a").ageDoubt = AgeDoubt::Rewritten;
     locks.edit("lock:a").verifiedAt = locks.clock.now();
     QCOMPARE(locks.summary("lock:a"), u"none/unknown/-1");
+    QVERIFY(evidenceTexts(locks.shown("lock:a"), {}, locks.clock.now()).value(0).contains(u"Its age is unknown"));
 }
 
 void HoldIdentityTest::aSharedAddressIsNoProcess()
