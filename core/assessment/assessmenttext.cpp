@@ -229,7 +229,7 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
         names += QStringLiteral("\u2026");
     const QString list = names.join(QStringLiteral(", "));
     if (verdict.isOnlyRefused())
-        return AssessmentText::tr("%1 refused, and none of them retried promptly: %2").arg(count, list);
+        return AssessmentText::tr("%1 refused without retrying promptly: %2").arg(count, list);
     if (now - evidence->waitersSeenAt <= threshold::currentEvidence)
         return AssessmentText::tr("%1 waiting: %2").arg(count, list);
     return AssessmentText::tr("%1 waiting (last seen %2 ago): %3")

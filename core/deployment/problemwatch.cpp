@@ -40,12 +40,16 @@ ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
 void ProblemWatch::take(const LockDelta& delta)
 {
     m_finder.take(delta);
+    // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
+    if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true))
+        m_update.start(0);
     scheduleUpdate();
 }
 
 void ProblemWatch::clear()
 {
     m_finder = {};
+    m_wasScanned = false;
     m_diagnosis = {};
     m_update.stop();
     ++m_latestUpdate;

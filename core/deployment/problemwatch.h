@@ -46,6 +46,7 @@ private:
     ProblemReport m_diagnosis;
     QTimer m_update;
     quint64 m_latestUpdate = 0; // the result of an earlier one is outdated
+    bool m_wasScanned = false;
     bool m_isUpdating = false; // in the background
     std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
 };

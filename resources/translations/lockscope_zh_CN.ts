@@ -2957,10 +2957,6 @@
         <translation>命令失败</translation>
     </message>
     <message>
-        <source>%1 refused, and none of them retried promptly: %2</source>
-        <translation>%1 个被拒绝，且均未立即重试：%2</translation>
-    </message>
-    <message>
         <source>%1 (presumed from an earlier observation)</source>
         <translation>%1（根据先前的观察推定）</translation>
     </message>
@@ -3010,7 +3006,7 @@
     </message>
     <message>
         <source>An earlier trace observed this %1 ago.</source>
-        <translation>先前的一次跟踪在 %1 前观察到此情况。</translation>
+        <translation>先前的一次追踪在 %1 前观察到此情况。</translation>
     </message>
     <message>
         <source>An operator has taken this lock over with Lockscope.</source>
@@ -3086,7 +3082,7 @@
     </message>
     <message>
         <source>Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.</source>
-        <translation>等待中的客户端：%1。跟踪期间的获取次数：%2。最长等待：至少 %3。</translation>
+        <translation>等待中的客户端：%1。追踪期间的获取次数：%2。最长等待：至少 %3。</translation>
     </message>
     <message>
         <source>This may be a deadlock, or the work of unrelated threads. %1</source>
@@ -3206,6 +3202,10 @@
     <message>
         <source>If the application reuses its token, the command cannot distinguish the next hold from this one, so run it only once and without delay.</source>
         <translation>如果应用会重复使用令牌，该命令无法区分下一次持有与本次持有，因此请立即执行，且只执行一次。</translation>
+    </message>
+    <message>
+        <source>%1 refused without retrying promptly: %2</source>
+        <translation>%1 个被拒绝且未立即重试：%2</translation>
     </message>
 </context>
 <context>
@@ -17410,7 +17410,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>This lock matches the filter only by evidence that may be about an earlier hold. Trace the lock to check it, or release it without the filter.</source>
-        <translation>该锁匹配筛选条件所依据的证据可能属于更早的一次持有。请跟踪该锁加以确认，或不使用筛选条件释放它。</translation>
+        <translation>该锁匹配筛选条件所依据的证据可能属于更早的一次持有。请追踪该锁加以确认，或不使用筛选条件释放它。</translation>
     </message>
     <message>
         <source>these locks were skipped because they match only by evidence that may be about an earlier hold; run diagnose to check them: %1</source>

@@ -111,7 +111,7 @@ void ProblemRow::showSubject()
         subject.locks.append({ key, m_problem.database });
     if (m_problem.kind == ProblemKind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
-    else if (!m_problem.isAboutCurrentHolds())
+    else if (!m_problem.isAboutCurrentHolds() || m_problem.severity == TraceSeverity::Info)
         subject.mostReleased = 0;
     m_actions->setSubject(subject);
 }

@@ -136,6 +136,7 @@ private Q_SLOTS:
     void theFocusFollowsItsProblem();
     void anOldFindingSparesTheNextHolder();
     void aHealthyServerIsOneLine();
+    void onlyAStuckLockOffersARelease();
     void theDemoDiagnosesItself();
 
 private:
@@ -541,6 +542,24 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     tab->findChild<ProblemPanel*>()->diagnoseNow();
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().problems.value_or(-1), 0, incidentPatience);
     QVERIFY(tab->summary().areProblemsComplete);
+}
+
+void ProblemPanelTest::onlyAStuckLockOffersARelease()
+{
+    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI), { u"--min-replicas-to-write"_s, u"1"_s });
+    const ShellFixture other;
+    const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);
+    ProblemRow* row = problemRowOf(*tab, ProblemKind::Failing);
+    QVERIFY(row->accessibleName().contains(u"refuses writes") && !actionIn(row, "releaseLocks")->isEnabled());
+
+    for (const TraceSeverity severity : { TraceSeverity::Warning, TraceSeverity::Info }) {
+        Problem leader = Problem::of(Rule::NoHandover, severity, TraceCertainty::Observed);
+        leader.keys = { "cron:leader" };
+        leader.locks = { LockRecord() };
+        row->showProblem(leader, steadyNow(), false);
+        QCOMPARE(actionIn(row, "releaseLocks")->isEnabled(), severity == TraceSeverity::Warning);
+    }
 }
 
 void ProblemPanelTest::theDemoDiagnosesItself()
