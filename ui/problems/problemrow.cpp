@@ -27,7 +27,9 @@ Tone toneOfProblem(const Problem& problem)
 {
     if (problem.severity == TraceSeverity::Info)
         return Tone::Info;
-    return problem.kind == ProblemKind::Deadlock || problem.isContended ? Tone::Danger : Tone::Warning;
+    const bool blocks
+        = problem.kind == ProblemKind::Deadlock || problem.rule == Rule::WritesRefused || problem.isContended;
+    return blocks ? Tone::Danger : Tone::Warning;
 }
 
 QString commandsForProblem(const Problem& problem, const CommandTarget& target)
