@@ -173,10 +173,12 @@ QList<GroupSummary> LockAccount::groups(
             traced[all.m_groups.contains(place) || all.m_groups.size() < mostGroups ? place : LockPlace()], group);
     }
     QHash<LockPlace, GroupSummary> groups;
-    for (const LockPlace& place : all.m_groups.keys() + traced.keys()) {
-        GroupSummary& group = groups[place] = groupOfTotals(place, all.m_groups.value(place));
+    for (auto it = traced.cbegin(); it != traced.cend(); ++it)
+        std::ignore = all.m_groups[it.key()];
+    for (auto it = all.m_groups.cbegin(); it != all.m_groups.cend(); ++it) {
+        GroupSummary& group = groups[it.key()] = groupOfTotals(it.key(), *it);
         if (trace)
-            addTracedGroup(group, traced.value(place));
+            addTracedGroup(group, traced.value(it.key()));
     }
     for (const SharedLock& lock : held) {
         const auto found = groups.find(groupPlaceOf(lock->database, lock->key, lock->family));

@@ -138,7 +138,7 @@ void PeriodRulesTest::theSuggestedDeclarationEndsTheWarning()
     QVERIFY(incidentToText({ found, {}, {} }, false).contains(u"   key = lock:tenant:*:poller\n"));
     QStringList declarations;
     for (const Problem& problem : found.problems)
-        declarations += nextSteps(problem, {}, 10).last().declaration;
+        declarations += nextSteps(problem, {}, 10).constLast().declaration;
     declareGroups(declarations.join(u'\n'));
     QCOMPARE(periodProblems(locks), u"");
 }
@@ -427,7 +427,7 @@ void PeriodRulesTest::groupsBeyondTheLimitAreOther()
     const QList<GroupSummary> groups = locks.finder.account().groups({}, nullptr, locks.clock.now());
     QCOMPARE(groups.size(), LockAccount::mostGroups + 1);
     QCOMPARE(groups.last().acquisitions, 50);
-    QVERIFY(groupTable(groups, 5).last().contains(u"other"));
+    QVERIFY(groupTable(groups, 5).constLast().contains(u"other"));
 }
 
 QTEST_GUILESS_MAIN(PeriodRulesTest)
