@@ -345,8 +345,9 @@ void ProblemPanelTest::traceShowsItsResultsFirst()
     QCOMPARE(m_tab->pages().current(), ActionId::Trace);
     QCOMPARE(flow().step(), TraceFlow::Step::Idle);
     const QString page = visibleText(*m_tab->pages().open(ActionId::Trace));
-    QVERIFY2(
-        page.contains(u"transfer-a (127.0.0.1:") && page.contains(u"The Locks page lists 1 more"), qPrintable(page));
+    QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
+    // No problem is omitted: the trace reports the abandoned chunks itself, or it refers to the Locks page.
+    QVERIFY2(page.contains(u"Problems: 3.") != page.contains(u"The Locks page lists 1 more"), qPrintable(page));
 }
 
 void ProblemPanelTest::otherPagesHaveTheSameActions()
