@@ -271,7 +271,9 @@ void TracePage::showSummary(const TraceReport& report)
         details.prepend(coverage);
     const auto isMissing = [&report](const Problem& problem) {
         return std::ranges::none_of(report.findings, [&problem](const TraceFinding& finding) {
-            return finding.severity != TraceSeverity::Info && finding.names(problem.database, problem.keys.value(0));
+            // The keys of a finding are a sample, which need not include the first key of the problem.
+            const auto isNamed = [&](const QByteArray& name) { return finding.names(problem.database, name); };
+            return finding.severity != TraceSeverity::Info && std::ranges::any_of(problem.keys, isNamed);
         });
     };
     if (const auto others = std::ranges::count_if(m_trace.problems().diagnosis().problems, isMissing); others > 0)

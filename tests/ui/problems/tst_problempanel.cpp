@@ -346,8 +346,8 @@ void ProblemPanelTest::traceShowsItsResultsFirst()
     QCOMPARE(flow().step(), TraceFlow::Step::Idle);
     const QString page = visibleText(*m_tab->pages().open(ActionId::Trace));
     QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
-    // No problem is omitted: the trace reports the abandoned chunks itself, or it refers to the Locks page.
-    QVERIFY2(page.contains(u"Problems: 3.") != page.contains(u"The Locks page lists 1 more"), qPrintable(page));
+    // The trace names only a sample of the abandoned chunks, but that is the same problem as in the panel.
+    QVERIFY2(page.contains(u"Problems: 3.") && !page.contains(u"The Locks page lists"), qPrintable(page));
 }
 
 void ProblemPanelTest::otherPagesHaveTheSameActions()

@@ -157,6 +157,7 @@ private Q_SLOTS:
     void needsConsentAndAnOverride();
     void showsResultsWhileTheTokenHolds();
     void resultsStateTheirOwnScopeAndTime();
+    void countsTheProblemsThatItDoesNotShow();
     void keepsAHolderUntilItsHoldEnds();
     void tracesFromTheForceReleaseDialog();
     void stopsWhenThePageOrConnectionCloses();
@@ -293,6 +294,18 @@ void TracePageTest::resultsStateTheirOwnScopeAndTime()
     keepTracePictures(ui.window, QStringLiteral("trace-earlier-results"), { { 1024, 640 } });
     QVERIFY(traceBriefly());
     QVERIFY(origin->text().contains(u"lock:other"));
+}
+
+void TracePageTest::countsTheProblemsThatItDoesNotShow()
+{
+    TracedWindow ui;
+    ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
+    ui.fixture.client.run({ "CONFIG", "SET", "min-replicas-to-write", "1" }); // a problem that is no trace finding
+    QVERIFY(ui.open());
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(ui.waitUntil([&ui] { return visibleText(ui.page()).contains(u"The Locks page lists 1 more"); }));
+    QVERIFY(ui.cancel(ui.page()));
 }
 
 void TracePageTest::keepsAHolderUntilItsHoldEnds()
