@@ -321,6 +321,8 @@ void TracePageTest::keepsAHolderUntilItsHoldEnds()
     QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(u"billing (" + lock.holder.address() + u')'));
     // Some libraries use the same token for every hold.
     ui.fixture.client.run({ "DEL", "lock:a" });
+    // A notification that closely follows a read may be older than the read, so the watch confirms it with another.
+    QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf("lock:a") < 0, tracePatience);
     lock.waiter.tryLock("lock:a", ContendedLock::token);
     QTRY_COMPARE_WITH_TIMEOUT(
         ui.cell("lock:a", LockColumn::Owner), QString::fromLatin1(ContendedLock::token), tracePatience);
