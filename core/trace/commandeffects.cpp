@@ -43,6 +43,9 @@ WriteOptions writeOptionsOf(CommandWords words, qint64 nowUs)
                 = monitorInteger(amount) > 0 && amount.find_first_not_of("0123456789") == std::string_view::npos;
             options.expiresUs = isValid ? monitorExpiry(unit->second, amount, nowUs) : traceInvalidTtl;
         } else if (const auto* entry = std::ranges::find_if(conditions, isWord); entry != std::end(conditions)) {
+            // The server tests the key before its fields, whatever the order of the options.
+            if (entry->first.starts_with('f') && options.condition != None)
+                continue;
             options.condition = entry->second;
             options.isForFields = entry->first.starts_with('f');
             options.operand = entry->second >= IfEqual && hasOperand ? words[++i] : std::string_view();
@@ -195,12 +198,14 @@ void readFieldListEffects(const MonitorLine& line, std::vector<CommandEffect>& e
     const WriteOptions options = writeOptionsOf(line.arguments.subspan(hasAmount ? 2 : 1), line.timeUs);
     const std::string_view key = line.arguments[0];
     CommandEffect effect { line.verb == HGetDel ? EffectKind::Delete : EffectKind::Poll, key };
+    CommandWords fields = options.fields;
     if (line.verb == HSetEx) {
         effect = valueWrite(key, {}, options);
-        // With several fields, the outcome for each depends on all the others.
         effect.testsWholeKey = effect.kind != EffectKind::Overwrite && !options.isForFields;
-        if (effect.kind != EffectKind::Overwrite
-            && (options.fields.size() > 2 || (effect.testsWholeKey && effect.kind != EffectKind::Attempt)))
+        // NX is one attempt, for which the first field stands. With FNX or FXX, each field depends on all the others.
+        if (effect.testsWholeKey && effect.kind == EffectKind::Attempt)
+            fields = fields.first(std::min<size_t>(fields.size(), 2));
+        else if (effect.testsWholeKey || (options.isForFields && fields.size() > 2))
             effect.kind = EffectKind::Invalidate;
     } else if (hasAmount) {
         const auto unit = MonitorVerb(int(line.verb) - int(HExpire) + int(Expire));
@@ -209,7 +214,7 @@ void readFieldListEffects(const MonitorLine& line, std::vector<CommandEffect>& e
         effect = ttlWrite(key, options.expiresUs.value_or(traceNever), options, line.timeUs);
     }
     effect.type = KeyType::Hash;
-    addMemberEffects(effects, effect, options.fields, line.verb == HSetEx ? 2 : 1);
+    addMemberEffects(effects, effect, fields, line.verb == HSetEx ? 2 : 1);
 }
 
 void readMemberEffects(const MonitorLine& line, std::vector<CommandEffect>& effects)

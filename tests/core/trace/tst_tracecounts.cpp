@@ -72,6 +72,7 @@ private Q_SLOTS:
     void hsetexNxTestsTheKey();
     void readerCountsAreLocks();
     void ownCommandsAreNoLoad();
+    void hsetexNxIsOneAttemptWithAnyFields();
 };
 
 void TraceCountsTest::findingsStayInTheirDatabase()
@@ -498,6 +499,21 @@ void TraceCountsTest::ownCommandsAreNoLoad()
             .commandsPerSecond;
     };
     QCOMPARE(QList({ rate(0), rate(2000), rate(2600), rate(-50) }), QList<qint64>({ 5000, 1000, 0, 5000 }));
+}
+
+void TraceCountsTest::hsetexNxIsOneAttemptWithAnyFields()
+{
+    for (const char* words :
+        { "NX FNX EX 60 FIELDS 1 % 1", "fnx nx EX 60 FIELDS 1 % 1", "NX EX 60 FIELDS 2 owner % host web" }) {
+        Counted capture;
+        for (const int host : { 1, 2 })
+            capture.command(Counted::client(host),
+                QByteArrayList { "HSETEX", countedKey }
+                    + QByteArray(words).replace('%', Counted::token(host)).split(' '));
+        const TraceReport report = capture.report();
+        QCOMPARE(report.groups.value(0).acquisitions, 1);
+        QCOMPARE(report.groups.value(0).refusals, 1);
+    }
 }
 
 QTEST_GUILESS_MAIN(TraceCountsTest)
