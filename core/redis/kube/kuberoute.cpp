@@ -16,13 +16,22 @@ constexpr quint16 usualRedisPort = 6379;
 constexpr quint16 usualSentinelPort = 26379;
 constexpr quint16 usualExporterPort = 9121;
 
-QList<KubePort> withoutExporterPorts(QList<KubePort> ports)
+bool isExporterPort(const KubePort& port)
 {
-    ports.removeIf([](const KubePort& port) {
-        return port.number != usualRedisPort
-            && (port.number == usualExporterPort || port.name.contains(u"metrics") || port.name.contains(u"exporter"));
-    });
-    return ports;
+    return port.number != usualRedisPort
+        && (port.number == usualExporterPort || port.name.contains(u"metrics") || port.name.contains(u"exporter")
+            || port.name.contains(u"prometheus"));
+}
+
+/// The port of the pod to which a port of its service leads. The pod need not declare it.
+KubePort containerPortOf(const KubePort& port, const KubePod& pod)
+{
+    const auto named = std::ranges::find(pod.ports, port.target, &KubePort::name);
+    if (!port.target.isEmpty() && named != pod.ports.end())
+        return *named;
+    const quint16 number = port.target.toUShort() == 0 ? port.number : port.target.toUShort();
+    const auto numbered = std::ranges::find(pod.ports, number, &KubePort::number);
+    return numbered != pod.ports.end() ? *numbered : KubePort { port.target, number, {} };
 }
 
 bool isSelectedBy(const KubePod& pod, const KubeService& service)
@@ -148,7 +157,8 @@ Result<const KubePod*> KubeRouter::targetPod() const
 
 Result<KubePort> KubeRouter::defaultPort(const QList<KubePort>& declared) const
 {
-    const QList<KubePort> ports = withoutExporterPorts(declared);
+    QList<KubePort> ports = declared;
+    ports.removeIf(isExporterPort);
     if (const KubePort* port = redisPortOf(ports))
         return *port;
     if (ports.size() <= 1)
@@ -171,21 +181,20 @@ Result<KubeRoute> KubeRouter::toService(const KubeService& service) const
     const Result<const KubePod*> pod = podOf(service);
     if (!pod)
         return fail(pod.error());
+    QList<KubePort> candidates = service.ports;
+    candidates.removeIf(
+        [&pod](const KubePort& port) { return isExporterPort(port) || isExporterPort(containerPortOf(port, **pod)); });
     // The name of a headless service resolves to the pod, so the service maps no port. Some operators list only the
     // exporter's port in the service.
-    if (m_port != 0 ? service.addresses.isEmpty() : withoutExporterPorts(service.ports).isEmpty())
+    if (m_port != 0 ? service.addresses.isEmpty() : candidates.isEmpty())
         return toPod(**pod);
     const auto given = std::ranges::find(service.ports, m_port, &KubePort::number);
     if (m_port != 0 && given == service.ports.end())
         return fail(ErrorKind::Kube, RedisText::tr("the service %1 has no port %2").arg(service.name).arg(m_port));
-    const Result<KubePort> port = m_port == 0 ? defaultPort(service.ports) : Result<KubePort>(*given);
+    const Result<KubePort> port = m_port == 0 ? defaultPort(candidates) : Result<KubePort>(*given);
     if (!port)
         return fail(port.error());
-    const auto named = std::ranges::find(std::as_const((*pod)->ports), port->target, &KubePort::name);
-    if (!port->target.isEmpty() && named != (*pod)->ports.end())
-        return KubeRoute { (*pod)->name, named->number };
-    const quint16 number = port->target.toUShort();
-    return KubeRoute { (*pod)->name, number == 0 ? port->number : number };
+    return KubeRoute { (*pod)->name, containerPortOf(*port, **pod).number };
 }
 
 Result<KubeRoute> KubeRouter::toTarget() const

@@ -262,6 +262,10 @@ void KubeAccessTest::anExportersPortIsNotRedis()
     QCOMPARE(portOf({ exporter }, { exporter, { u"redis"_s, 7000, {} } }), 7000);
     QCOMPARE(portOf({ { u"exporter"_s, 9999, {} } }, { exporter }), 6379);
     QCOMPARE(portOf({ exporter, { u"client"_s, 7001, {} } }, { { u"redis"_s, 7000, {} } }), 7001);
+    const QList<KubePort> ofPod { { u"metrics"_s, 9500, {} }, { u"redis"_s, 7000, {} } };
+    for (const QString& target : { u"9121"_s, u"9500"_s, u"metrics"_s })
+        QCOMPARE(portOf({ { u"http"_s, 80, target } }, ofPod), 7000);
+    QCOMPARE(portOf({ { u"prometheus"_s, 9122, {} } }, ofPod), 7000);
 }
 
 QTEST_GUILESS_MAIN(KubeAccessTest)
