@@ -63,6 +63,18 @@ QByteArrayView withoutProseComment(QByteArrayView written)
     return rest.size() == 1 || rest.startsWith("# ") || rest.startsWith("; ") ? prose : written;
 }
 
+/// Also removes the marks of a raw string in Go, Python or C#, and those that a word processor inserts.
+QByteArrayView withoutAnyQuotes(QByteArrayView value)
+{
+    static constexpr std::pair<QByteArrayView, QByteArrayView> marks[] = { { "`", "`" }, { "r\"", "\"" }, { "r'", "'" },
+        { "@\"", "\"" }, { "\u201c", "\u201d" }, { "\u2018", "\u2019" } };
+    for (const auto& [opening, closing] : marks) {
+        if (value.startsWith(opening) && value.sliced(opening.size()).endsWith(closing))
+            return value.sliced(opening.size()).chopped(closing.size());
+    }
+    return withoutQuotes(value);
+}
+
 /// PCRE tells itself how a match can begin: a token that begins otherwise needs no matching, which costs as much as all
 /// other families together.
 std::bitset<256> firstBytesOf(const QRegularExpression& expression)
@@ -503,10 +515,10 @@ void FamilySection::readWakeTtl(QByteArrayView value)
 void FamilySection::readOwner(QByteArrayView value)
 {
     // A token can be JSON, so quotation marks may belong to the expression, but never outside of an anchor.
-    if (const QByteArrayView inner = withoutQuotes(value); inner.size() != value.size()) {
+    if (const QByteArrayView inner = withoutAnyQuotes(value); inner.size() != value.size()) {
         if (inner.startsWith('^') || (inner.endsWith('$') && !inner.endsWith("\\$")))
             value = inner;
-        else if (!inner.contains(value.front()))
+        else if (!inner.contains(value.back()))
             m_doubts.append({ m_line,
                 FamilyFileText::tr("the quotation marks are part of the regular expression. Remove them, or write "
                                    "/%1/ if the token contains them")

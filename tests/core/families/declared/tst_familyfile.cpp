@@ -49,6 +49,7 @@ private Q_SLOTS:
     void corpus_data();
     void corpus();
     void mutations();
+    void rawAndTypographicQuotesCountInAnOwner();
 
 private:
     static void readAndUse(const QByteArray& text);
@@ -676,6 +677,20 @@ void TestFamilyFile::ambiguousQuotesInAnOwnerAreReported()
     QCOMPARE(doubts("\"(?<host>.+):\""), 1);
     QCOMPARE(doubts("/\"(?<host>.+):\"/"), 0);
     QCOMPARE(doubts("\"host\":\"(?<host>.+)\""), 0);
+}
+
+void TestFamilyFile::rawAndTypographicQuotesCountInAnOwner()
+{
+    for (const char* form : { "`%`", "r\"%\"", "r'%'", "@\"%\"", "\u201c%\u201d", "\u2018%\u2019" }) {
+        const auto parse = [form](const char* expression) {
+            return parseFamilyFile(
+                "[family a]\nkey = a:*\nowner = " + QByteArray(form).replace('%', expression) + '\n', {});
+        };
+        const FamilyFileContents anchored = parse("^(?<host>.+):");
+        QCOMPARE(anchored.families.size(), 1);
+        QVERIFY2(anchored.families.front().owners[0].expression->match(QStringLiteral("web:1")).hasMatch(), form);
+        QCOMPARE(parse("(?<host>.+):").doubts.size(), 1);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestFamilyFile)
