@@ -117,6 +117,14 @@ bool isOperationStem(Word stem)
     return isOperation(topicsOfWord(stem)) || isOperation(topicsOfWord({ verb.data(), stem.size() + 1 }));
 }
 
+/// `closes`, and `closesat` in a name without separators.
+bool isMomentWord(Word word)
+{
+    return topicsOfWord(word).testFlag(WordTopic::Moment)
+        || (word.size() > 2 && word.ends_with("at")
+            && topicsOfWord(word.substr(0, word.size() - 2)).testFlag(WordTopic::Moment));
+}
+
 /// The topics of a word in the vocabulary, or of a derived form: `imported`, `importing`, `importer`.
 WordTopics topicsWithDerivedForms(Word word)
 {
@@ -252,8 +260,7 @@ private:
         // `sha256` is a word although digits follow it.
         const WordTopics counted = isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
         m_all |= counted;
-        m_sense.ofMoment = m_sense.ofMoment
-            || (topicsOfWord(word).testFlag(WordTopic::Moment) && !isInsideIdentifier(m_key, end, word));
+        m_sense.ofMoment = m_sense.ofMoment || (isMomentWord(word) && !isInsideIdentifier(m_key, end, word));
         if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))
             noteLastWord(counted, isLock);
         m_isMeasureResource = m_isMeasureResource && (!isMeasure || (isLockable && !m_isBesideLock));

@@ -184,8 +184,8 @@ void TestPlainFamily::aKeyThatStoresItsDeadlineIsALock()
     QVERIFY(!isLock("ledger:7", "1798000600000"));
     for (const char* key : { "throttle:7", "rate:7", "cooldown:7", "session:7", "online:7" })
         QVERIFY2(!isLock(key, "1798000060000"), key);
-    for (const char* key :
-        { "sale:9:closes-at", "auction:9:endsAt", "deadline:offer:9", "promo_until_9", "quiz:9:end" })
+    for (const char* key : { "sale:9:closes-at", "auction:9:endsAt", "deadline:offer:9", "promo_until_9", "quiz:9:end",
+             "sale:4:closesat" })
         QVERIFY2(!isLock(key, "1798000060000"), key);
     QVERIFY(isLock("ledger:7:lock-until", "1798000060000"));
 }
