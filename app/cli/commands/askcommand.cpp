@@ -4,6 +4,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/session/progress.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -108,6 +109,7 @@ Result<int> AskCommand::run(Session& session)
     const Result<LockInspection> before = session.await(session.deployment().inspect({ invocation().key() }));
     if (!before)
         return fail(before.error());
+    noteIfReplica(session);
     if (!before->exists)
         return fail(ErrorKind::NoSuchKey, displayText(before->key));
     const Result<AskReport> asked

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
 #include "cli/output/granttext.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -53,7 +54,7 @@ Result<int> ExtendCommand::run(Session& session)
     const ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
     const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));
     if (!grant)
-        return fail(grant.error());
+        return failWithReplicaNote(session, grant.error());
     session.write(grantText(*grant, invocation().json));
     return 0;
 }

@@ -8,6 +8,7 @@
 #include "cli/options/rawargument.h"
 #include "cli/options/tablechoice.h"
 #include "cli/output/releaseplan.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
@@ -550,6 +551,8 @@ Result<int> ForceReleaseCommand::run(Session& session)
         return fail(selection.error());
     LockRelease& release = *selection->release;
     noteOmissions(session, selection->holds);
+    if (!takesMany()) // a scan reports a replica itself
+        noteIfReplica(session);
     if (m_isTtlBare && m_ttl < shortestPlausibleTtl)
         session.complain(Cli::tr(
             "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")

@@ -2,6 +2,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandhints.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -44,7 +45,7 @@ Result<int> ReleaseCommand::run(Session& session)
     request.asItsLibrary = true;
     const Status released = session.awaitWrite(session.deployment().release(request));
     if (!released)
-        return fail(released.error());
+        return failWithReplicaNote(session, released.error());
     if (!invocation().json) {
         session.writeLine(Cli::tr("released"));
         return 0;

@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -211,6 +212,8 @@ Result<int> ShowCommand::run(Session& session)
     const Result<ReleaseImpact> impact = session.await(session.deployment().assess({ invocation().key() }));
     if (!impact)
         return fail(impact.error());
+    if (impact->isReadOnlyReplica || !impact->seen.exists)
+        noteIfReplica(session);
     if (m_isNote)
         return writeNote(session, *impact);
     const LockInspection* const seen = &impact->seen;

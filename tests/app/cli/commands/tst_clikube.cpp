@@ -374,7 +374,11 @@ void CliKubeTest::aReplicaNamesItsMaster()
     const QString plain = u"--uri redis://127.0.0.1:%1 "_s.arg(m_servers->server(1).port());
     for (const QString& line : { u"--kube shop/svc/redis diagnose --yes --force --duration 1s"_s,
              QString(plain + u"diagnose --no-trace --duration 1s"), QString(plain + u"list"),
-             QString(plain + u"trace --yes --force --duration 1s"), QString(plain + u"wait lock:free") }) {
+             QString(plain + u"trace --yes --force --duration 1s"), QString(plain + u"wait lock:free"),
+             QString(plain + u"show lock:0"), QString(plain + u"show lock:free"), QString(plain + u"ask lock:0"),
+             QString(plain + u"release lock:free --token x"), QString(plain + u"extend lock:0 --token x --ttl 5s"),
+             QString(plain + u"force-release lock:0 --any-token --dry-run"),
+             QString(plain + u"force-release lock:free --any-token --reason test --yes") }) {
         const CliResult result = run(line);
         const QString text = line + u'\n' + QString::fromUtf8(result.out + result.err);
         QVERIFY2(text.contains(u"127.0.0.1:"_s + port), qPrintable(text));
