@@ -80,8 +80,8 @@ Result<TraceReport> analyseCapture(
     if (node.lines() == 0)
         return *isAtEnd ? unreadable(foreignCaptureText(capture.head, !isWhole)) : fail(ErrorKind::Cancelled);
     if (node.isNewestFirst()) {
-        return unreadable(TraceCaptureText::tr(
-            "The capture is sorted with the newest command first. Reverse its lines, for example with tac."));
+        return unreadable(TraceCaptureText::tr("The capture is sorted with the newest command first. Reverse its lines "
+                                               "with tac, or sort them with sort -n."));
     }
     TraceReport report = analysis.report();
     removeNonLocks(report, {}, FamilyRegistry::instance());

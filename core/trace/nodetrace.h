@@ -93,8 +93,11 @@ public:
     [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
     /// The hosts on which an application has subscribed to a pattern of channels.
     [[nodiscard]] const std::unordered_set<quint64>& patternSubscribers() const { return m_patternSubscribers; }
-    /// Whether most lines are older than the line before them.
-    [[nodiscard]] bool isNewestFirst() const { return m_earlierLines > 1 && m_earlierLines > m_laterLines; }
+    /// Whether time runs backward. One step back among steps forward is a change of the clock, or a second capture.
+    [[nodiscard]] bool isNewestFirst() const
+    {
+        return m_earlierLines > m_laterLines || (m_earlierLines > 1 && m_nowUs < m_firstUs);
+    }
     /// What the input did not show, or what could not be followed.
     [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] qint64 clientsListedUs() const { return m_clientsListedUs; }

@@ -6460,8 +6460,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>仅包含此锁组件的锁；可多次指定</translation>
     </message>
     <message>
-        <source>print JSON: a single document, or one object per line for streaming output</source>
-        <translation>输出 JSON：单个文档；流式输出时每行一个对象</translation>
+        <source>print JSON; a stream has one object per line</source>
+        <translation>输出 JSON；流式输出时每行一个对象</translation>
     </message>
     <message>
         <source>block all write commands before they are sent to the server</source>
@@ -6768,8 +6768,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>--cacert、--cert、--sni 和 --insecure 需要 --tls</translation>
     </message>
     <message>
-        <source>nothing was released. To release another client&apos;s lock, use force-release. To release your own lock, use release with --token or --token-file</source>
-        <translation>未释放任何锁。要释放其他客户端的锁，请使用 force-release。要释放自己的锁，请使用 release 并指定 --token 或 --token-file</translation>
+        <source>nothing was released. To release another client&apos;s lock, use force-release. To release your own lock, use release KEY with --token or --token-file</source>
+        <translation>未释放任何锁。要释放其他客户端的锁，请使用 force-release。要释放自己的锁，请使用 release KEY 并指定 --token 或 --token-file</translation>
     </message>
     <message>
         <source>STALLED</source>
@@ -22710,8 +22710,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>%1 有 %2 可用内存，但追踪一旦停滞，服务器可能被迫缓冲 %3 的数据。届时服务器会拒绝写入或淘汰键（包括锁）。</translation>
     </message>
     <message>
-        <source>The capture is sorted with the newest command first. Reverse its lines, for example with tac.</source>
-        <translation>该捕获按最新命令在前的顺序排列。请反转其行序，例如使用 tac。</translation>
+        <source>The capture is sorted with the newest command first. Reverse its lines with tac, or sort them with sort -n.</source>
+        <translation>该捕获按最新命令在前的顺序排列。请用 tac 反转其行序，或用 sort -n 排序。</translation>
     </message>
     <message>
         <source>of the locks that no client accessed, the trace read only the oldest %1</source>

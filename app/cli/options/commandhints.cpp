@@ -49,7 +49,7 @@ bool isRemovalWord(const QString& word)
 tl::unexpected<Error> releaseWithoutToken()
 {
     return usage(Cli::tr("nothing was released. To release another client's lock, use force-release. To release your "
-                         "own lock, use release with --token or --token-file"));
+                         "own lock, use release KEY with --token or --token-file"));
 }
 
 tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& commands)

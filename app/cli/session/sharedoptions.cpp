@@ -371,8 +371,7 @@ std::vector<Option> scanningOptions(Invocation& invocation)
 std::vector<Option> generalOptions(Invocation& invocation)
 {
     return {
-        { "json", "", Cli::tr("print JSON: a single document, or one object per line for streaming output"),
-            flag(invocation.json) },
+        { "json", "", Cli::tr("print JSON; a stream has one object per line"), flag(invocation.json) },
         { "quiet", "", Cli::tr("print only results and errors"), flag(invocation.quiet) },
         { "verbose", "", Cli::tr("write a diagnostic log to standard error"), flag(invocation.verbose) },
         { "help", "", Cli::tr("show this help, or help for a command"), [](const QString&) -> Status { return {}; } },

@@ -472,6 +472,7 @@ void CliHabitsTest::oneErrorNamesEverythingThatIsMissing()
         { "force-release", "--match --reason --yes" },
         { "force-release lock:a --any-token --reason r --environment production", "--arm --yes" },
         { "extend", "KEY --token --ttl" },
+        { "release", "KEY --token" },
         { "restore", "AUDIT_ID --yes" },
         { "alerts silence", "MATCH --for --reason" },
     };

@@ -159,7 +159,10 @@ void CliHelpTest::examplesWorkAsTyped()
 void CliHelpTest::theMainHelpIsShortAndTopicsHaveTheRest()
 {
     const QByteArray help = run(QStringLiteral("help")).out;
-    QVERIFY2(help.count('\n') <= 50, help.constData());
+    qsizetype rows = 0; // on a terminal with 80 columns
+    for (const QByteArrayList lines = help.trimmed().split('\n'); const QByteArray& line : lines)
+        rows += 1 + (line.size() - 1) / 80;
+    QVERIFY2(rows <= 50, help.constData());
     const QByteArray connection = run(QStringLiteral("help connection")).out;
     QVERIFY(connection.contains("\n  --uri") && connection.contains("\n  -h HOST") && !help.contains("\n  --uri"));
     QVERIFY(help.contains("help connection") && help.contains("help scanning"));

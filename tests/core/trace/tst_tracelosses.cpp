@@ -436,14 +436,24 @@ void TraceLossesTest::aSemaphoreHasNoPermits()
 void TraceLossesTest::aReversedCaptureIsRefused()
 {
     MonitorCapture capture;
-    for (int step = 0; step < 5; ++step, capture.wait(100))
-        capture.extend(Losing::client(1), lostKey, Losing::token(1));
-    QByteArrayList lines = capture.text().trimmed().split('\n');
-    std::ranges::reverse(lines);
-    QTemporaryFile file;
-    QVERIFY(file.open() && file.write(lines.join('\n') + '\n') > 0 && file.flush());
-    const Result<TraceReport> report = analyseCapture(file.fileName(), {}, {});
-    QVERIFY(!report && report.error().detail.contains(u"newest command first"));
+    for (int step = 0; step < 6; ++step, capture.wait(100))
+        capture.command(Losing::client(1), { "GET", lostKey });
+    const QByteArrayList lines = capture.text().trimmed().split('\n');
+    const auto isRefused = [&lines](std::initializer_list<int> steps) {
+        QTemporaryFile file;
+        if (!file.open())
+            return false;
+        for (const int step : steps)
+            file.write(lines.at(lines.size() - 6 + step) + '\n');
+        file.flush();
+        const Result<TraceReport> report = analyseCapture(file.fileName(), {}, {});
+        return !report && report.error().detail.contains(u"newest command first");
+    };
+    QVERIFY(isRefused({ 5, 4, 3, 2, 1, 0 }));
+    QVERIFY(isRefused({ 1, 0 }));
+    QVERIFY(isRefused({ 4, 5, 2, 3, 0, 1 })); // a log viewer sorted them by a coarser time
+    QVERIFY(!isRefused({ 3, 4, 5, 0, 1, 2 }));
+    QVERIFY(!isRefused({ 0, 3, 1, 4, 2, 5 })); // simultaneous captures of three nodes
 }
 
 void TraceLossesTest::renewalScriptsAreRecognized()
@@ -527,6 +537,9 @@ void TraceLossesTest::aLockIsSaturated()
             capture.release(Losing::client(1), lostKey, Losing::token(hold));
         }
         QCOMPARE(std::ssize(rules::saturated(capture.report())), count);
+        TraceReport onlyReleases = capture.report();
+        onlyReleases.locks.first().acquisitions = onlyReleases.locks.first().failedAttempts = 0;
+        QVERIFY(rules::saturated(onlyReleases).empty());
     }
 }
 
