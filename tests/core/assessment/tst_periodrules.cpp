@@ -120,6 +120,7 @@ private Q_SLOTS:
     void newPermitsHaveMissedNoRenewal();
     void aTraceKnowsTheTurnsThatTheWatchSaw();
     void permanentKeysWithWordsAreOneProblem();
+    void aWatchDoesNotCountPermits();
 };
 
 void PeriodRulesTest::rolesSayWhatIsNormal_data()
@@ -944,6 +945,23 @@ void PeriodRulesTest::permanentKeysWithWordsAreOneProblem()
         locks.put(key, "1001", -1).setIdleSeconds(7200);
     locks.publish();
     QCOMPARE(std::ssize(locks.finder.diagnose(nullptr, locks.now()).problems), 1);
+}
+
+void PeriodRulesTest::aWatchDoesNotCountPermits()
+{
+    for (const LockMode mode : { LockMode::Semaphore, LockMode::Exclusive }) {
+        AssessedLocks locks;
+        ObservationPeriod period(45s, locks.clock);
+        LockRecord record = locks.put("lock:pool", periodToken(1), 30'000);
+        record.mode = mode;
+        record.renewals = 3;
+        LockDelta delta;
+        delta.changed = { record };
+        period.take(delta);
+        const QList<GroupSummary> groups = period.report().groups;
+        QCOMPARE(groups.size(), 1);
+        QCOMPARE(groups.first().acquisitions, mode == LockMode::Semaphore ? -1 : 0);
+    }
 }
 
 QTEST_GUILESS_MAIN(PeriodRulesTest)

@@ -35,6 +35,7 @@ private Q_SLOTS:
     void aListOfOurOwnIsRead();
     void textsOfAFileAreHarmless();
     void hostileExportsAreSafe();
+    void theSampleWithARecorderOpens();
 };
 
 static SavedConnection made(const QString& name, const QString& uri)
@@ -420,6 +421,17 @@ void SavedConnectionsTest::hostileExportsAreSafe()
         for (const ImportedConnection& connection : import->connections)
             QVERIFY(!connection.isUsable || parseConnectionUri(connection.connection.uris().value(0)));
     }
+}
+
+void SavedConnectionsTest::theSampleWithARecorderOpens()
+{
+    const QByteArray sample
+        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/connections/samples/version1-recorder.json"));
+    const Result<SavedConnections> saved = parseSavedConnections(sample);
+    QVERIFY(saved && saved->faults.isEmpty() && saved->doubts.isEmpty());
+    QCOMPARE(saved->connections.value(0).recorder, u"ssh://ops.example/run/lockscope/shop.sock");
+    QVERIFY(!saved->connections.value(0).readOnly);
+    QCOMPARE(connectionBookText(*saved), sample);
 }
 
 } // namespace lockscope
