@@ -19,7 +19,7 @@ endif()
 option(LOCKSCOPE_QUICK_BUILD "Shorten the build, overriding some compiler flags (cmake/LockscopeQuickBuild.cmake)" ${quick_by_default})
 cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-set(batch_by_default 192)
+set(batch_by_default 240)
 if(LOCKSCOPE_QUICK_BUILD)
     set(LOCKSCOPE_BATCH ${batch_by_default} CACHE STRING
         "Sources per unity batch: large batches speed up full builds, small ones incremental builds; 0 disables them")

@@ -35,6 +35,7 @@ if [[ $chosen == yes ]]; then
 fi
 
 # Tests mostly wait: while those of one group do, the next group is compiled. First the one that is soon compiled and takes long.
+# The window is compiled with the tests of core, because its own tests could not use an idle core before it is linked.
 say "building and running the tests, one group after the other (build/$preset)"
 status=0 tested=0
 while read -r group; do
@@ -44,7 +45,7 @@ while read -r group; do
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
-        build_preset "$root" "$preset" --target tests_of_core "${quiet[@]}" >&2 && echo core &&
+        build_preset "$root" "$preset" --target lockscope tests_of_core "${quiet[@]}" >&2 && echo core &&
         build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
 ((tested == 3)) || exit 1 # the compiler has said why

@@ -92,6 +92,13 @@ if(LOCKSCOPE_BATCH GREATER 32)
     set_property(GLOBAL APPEND PROPERTY JOB_POOLS lockscope_large_batches=${jobs})
 endif()
 
+# Sets `result` to the size that spreads `count` sources evenly over the fewest batches of up to `limit`, so that they finish together.
+function(lockscope_even_batch_size result count limit)
+    math(EXPR batches "(${count} + ${limit} - 1) / ${limit}")
+    math(EXPR size "(${count} + ${batches} - 1) / ${batches}")
+    set(${result} ${size} PARENT_SCOPE)
+endfunction()
+
 # Compiles the sources of a library in batches, because most of the time goes into headers and templates that a batch processes once. Names
 # in unnamed namespaces must therefore be unique in the library. Small batches stay within one folder, so that a new file changes few of them.
 # OPTIMIZED: a fully optimized source takes three times as long to compile, so a large batch gets a third as many.
@@ -109,8 +116,7 @@ function(lockscope_compile_in_batches target)
             math(EXPR size "${size} / 3")
         endif()
         list(LENGTH sources count)
-        math(EXPR batches "(${count} + ${size} - 1) / ${size}")
-        math(EXPR size "(${count} + ${batches} - 1) / ${batches}") # batches of equal size finish together
+        lockscope_even_batch_size(size ${count} ${size})
         set_target_properties(${target} PROPERTIES JOB_POOL_COMPILE lockscope_large_batches)
     endif()
     set(room all)

@@ -13,7 +13,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-BATCH_SIZE = 24
+BATCH_SIZE = 64
 ROOT = Path.cwd()
 
 
@@ -49,7 +49,7 @@ def batches(files: list[str]) -> list[list[str]]:
             chosen = stems[start:start + BATCH_SIZE]
             members = [file for file in group if file.rpartition(".")[0] in chosen]
             result.append(sorted(members, key=lambda file: not file.endswith(".h")))
-    return result
+    return sorted(result, key=len, reverse=True)  # the small batches fill the cores at the end
 
 
 def is_program(file: str) -> bool:

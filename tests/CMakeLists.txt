@@ -39,12 +39,19 @@ endforeach()
 # CI runs these under ASan and UBSan too: parsers, recordings and operations.
 set(sanitized_tests
     "/tests/(fuzz|core/(recording|operations|base|families|table))/"
-    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]*|traceanalysis)\\.cpp$")
+    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 
 set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")
 if(APPLE)
     string(APPEND window_program ".app/Contents/MacOS/lockscope")
+endif()
+
+# Hooks and the scripted kubectl start python3 very often, and the shim of a Python version manager is slower than they are.
+set(test_tools "${CMAKE_CURRENT_BINARY_DIR}/tools")
+file(MAKE_DIRECTORY "${test_tools}")
+if(LINUX AND NOT LOCKSCOPE_CONDA_ENVIRONMENT)
+    file(CREATE_LINK /usr/bin/python3 "${test_tools}/python3" SYMBOLIC) # a search of the PATH skips a dangling link
 endif()
 
 # A program of one test, or of several: it then runs the one by whose name it is called.
@@ -90,7 +97,7 @@ function(lockscope_add_tests program label sources)
         endif()
         add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}")
         set_tests_properties(${name} PROPERTIES
-            LABELS "${label}" TIMEOUT 300
+            LABELS "${label}" TIMEOUT 300 ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}"
             ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
         if(source MATCHES "${sanitized_tests}")
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
@@ -111,36 +118,50 @@ function(lockscope_add_tests program label sources)
     endif()
 endfunction()
 
-# Most of a test's time to compile goes into headers and templates: a dozen of one folder together take a third of it.
+# Most of a test's compile time goes into headers and templates, which a batch processes once. A test needs as much memory as
+# four sources of a library.
 set(tests_together 12)
 if(LOCKSCOPE_BATCH LESS 12)
     set(tests_together 1)
+elseif(LOCKSCOPE_BATCH GREATER 48)
+    math(EXPR tests_together "${LOCKSCOPE_BATCH} / 4")
 endif()
 file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS "tst_*.cpp")
-set(labels "")
+set(groups "")
 foreach(source IN LISTS test_sources)
     file(RELATIVE_PATH relative "${CMAKE_CURRENT_SOURCE_DIR}" "${source}")
     string(REGEX REPLACE "/.*" "" label "${relative}")
     if(label STREQUAL "ui" AND NOT LOCKSCOPE_GUI)
         continue()
     endif()
-    # What specialises others' templates, or brings a main() or macros of its own, can't share a file.
-    file(STRINGS "${source}" alone REGEX "^(Q_DECLARE_METATYPE|template <>|int main|#define)" LIMIT_COUNT 1)
+    # A template specialization or a custom main() cannot move into the namespace that a batch gives each test.
+    file(STRINGS "${source}" alone REGEX "^(Q_DECLARE_METATYPE|template <>|int main)" LIMIT_COUNT 1)
     if(tests_together EQUAL 1 OR alone OR relative MATCHES "tst_corpus")
         get_filename_component(name "${source}" NAME_WE)
         lockscope_add_tests(${name} ${label} "${source}")
         continue()
     endif()
-    list(APPEND labels ${label})
-    list(APPEND sources_${label} "${source}")
+    # Separate batches keep the sanitized build from compiling tests that it does not run.
+    set(group ${label})
+    if(source MATCHES "${sanitized_tests}")
+        string(APPEND group _sanitized)
+    endif()
+    list(APPEND groups ${group})
+    list(APPEND sources_${group} "${source}")
 endforeach()
-list(REMOVE_DUPLICATES labels)
-foreach(label IN LISTS labels)
+list(REMOVE_DUPLICATES groups)
+foreach(group IN LISTS groups)
+    string(REPLACE _sanitized "" label ${group})
+    list(LENGTH sources_${group} count)
+    lockscope_even_batch_size(size ${count} ${tests_together})
     set(batch 0)
-    while(sources_${label})
-        list(SUBLIST sources_${label} 0 ${tests_together} together)
-        list(REMOVE_ITEM sources_${label} ${together})
-        lockscope_add_tests(tests_${label}_${batch} ${label} "${together}")
+    while(sources_${group})
+        list(SUBLIST sources_${group} 0 ${size} together)
+        list(REMOVE_ITEM sources_${group} ${together})
+        lockscope_add_tests(tests_${group}_${batch} ${label} "${together}")
+        if(LOCKSCOPE_LARGE_BATCHES)
+            set_target_properties(tests_${group}_${batch} PROPERTIES JOB_POOL_COMPILE lockscope_large_batches)
+        endif()
         math(EXPR batch "${batch} + 1")
     endwhile()
 endforeach()
@@ -178,12 +199,14 @@ set_property(TEST tst_watchload tst_overload APPEND PROPERTY LABELS timing)
 set_property(TEST tst_historytruth tst_stresstopologies APPEND PROPERTY LABELS timing alone)
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
-    tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults PROPERTIES COST 30)
+    tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults
+    tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver PROPERTIES COST 30)
 
 add_dependencies(tst_install manual)
 
 if(LOCKSCOPE_GUI)
-    set_tests_properties(tst_program tst_auditwindow tst_alertspanel PROPERTIES COST 30)
+    set_tests_properties(tst_program tst_auditwindow tst_alertspanel tst_problempanel tst_livepages tst_shellwindow
+        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepage tst_tracedproblems PROPERTIES COST 30)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.
     find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
     add_library(lockscope_typist MODULE ui/gui/typist.cpp)

@@ -48,6 +48,7 @@ SshFixture::SshFixture()
         "Port " + port + "\nListenAddress 127.0.0.1\nHostKey " + QFile::encodeName(path("host"))
             + "\nAuthorizedKeysFile " + QFile::encodeName(path("authorized_keys"))
             + "\nPidFile none\nStrictModes no\nUsePAM no\nPasswordAuthentication no\nKbdInteractiveAuthentication no\n"
+              "KexAlgorithms curve25519-sha256\n" // the default costs more CPU time than the rest of a connection
               "PermitRootLogin yes\nAllowTcpForwarding yes\nMaxStartups 100\nLogLevel DEBUG1\n");
     write("known_hosts", "[127.0.0.1]:" + port + ' ' + fileText("host.pub"));
     write("changed_hosts", "[127.0.0.1]:" + port + ' ' + fileText("other-host.pub"));

@@ -19,9 +19,11 @@ void TestAuthority::openssl(const QStringList& arguments) const
 
 void TestAuthority::found(const QString& name) const
 {
-    openssl({ QStringLiteral("req"), QStringLiteral("-x509"), QStringLiteral("-newkey"), QStringLiteral("rsa:2048"),
-        QStringLiteral("-nodes"), QStringLiteral("-days"), QStringLiteral("2"), QStringLiteral("-subj"),
-        QStringLiteral("/CN=") + name, QStringLiteral("-keyout"), name + QStringLiteral(".key"), QStringLiteral("-out"),
+    // An EC key is generated much faster. The issued certificates still cover RSA.
+    openssl({ QStringLiteral("req"), QStringLiteral("-x509"), QStringLiteral("-newkey"), QStringLiteral("ec"),
+        QStringLiteral("-pkeyopt"), QStringLiteral("ec_paramgen_curve:P-256"), QStringLiteral("-nodes"),
+        QStringLiteral("-days"), QStringLiteral("2"), QStringLiteral("-subj"), QStringLiteral("/CN=") + name,
+        QStringLiteral("-keyout"), name + QStringLiteral(".key"), QStringLiteral("-out"),
         name + QStringLiteral(".pem") });
 }
 

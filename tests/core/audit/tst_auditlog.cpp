@@ -16,8 +16,6 @@
 
 #include <sys/resource.h>
 
-Q_DECLARE_METATYPE(lockscope::AuditQuery)
-
 using namespace lockscope;
 
 namespace {

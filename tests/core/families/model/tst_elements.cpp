@@ -38,8 +38,6 @@ const LockFamily& familyNamed(const char* name)
 
 } // namespace
 
-Q_DECLARE_METATYPE(lockscope::KeySample)
-
 class TestElements : public QObject {
     Q_OBJECT
 
