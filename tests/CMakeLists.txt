@@ -98,7 +98,7 @@ function(lockscope_add_tests program label sources)
         add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}")
         set_tests_properties(${name} PROPERTIES
             LABELS "${label}" TIMEOUT 300 ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}"
-            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
+            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;TERM=xterm;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
         if(source MATCHES "${sanitized_tests}")
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
             add_dependencies(tests_of_sanitized ${program})
