@@ -35,7 +35,7 @@ if [[ $chosen == yes ]]; then
 fi
 
 # Tests mostly wait: while those of one group do, the next group is compiled. First the one that is soon compiled and takes long.
-# The window is compiled with the tests of core, because its own tests could not use an idle core before it is linked.
+# The second build takes everything but the window's tests, so that small batches keep all cores busy until it ends.
 say "building and running the tests, one group after the other (build/$preset)"
 status=0 tested=0
 while read -r group; do
@@ -45,7 +45,7 @@ while read -r group; do
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
-        build_preset "$root" "$preset" --target lockscope tests_of_core "${quiet[@]}" >&2 && echo core &&
+        build_preset "$root" "$preset" --target lockscope tests_of_{core,architecture,docs,fuzz,integration} "${quiet[@]}" >&2 && echo core &&
         build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
 ((tested == 3)) || exit 1 # the compiler has said why

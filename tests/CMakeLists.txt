@@ -82,6 +82,15 @@ function(lockscope_add_tests program label sources)
     else()
         target_precompile_headers(${program} REUSE_FROM lockscope_testsupport)
     endif()
+    # The linker keeps the first copy of each template and inline function. If that is a test's unoptimized copy, it slows down
+    # the product's code too.
+    if(LINUX AND LOCKSCOPE_QUICK_BUILD AND CMAKE_BUILD_TYPE STREQUAL "Release")
+        set(optimized $<TARGET_FILE:lockscope_core> $<TARGET_FILE:lockscope_lab>)
+        if(label STREQUAL "ui")
+            list(APPEND optimized $<TARGET_FILE:lockscope_ui>)
+        endif()
+        target_link_options(${program} PRIVATE LINKER:--whole-archive ${optimized} LINKER:--no-whole-archive)
+    endif()
     set(namesPaths "")
     foreach(source name IN ZIP_LISTS sources names)
         set(moc "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc")
@@ -200,13 +209,15 @@ set_property(TEST tst_historytruth tst_stresstopologies APPEND PROPERTY LABELS t
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults
-    tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver PROPERTIES COST 30)
+    tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver
+    tst_announcements PROPERTIES COST 30)
 
 add_dependencies(tst_install manual)
 
 if(LOCKSCOPE_GUI)
     set_tests_properties(tst_program tst_auditwindow tst_alertspanel tst_problempanel tst_livepages tst_shellwindow
-        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepage tst_tracedproblems PROPERTIES COST 30)
+        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepage tst_tracedproblems tst_states tst_monitor tst_tabs
+        PROPERTIES COST 30)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.
     find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
     add_library(lockscope_typist MODULE ui/gui/typist.cpp)
