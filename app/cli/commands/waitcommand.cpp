@@ -6,6 +6,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/session/progress.h"
+#include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -138,6 +139,9 @@ Result<int> WaitCommand::run(Session& session)
         const Result<LockInspection> seen = session.await(session.deployment().inspect({ invocation().key() }));
         if (session.interrupted())
             return session.exitStatus(0);
+        // A disconnected replica never sees the release, so the user needs the note before the wait.
+        if (!wasSeen && seen && isHeld(*seen))
+            noteIfReplica(session);
         const bool isOver = m_longest && waited() >= *m_longest;
         if (seen && (isOver || !isHeld(*seen)))
             return conclude(session, *seen);

@@ -375,7 +375,8 @@ void CliKubeTest::aReplicaNamesItsMaster()
     for (const QString& line : { u"--kube shop/svc/redis diagnose --yes --force --duration 1s"_s,
              QString(plain + u"diagnose --no-trace --duration 1s"), QString(plain + u"list"),
              QString(plain + u"trace --yes --force --duration 1s"), QString(plain + u"wait lock:free"),
-             QString(plain + u"show lock:0"), QString(plain + u"show lock:free"), QString(plain + u"ask lock:0"),
+             QString(plain + u"wait lock:0 --for 100ms"), QString(plain + u"show lock:0"),
+             QString(plain + u"show lock:free"), QString(plain + u"ask lock:0"),
              QString(plain + u"release lock:free --token x"), QString(plain + u"extend lock:0 --token x --ttl 5s"),
              QString(plain + u"force-release lock:0 --any-token --dry-run"),
              QString(plain + u"force-release lock:free --any-token --reason test --yes") }) {
