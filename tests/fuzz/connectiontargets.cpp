@@ -5,6 +5,8 @@
 #include "connections/connectionimport.h"
 #include "connections/savedconnections.h"
 
+#include <QRegularExpression>
+
 namespace lockscope {
 
 namespace {
@@ -12,9 +14,14 @@ namespace {
 /// One line of a list or a terminal: nothing in it ends the line, turns it round or hides.
 void requireHarmless(const QString& text)
 {
-    // The stored mask of a very short password has fewer asterisks than the displayed one.
-    fuzz::require(
-        displayText(text.toUtf8()).remove(u'*') == QString(text).remove(u'*'), "a text of others is shown harmlessly");
+    fuzz::require(unmaskedText(text.toUtf8()) == text, "a text of others is shown harmlessly");
+    // A control character ends a URL, and so does its escape sequence.
+    static const QRegularExpression control(QStringLiteral(R"(\\x[01][0-9a-f])"));
+    for (QString part : text.split(control)) {
+        const QString masked = displayText(part.toUtf8()).remove(u'*');
+        // The stored mask of a very short password has fewer asterisks than the displayed one.
+        fuzz::require(masked == part.remove(u'*'), "no password is shown");
+    }
 }
 
 /// What lists, tips and terminals show of a connection.

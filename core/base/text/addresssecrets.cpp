@@ -17,28 +17,42 @@ constexpr qsizetype longestStars = 3; // tells nothing of the length
 
 QString stars(qsizetype length) { return QString(std::min(length, longestStars), QLatin1Char('*')); }
 
-/// Between `://` and the `@` in front of the host. Characters that belong nowhere may stand in it: a `/` or `?` of a
-/// password ends the address, and the rest of the password is none the less secret.
+/// The length of the start of `text` that can be user information. It ends at white space, at one of `stops`, or at a
+/// tunnel option, which has an `@` of its own.
+qsizetype userInfoLimit(QStringView text, QStringView stops)
+{
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const QChar c = text[i];
+        const QStringView next = text.sliced(i + 1);
+        const bool isTunnel = (c == u'?' || c == u'&') && (next.startsWith(u"ssh=") || next.startsWith(u"kube="));
+        if (isTunnel || (c.unicode() <= u' ' && c.isSpace()) || stops.contains(c))
+            return i;
+    }
+    return text.size();
+}
+
+/// Masks the password between `://` and the `@` before the host, in every address, also in a list without spaces. An
+/// unescaped `/` or `?` in a password makes the address invalid, but the rest of that password is still secret.
 QString withoutUserInfo(const QString& text, LoneWord lone)
 {
-    static const QRegularExpression addresses(QStringLiteral("(?<=://)\\S+"));
-    static const QRegularExpression ways(QStringLiteral("[?&](?:ssh|kube)="));
+    constexpr QStringView marker = u"://";
     QString result;
     qsizetype from = 0;
-    for (auto found = addresses.globalMatch(text); found.hasNext();) {
-        const QRegularExpressionMatch address = found.next();
-        const qsizetype begin = address.capturedStart();
-        const QString rest = address.captured().section(ways, 0, 0);
-        static const QRegularExpression ends(QStringLiteral("[/?]"));
-        const qsizetype inPlace = rest.section(ends, 0, 0).lastIndexOf(QLatin1Char('@'));
-        const qsizetype at = inPlace >= 0 ? inPlace : rest.lastIndexOf(QLatin1Char('@'));
+    for (qsizetype found = text.indexOf(marker); found >= 0;) {
+        const qsizetype begin = found + marker.size();
+        const QStringView rest = QStringView(text).sliced(begin);
+        QStringView candidate = rest.first(userInfoLimit(rest, u"/?"));
+        if (!candidate.contains(u'@'))
+            candidate = rest.first(userInfoLimit(rest, {}));
+        const qsizetype at = candidate.lastIndexOf(u'@');
+        found = text.indexOf(marker, begin + (at < 0 ? candidate.size() : at));
         if (at <= 0)
             continue;
-        const QString info = rest.left(at);
-        const qsizetype colon = info.indexOf(QLatin1Char(':'));
+        const QStringView info = rest.first(at);
+        const qsizetype colon = info.indexOf(u':');
         if (colon < 0 && lone == LoneWord::Judged && looksLikeUserName(info))
             continue;
-        result += text.mid(from, begin - from) + info.left(colon + 1) + stars(info.size() - colon - 1);
+        result += text.mid(from, begin + colon + 1 - from) + stars(info.size() - colon - 1);
         from = begin + at;
     }
     return result + text.mid(from);

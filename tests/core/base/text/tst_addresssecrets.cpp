@@ -32,6 +32,11 @@ void AddressSecretsTest::passwordsAreHidden_data()
     row("redis://ops:SE/CR?ET@h", "redis://ops:***@h");
     row("redis://h/0?ssh=ops@bastion", "redis://h/0?ssh=ops@bastion");
     row("a redis://SECRET@h and rediss://u:SECRET@g", "a redis://***@h and rediss://u:***@g");
+    row("redis://u:SECRET@h,redis://u:SECRET@g;redis://SECRET@f", "redis://u:***@h,redis://u:***@g;redis://***@f");
+    row("['redis://:SECRET@h/0','redis://:SE/CRET@g/0']", "['redis://:***@h/0','redis://:***@g/0']");
+    row("redis://h?ssh=ops@bastion,redis://u:SECRET@g", "redis://h?ssh=ops@bastion,redis://u:***@g");
+    row("redis://@h,redis://u:SECRET@g", "redis://@h,redis://u:***@g");
+    row("redis://u:SE://CRET@h", "redis://u:***@h");
     row("redis://h?db=1&password=SECRET&x=y", "redis://h?db=1&password=***&x=y");
     row("h:6380,password=SECRET=,ssl=True", "h:6380,password=***,ssl=True");
     row("redis-cli -h h -a SECRET -n 1", "redis-cli -h h -a *** -n 1");
@@ -72,6 +77,8 @@ void AddressSecretsTest::namesAreToldFromPasswords()
         QVERIFY2(!looksLikePassword(QString::fromLatin1(name)), name);
     QCOMPARE(withoutSecrets(QStringLiteral("redis://ops@h redis://s3cret@h"), LoneWord::Judged),
         QStringLiteral("redis://ops@h redis://***@h"));
+    QCOMPARE(withoutSecrets(QStringLiteral("redis://ops@h,redis://s3cret@h"), LoneWord::Judged),
+        QStringLiteral("redis://ops@h,redis://***@h"));
 }
 
 void AddressSecretsTest::argumentsAreMaskedInPlace()
