@@ -3,6 +3,7 @@
 
 #include "redis/command.h"
 #include "support/clifixture.h"
+#include "support/commandcalls.h"
 
 #include <QJsonArray>
 #include <QTcpSocket>
@@ -59,13 +60,12 @@ public:
     {
         return QTest::qWaitFor([&] { return isMonitored() == wanted; }, 20'000);
     }
-    /// How often the server has run MONITOR.
-    [[nodiscard]] int monitorCalls()
+    /// How often the server has run a command (lowercase).
+    [[nodiscard]] int callsOf(const QByteArray& command)
     {
-        const QByteArray stats = client.run({ "INFO", "commandstats" }).text;
-        const qsizetype at = stats.indexOf("cmdstat_monitor:calls=");
-        return at < 0 ? 0 : stats.mid(at).split('=').value(1).split(',').first().toInt();
+        return commandCallsIn(client.run({ "INFO", "commandstats" }).text, command);
     }
+    [[nodiscard]] int monitorCalls() { return callsOf("monitor"); }
 
     CliFixture cli;
     std::unique_ptr<SandboxServer> server;

@@ -430,12 +430,13 @@ void LiveDeploymentTest::futuresFinishWhenTheDeploymentGoes()
 void LiveDeploymentTest::anAcquireThatWaitsIsUndoneByTheEnd()
 {
     ask({ "SET", "lock:a", "theirs", "PX", "60000" });
+    ask({ "CONFIG", "RESETSTAT" });
     auto deployment = open(false);
     AcquireRequest request;
     request.key = "lock:a";
     request.wait = 60s;
     auto acquired = deployment->acquire(request);
-    QTRY_VERIFY(ask({ "CLIENT", "LIST" }).contains("cmd=set"));
+    QTRY_VERIFY(ask({ "INFO", "commandstats" }).contains("cmdstat_set:"));
     deployment.reset();
     QCOMPARE(acquired.takeResult().error().kind, ErrorKind::Cancelled);
     QCOMPARE(ask({ "GET", "lock:a" }), QByteArray("theirs"));

@@ -340,10 +340,11 @@ void CliAcquireTest::signalsReachTheCommandAndTheLockIsReleased()
 void CliAcquireTest::anInterruptedWaitLeavesNothingBehind()
 {
     m_cli->ask({ "SET", "lock:a", "theirs", "PX", "60000" });
+    m_cli->ask({ "CONFIG", "RESETSTAT" });
     const std::unique_ptr<QProcess> process = m_cli->start(
         { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--wait"), QStringLiteral("60000") });
     // It waits when it has been refused at least once.
-    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "CLIENT", "LIST" }).contains("cmd=set"), 20000);
+    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_set:"), 20000);
     ::kill(pid_t(process->processId()), SIGINT);
     QCOMPARE(CliFixture::finish(*process).status, 130);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("theirs"));

@@ -79,7 +79,7 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
         worker->run({ "SET", "lock:orders:" + QByteArray::number(i), "worker-7:4711:" + QByteArray::number(i) });
     auto recorder = record();
     // It has to be seen with its connection before its absence tells anything.
-    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_client|list:calls=2"), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(commandCallsIn(m_cli->ask({ "INFO", "commandstats" }), "client|list") >= 2, 30000);
     worker.reset();
     QTRY_COMPARE_WITH_TIMEOUT(told().size(), 1, 30000);
     const QJsonObject notice = told().first();
@@ -269,4 +269,5 @@ void CliAlertsTest::shippedRulesFire()
 }
 
 QTEST_GUILESS_MAIN(CliAlertsTest)
+#include "support/commandcalls.h"
 #include "tst_clialerts.moc"

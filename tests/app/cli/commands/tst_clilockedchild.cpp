@@ -128,9 +128,10 @@ void CliLockedChildTest::aSignalWhileWaitingLeavesNothingBehind()
 {
     QFETCH(int, signal);
     m_cli->ask({ "SET", "lock:a", "theirs", "PX", "60000" });
+    m_cli->ask({ "CONFIG", "RESETSTAT" });
     const auto process = m_cli->start({ QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--wait"),
         QStringLiteral("60000"), QStringLiteral("--"), QStringLiteral("touch"), m_cli->path(QStringLiteral("ran")) });
-    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "CLIENT", "LIST" }).contains("cmd=set"), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_set:"), longWait);
     ::kill(pid_t(process->processId()), signal);
     QCOMPARE(CliFixture::finish(*process).status, 130);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("theirs"));

@@ -205,7 +205,9 @@ void CliTraceGuardsTest::neverReconnects()
     for (const QByteArray& name : { QByteArray("name=lockscope-monitor"), QByteArray("name=lockscope-trace") }) {
         const auto process = fixture.startTrace(QStringLiteral("--duration 5m"));
         QVERIFY(fixture.waitUntilMonitored());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.client.run({ "CLIENT", "LIST" }).text.contains("cmd=info"), 20'000);
+        // Each round of the guard sends PING.
+        const int pings = fixture.callsOf("ping");
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.callsOf("ping") > pings, 20'000);
         for (const QByteArrayList lines = fixture.client.run({ "CLIENT", "LIST" }).text.split('\n');
              const QByteArray& line : lines) {
             if (line.contains(name))
