@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/fencing.h"
 #include "support/clifixture.h"
+#include "support/commandcalls.h"
 #include "support/messagetexts.h"
 #include "support/testsupport.h"
 
@@ -269,5 +270,4 @@ void CliAlertsTest::shippedRulesFire()
 }
 
 QTEST_GUILESS_MAIN(CliAlertsTest)
-#include "support/commandcalls.h"
 #include "tst_clialerts.moc"
