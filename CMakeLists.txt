@@ -10,6 +10,7 @@ option(LOCKSCOPE_DBUS "Use Qt D-Bus, if it is found, for desktop notifications a
 option(LOCKSCOPE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
+option(LOCKSCOPE_SHARED "Build shared libraries, so that an edit does not relink the tests; not for installation" OFF)
 option(LOCKSCOPE_WERROR "Treat warnings as errors" OFF)
 # A batch size implies the quick build, so that existing build folders keep their behavior.
 set(quick_by_default OFF)

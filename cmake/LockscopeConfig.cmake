@@ -56,6 +56,21 @@ if(LOCKSCOPE_GUI)
         target_compile_definitions(lockscope_config INTERFACE LOCKSCOPE_NO_KEYCHAIN)
     endif()
 endif()
+if(LOCKSCOPE_SHARED)
+    # All targets get the same flag, because they share precompiled headers.
+    target_compile_options(lockscope_config INTERFACE -fPIC)
+    set(CMAKE_LINK_DEPENDS_NO_SHARED ON)
+    set(CMAKE_BUILD_RPATH_USE_ORIGIN ON)
+endif()
+# Adds one of the project's libraries, which is shared if LOCKSCOPE_SHARED is set.
+function(lockscope_add_library target)
+    if(LOCKSCOPE_SHARED)
+        add_library(${target} SHARED ${ARGN})
+        set_target_properties(${target} PROPERTIES DEFINE_SYMBOL "") # a macro of its own would invalidate the precompiled header
+    else()
+        add_library(${target} STATIC ${ARGN})
+    endif()
+endfunction()
 if(LOCKSCOPE_QUICK_BUILD)
     include(LockscopeQuickBuild)
 else()
@@ -81,9 +96,10 @@ if(LOCKSCOPE_SANITIZE)
 endif()
 
 # A batch needs up to 13 MB of memory per source, and batches that share a core evict each other's data from its cache.
+# 4 GB stay free for the desktop.
 if(LOCKSCOPE_BATCH GREATER 32)
     set(LOCKSCOPE_LARGE_BATCHES ON)
-    math(EXPR jobs "${megabytes} / (13 * ${LOCKSCOPE_BATCH})")
+    math(EXPR jobs "(${megabytes} - 4096) / (13 * ${LOCKSCOPE_BATCH})")
     if(jobs LESS 1)
         set(jobs 1)
     elseif(cores GREATER 0 AND jobs GREATER cores)

@@ -37,7 +37,7 @@ foreach(sources core_sources fast_sources)
 endforeach()
 
 add_library(lockscope_fast OBJECT ${fast_sources})
-add_library(lockscope_core STATIC ${core_sources} $<TARGET_OBJECTS:lockscope_fast>)
+lockscope_add_library(lockscope_core ${core_sources} $<TARGET_OBJECTS:lockscope_fast>)
 target_compile_options(lockscope_core PRIVATE ${LOCKSCOPE_LIGHTLY})
 foreach(part lockscope_fast lockscope_core)
     target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")

@@ -7,7 +7,7 @@ endif()
 set(lane_sources "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinelanes.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinepicture.cpp")
 list(REMOVE_ITEM ui_sources ${lane_sources})
 
-add_library(lockscope_ui STATIC ${ui_sources} $<TARGET_OBJECTS:lockscope_lanes>)
+lockscope_add_library(lockscope_ui ${ui_sources} $<TARGET_OBJECTS:lockscope_lanes>)
 target_include_directories(lockscope_ui PUBLIC "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_ui PUBLIC lockscope_lab Qt6::Widgets Qt6::Svg)
 if(Qt6DBus_FOUND)

@@ -1,7 +1,7 @@
 # The commands are a library of their own, so that tests run them with buffers for their streams.
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS "*.h" "*.cpp")
 list(REMOVE_ITEM cli_sources "${CMAKE_CURRENT_SOURCE_DIR}/main.cpp")
-add_library(lockscope_cli_commands STATIC ${cli_sources})
+lockscope_add_library(lockscope_cli_commands ${cli_sources})
 target_include_directories(lockscope_cli_commands PUBLIC "${PROJECT_SOURCE_DIR}/app")
 target_link_libraries(lockscope_cli_commands PUBLIC lockscope_lab)
 target_link_libraries(lockscope_cli_commands PRIVATE ${ncurses_LINK_LIBRARIES}) # its flags are set already, and would cost the precompiled header

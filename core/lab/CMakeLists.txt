@@ -5,7 +5,7 @@ list(FILTER lab_fast_sources INCLUDE REGEX
     "/lab/(strategies/|[a-z]+/(virtualclient|sectionmeter|stressworker|workerlinks|clustersender|duetimers|schedule|histogram|strategy|referee|keyhistory)\\.)")
 list(REMOVE_ITEM lab_sources ${lab_fast_sources})
 add_library(lockscope_lab_fast OBJECT ${lab_fast_sources})
-add_library(lockscope_lab STATIC ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_fast>)
+lockscope_add_library(lockscope_lab ${lab_sources} $<TARGET_OBJECTS:lockscope_lab_fast>)
 target_compile_options(lockscope_lab PRIVATE ${LOCKSCOPE_LIGHTLY})
 foreach(part lockscope_lab_fast lockscope_lab)
     target_link_libraries(${part} PUBLIC lockscope_core)

@@ -2,6 +2,7 @@
 #include "assessment/rules/periodrules.h"
 
 #include "assessment/thresholds.h"
+#include "families/familyregistry.h"
 #include "families/lockrole.h"
 
 namespace lockscope::rules {
