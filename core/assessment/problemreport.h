@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/lockaccount.h"
+#include "assessment/recollection.h"
 #include "locks/holdend.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
@@ -88,6 +89,7 @@ struct Problem {
 struct ProblemReport {
     std::vector<Problem> problems; ///< the worst first
     QList<GroupSummary> groups; ///< the most notable first; only a diagnosis has them
+    std::shared_ptr<const Recollection> memory; ///< what was known before the observation; null if nothing was
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths
     QList<ServerIdentity> servers; ///< the same nodes
