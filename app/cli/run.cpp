@@ -107,11 +107,16 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
 Result<int> runWithPassword(Command& command, Session& session)
 {
     Result<int> status = command.run(session);
-    const QList<ConnectionSpec> before = session.invocation().deployment.specs;
     // A user without a password was tried with an empty one, which the server calls wrong.
-    const bool isWanted
-        = !status && (status.error().serverCode == "NOAUTH" || status.error().serverCode == "WRONGPASS");
-    if (isWanted && askForPassword(session)) {
+    const auto isRejected = [&status] {
+        return !status && (status.error().serverCode == "NOAUTH" || status.error().serverCode == "WRONGPASS");
+    };
+    if (isRejected() && borrowEnvironmentUser(session.invocation())) {
+        session.note(Cli::tr("the server rejected the default user, so the login in $LOCKSCOPE_URI is used"));
+        status = command.run(session);
+    }
+    const QList<ConnectionSpec> before = session.invocation().deployment.specs;
+    if (isRejected() && askForPassword(session)) {
         status = command.run(session);
         if (!status && status.error().serverCode == "WRONGPASS" && forgetLoneWords(session, before))
             status = command.run(session);
@@ -136,7 +141,7 @@ int runCommand(Command& command, const Streams& streams)
         return session.exitStatus(0);
     if (status && session.outputError())
         return session.report(*session.outputError());
-    return status ? *status : session.report(withKeychainNote(status.error(), invocation));
+    return status ? *status : session.report(withUserNote(withKeychainNote(status.error(), invocation), invocation));
 }
 
 } // namespace

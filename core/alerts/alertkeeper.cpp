@@ -28,6 +28,11 @@ constexpr Milliseconds longestHeartbeat = 30s;
 constexpr auto repeatCheckInterval = 1s;
 /// Of a million locks in trouble much is to be written: so many times longer it waits.
 constexpr int restOfSaves = 20;
+/// The timer of a planned evaluation fires at least this often, so that its lateness shows a stopped process.
+constexpr Milliseconds longestLookDelay = 1s;
+constexpr Milliseconds stoppedLookLateness = 2s;
+/// The watch reports a stall within a second.
+constexpr Milliseconds lookDelayAfterStop = 1500ms;
 
 bool setAside(const QString& path)
 {
@@ -49,7 +54,7 @@ AlertKeeper::AlertKeeper(const Options& options, const Clock& clock)
     m_look.setSingleShot(true);
     m_look.setTimerType(Qt::PreciseTimer);
     m_save.setSingleShot(true);
-    connect(&m_look, &QTimer::timeout, this, &AlertKeeper::look);
+    connect(&m_look, &QTimer::timeout, this, &AlertKeeper::lookIfDue);
     connect(&m_save, &QTimer::timeout, this, &AlertKeeper::save);
     connect(&m_hooks, &HookRunner::finished, this, &AlertKeeper::noteRun);
     connect(&m_rulesFollower, &FileFollower::changed, this, [this] {
@@ -217,11 +222,29 @@ void AlertKeeper::look()
     plan();
 }
 
+/// After SIGSTOP, the judge still has the locks from before. They must not fire until the watch has reported again.
+void AlertKeeper::lookIfDue()
+{
+    if (steadyNow() - m_lookDueAt > stoppedLookLateness)
+        startLookTimer(lookDelayAfterStop);
+    else if (m_clock.now() < m_judge.nextLook())
+        plan();
+    else
+        look();
+}
+
+void AlertKeeper::startLookTimer(Milliseconds delay)
+{
+    m_lookDueAt = steadyNow() + delay;
+    m_look.start(delay);
+}
+
 void AlertKeeper::plan()
 {
     const SteadyTime next = m_judge.nextLook();
     if (next != SteadyTime::max())
-        m_look.start(std::clamp<Milliseconds>(std::chrono::ceil<Milliseconds>(next - m_clock.now()), 1ms, 1h));
+        startLookTimer(
+            std::clamp<Milliseconds>(std::chrono::ceil<Milliseconds>(next - m_clock.now()), 1ms, longestLookDelay));
     if (m_judge.changes() != m_savedChanges && m_save.remainingTimeAsDuration() > m_saveDelay)
         m_save.start(m_saveDelay);
 }

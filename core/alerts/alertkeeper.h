@@ -73,7 +73,9 @@ private:
     void repeat();
     void noteRun(const HookRun& run);
     void look();
+    void lookIfDue();
     void plan();
+    void startLookTimer(Milliseconds delay);
     void save();
     [[nodiscard]] AlertMoment moment() const { return { m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch() }; }
 
@@ -89,6 +91,7 @@ private:
     QStringList m_faults;
     std::optional<QByteArray> m_rulesText;
     QTimer m_look;
+    SteadyTime m_lookDueAt {}; // on the real clock
     QTimer m_save;
     QTimer m_repeat;
     QHash<QString, SteadyTime> m_repeatAt; ///< by hook

@@ -168,6 +168,11 @@ void markAlertStateOutdated(const AlertFiles& files)
         file.setFileTime(QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds), QFileDevice::FileModificationTime);
 }
 
+bool isAlertStateMarkedOutdated(const AlertFiles& files)
+{
+    return QFileInfo(files.state).lastModified() == QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds);
+}
+
 Result<AlertState> readAlertState(const AlertFiles& files)
 {
     const Result<QJsonObject> object = readObject(files.state);
@@ -177,7 +182,7 @@ Result<AlertState> readAlertState(const AlertFiles& files)
     state.savedMs = momentFromJson(object->value(QStringLiteral("saved_at")));
     state.heartbeatMs
         = std::clamp<qint64>(object->value(QStringLiteral("heartbeat_ms")).toInteger(state.heartbeatMs), 0, 3'600'000);
-    state.hasFailedSave = QFileInfo(files.state).lastModified() == QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds);
+    state.hasFailedSave = isAlertStateMarkedOutdated(files) || object->value(QStringLiteral("save_failed")).toBool();
     state.remarks.coverage = storedCoverage(*object);
     state.remarks.lines = object->value(QStringLiteral("remarks")).toVariant().toStringList();
     state.server = object->value(QStringLiteral("server")).toString();

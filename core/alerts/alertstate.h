@@ -54,6 +54,7 @@ void writeHookRun(JsonWriter& json, const HookRun& run);
 /// Marks the saved state as outdated after a failed save. Needs no disk space; the next successful save clears the
 /// mark.
 void markAlertStateOutdated(const AlertFiles& files);
+[[nodiscard]] bool isAlertStateMarkedOutdated(const AlertFiles& files);
 
 /// Those that have not ended at `nowMs`. Errors: Unreadable.
 [[nodiscard]] Result<QList<Silence>> readSilences(const AlertFiles& files, qint64 nowMs);

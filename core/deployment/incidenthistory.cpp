@@ -85,6 +85,20 @@ bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& inciden
         && wasSentTo(entry, incident.servers);
 }
 
+void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entries)
+{
+    for (const AuditEntry& entry : entries) {
+        if (isActionOfIncident(entry, incident)) {
+            incident.actions.append(entry);
+        } else if (incident.clockSetByMs != 0) {
+            AuditEntry shifted = entry;
+            shifted.atMs += incident.clockSetByMs;
+            if (isActionOfIncident(shifted, incident))
+                incident.actions.append(shifted);
+        }
+    }
+}
+
 Status addPastIncidents(Incident& incident, const QString& recording, const QString& auditFile)
 {
     HistoryQuery query;
@@ -112,11 +126,12 @@ Result<QList<RecordedIncident>> recordedIncidents(
         return incidents;
     AuditQuery actions;
     actions.sinceMs = incidents->constFirst().startedMs;
+    for (const RecordedIncident& incident : std::as_const(*incidents))
+        actions.sinceMs = std::min(actions.sinceMs.value_or(0), incident.startedMs - incident.clockSetByMs);
     const QList<AuditEntry> entries = AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
     const QList<Announcement> announcements = announcementsBeside(recording);
     for (RecordedIncident& incident : *incidents) {
-        std::ranges::copy_if(entries, std::back_inserter(incident.actions),
-            [&incident](const AuditEntry& entry) { return isActionOfIncident(entry, incident); });
+        addAuditedActions(incident, entries);
         noteAnnouncedActions(incident, announcements);
     }
     return incidents;
@@ -129,7 +144,8 @@ Status addIncidentHistory(
     Status actionsRead = addIncidentActions(incident, auditFile);
     const Status pastRead = addPastIncidents(incident, recording, auditFile);
     for (const auto& [database, key] : timelineLocks(incident)) {
-        for (const NotedHold& hold : recordedHolds(recording, key, database, incident.diagnosis.takenAtMs))
+        for (const NotedHold& hold :
+            recordedHolds(recording, key, database, incident.diagnosis.takenAtMs, incident.actions))
             incident.timeline.append({ key, hold });
     }
     std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });

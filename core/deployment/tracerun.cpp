@@ -142,8 +142,8 @@ void TraceRun::writeIntent()
     intent.database = m_request.scope.databases.value(0, spec.database);
     intent.action = auditaction::trace;
     intent.key = m_request.scope.key.value_or(QByteArray());
-    // Untranslated, like every stored field.
-    intent.reason = QStringLiteral("MONITOR for %1 s").arg(double(m_request.duration.count()) / 1000);
+    // Untranslated, like every stored field. The intent is written before the trace, which may end early.
+    intent.reason = QStringLiteral("MONITOR for at most %1 s").arg(double(m_request.duration.count()) / 1000);
     if (m_request.force)
         intent.reason += QStringLiteral(", forced");
     if (!m_request.reason.isEmpty())

@@ -308,11 +308,26 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         break;
     default:
         m_present[lock].segment = m_segment; // it was there until now
-        closeAll(lock, end, event.certain, event.loss);
-        endOverlap(lock);
-        noteWaiters(lock, 0);
+        endHolds(lock, end, event);
     }
     m_present[lock].segment = m_segment;
+}
+
+void HistoryMaker::endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event)
+{
+    // The scan after a gap says only that the release happened in the gap, so the hold is known until its start.
+    const bool isUndated = m_outage && end == HoldEnd::Released && isFoundAfterGap(event, false);
+    const qint64 knownUntilMs = m_outage ? m_outage->sinceMs : 0;
+    while (m_present[lock].firstOpen != none) {
+        HeldInterval& held = m_history->intervals[m_open[m_present[lock].firstOpen].place];
+        close(lock, m_present[lock].firstOpen, end, event.certain, event.loss);
+        if (isUndated && held.fromMs <= knownUntilMs) {
+            held.untilMs = std::min(held.untilMs, knownUntilMs);
+            held.isUncertain = true;
+        }
+    }
+    endOverlap(lock);
+    noteWaiters(lock, 0);
 }
 
 /// Several holders come and go without an event of their own.

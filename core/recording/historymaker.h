@@ -81,6 +81,7 @@ private:
     [[nodiscard]] quint32 openOf(quint32 lock, TokenPrint token) const;
     quint32 open(quint32 lock, TokenPrint token, bool isFromKnown);
     void close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss = LossCause::None);
+    void endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event);
     void closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss = LossCause::None);
     void noteOutage(const WatchStatus& status);
     void noteAcquisition(quint32 lock, const RecordedEvent& event);

@@ -93,6 +93,12 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("alive_ms", incident.aliveMs);
     field("last_seen_ms", incident.lastSeenMs);
     field("ended_ms", incident.endedMs);
+    // Stored numbers are not negative.
+    qint64 forwardMs = std::max<qint64>(incident.clockSetByMs, 0);
+    qint64 backMs = std::max<qint64>(-incident.clockSetByMs, 0);
+    field("clock_set_forward_ms", forwardMs);
+    field("clock_set_back_ms", backMs);
+    incident.clockSetByMs = forwardMs - backMs;
     field("ending", storedName(incident.ending));
 }
 

@@ -345,6 +345,20 @@ bool IncidentTracker::update(const ProblemReport& report)
     return isChanged;
 }
 
+void IncidentTracker::shiftOpenIncidents(qint64 byMs)
+{
+    const auto shift = [byMs](qint64& ms) { ms += ms == 0 ? 0 : byMs; };
+    for (Open& open : m_open) {
+        RecordedIncident& incident = open.incident;
+        for (qint64* ms :
+            { &incident.startedMs, &incident.aliveMs, &incident.lastSeenMs, &open.reportedMs, &open.absentSinceMs })
+            shift(*ms);
+        for (IncidentHold& hold : incident.holds)
+            shift(hold.endedMs);
+        incident.clockSetByMs += byMs;
+    }
+}
+
 bool IncidentTracker::prune(qint64 ms, qsizetype most)
 {
     const qsizetype before = m_ended.size();

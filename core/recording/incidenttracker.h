@@ -23,6 +23,8 @@ public:
     /// `report` was made after the latest delta. Returns whether an incident has started or ended, has become more
     /// severe, or has a newly identified holder.
     bool update(const ProblemReport& report);
+    /// The wall clock was set by this much. Open incidents keep their durations, and take the times of the new clock.
+    void shiftOpenIncidents(qint64 byMs);
     /// Forgets the incidents that ended before `ms`, and the oldest ended ones beyond `most`. Returns whether it did.
     bool prune(qint64 ms, qsizetype most);
 

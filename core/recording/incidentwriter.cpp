@@ -16,6 +16,8 @@ constexpr qsizetype mostEndedIncidents = 2000;
 constexpr qint64 incidentRefreshMs = 30'000;
 /// The file may take one part in so many of the recording's size limit.
 constexpr qint64 incidentShare = 16;
+/// As in the recording: beyond this, the wall clock was set.
+constexpr qint64 incidentClockToleranceMs = 1500;
 
 } // namespace
 
@@ -31,6 +33,19 @@ void IncidentWriter::take(const LockDelta& delta)
     m_tracker.take(delta);
 }
 
+void IncidentWriter::followClock(const EvidenceMoment& now)
+{
+    // A delta that waited in the queue still has the time from before the change.
+    if (m_clockSeen.wallMs != 0 && now.steady < m_clockSeen.steady)
+        return;
+    const EvidenceMoment before = std::exchange(m_clockSeen, now);
+    const qint64 setByMs = now.wallMs - before.wallOf(now.steady);
+    if (before.wallMs == 0 || std::abs(setByMs) < incidentClockToleranceMs)
+        return;
+    m_tracker.shiftOpenIncidents(setByMs);
+    m_trace.reset(); // its times are those of the old clock
+}
+
 void IncidentWriter::load()
 {
     const Result<QList<RecordedIncident>> stored = readIncidents(m_file);
@@ -42,6 +57,7 @@ void IncidentWriter::load()
 
 void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool isLast)
 {
+    followClock(now);
     // Another process may change the file while it has the recording.
     const bool wasLoaded = std::exchange(m_isLoaded, ownsRecording);
     if (!ownsRecording)

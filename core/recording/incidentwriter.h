@@ -19,6 +19,10 @@ public:
     /// Call it about once a second. Only the process that writes the recording may write its incidents, which
     /// `ownsRecording` says. With `isLast`, everything is saved now.
     void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
+    /// Call it with the time of a delta before take(), so that a change of the wall clock is noticed before its events.
+    void followClock(const EvidenceMoment& now);
+    /// Whether the file lacks changes because it could not be replaced.
+    [[nodiscard]] bool isBehind() const { return m_hasFailed || (m_isUnsaved && !m_maySave); }
 
 private:
     void load();
@@ -28,6 +32,7 @@ private:
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;
     IncidentTracker m_tracker;
+    EvidenceMoment m_clockSeen; // the latest
     qint64 m_savedMs = 0; // of the last attempt
     bool m_isLoaded = false;
     bool m_maySave = true; // false: the file is from a later version

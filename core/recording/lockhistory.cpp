@@ -158,6 +158,7 @@ LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 by
     LockHistory history;
     HistoryMaker maker(query);
     maker.fill(history);
+    history.troubles = recording.troubles().since(query.sinceMs);
     Recording::Range range { query.sinceMs, query.untilMs };
     Recording::Place place;
     const qint64 bytes = recording.bytesOf(range);
@@ -216,6 +217,7 @@ Result<SharedHistory> HistoryFollower::read(const std::function<void(LockHistory
     progress.maker.fill(*history);
     const qint64 known = progress.recording.visitNew(progress.place, progress.maker);
     progress.maker.finish(known, progress.recording.span().isLive);
+    history->troubles = progress.recording.troubles();
     amend(*history);
     progress.last = std::move(history);
     return progress.last;

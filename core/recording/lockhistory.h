@@ -99,6 +99,7 @@ struct LockHistory {
     quint64 sampledKeys = 0; ///< the most keys at a time that sampling skipped
     bool wasScanned = false; ///< the recorder had a complete scan at some time
     QList<BlindSpot> serverSpots; ///< what else the servers hid from the recorder at some time; one of each kind
+    RecorderTroubles troubles; ///< at the time of reading
 
     [[nodiscard]] HistoryHolder holderOf(TokenPrint token) const
     {

@@ -4,6 +4,7 @@
 #include "base/files/savefile.h"
 #include "recording/announcements/announcementwriter.h"
 #include "recording/incidentwriter.h"
+#include "recording/recordertroubles.h"
 
 namespace lockscope {
 
@@ -127,6 +128,11 @@ void LockRecorder::run()
     RecorderPauses pauses(m_writer, m_clock);
     IncidentWriter incidents(m_options.file, m_options.limits);
     AnnouncementWriter announcements(m_options.file, m_options.limits);
+    const auto saveDocuments = [&](bool isLast) {
+        incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), isLast);
+        announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
+        noteTroubles(incidents.isBehind() || announcements.isBehind(), announcements.droppedAtMs());
+    };
     while (true) {
         std::vector<Taken> queue;
         bool isEnding = false;
@@ -143,26 +149,21 @@ void LockRecorder::run()
             pauses.noteRunning(taken.now, taken.wallMs);
             m_writer.write(taken.delta, taken.now, taken.wallMs);
             pauses.noteStatus(taken.delta.status);
+            incidents.followClock({ taken.now, taken.wallMs });
             incidents.take(taken.delta);
             announcements.take(taken.delta.announcements);
         }
         pauses.noteRunning(m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch());
-        m_writer.flush();
-        {
-            const std::lock_guard guard(m_mutex);
-            m_status.events = m_writer.events();
-        }
+        flush();
         if (isEnding) {
-            incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), true);
-            announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
+            saveDocuments(true);
             m_writer.tick(m_clock.now()); // until this moment all is known
             return m_writer.writeTo(nullptr);
         }
         const SteadyTime now = steadyNow();
         if (now >= nextTick) {
             lookAtFile();
-            incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting());
-            announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
+            saveDocuments(false);
             nextTick = now + tickInterval;
         }
         if (!m_writer.isWriting() && now >= nextTry) {
@@ -196,6 +197,33 @@ void LockRecorder::lookAtFile()
     const std::lock_guard guard(m_mutex);
     if (m_writer.isWriting())
         m_status.fileBytes = m_writer.fileBytes();
+}
+
+void LockRecorder::flush()
+{
+    m_writer.flush();
+    const std::lock_guard guard(m_mutex);
+    m_status.events = m_writer.events();
+}
+
+void LockRecorder::noteTroubles(bool isBehind, qint64 droppedAtMs)
+{
+    const RecorderStatus before = status();
+    const bool isOwner = !before.error || before.error->kind != ErrorKind::Taken;
+    RecorderTroubles troubles;
+    if (isOwner && (isBehind || !m_writer.isWriting()))
+        troubles.unsavedSinceMs
+            = before.unsavedSinceMs > 0 ? before.unsavedSinceMs : m_clock.wallNow().toMSecsSinceEpoch();
+    if (isOwner) {
+        const RecorderTroubles marked = troublesOfRecording(m_options.file);
+        troubles.droppedAtMs = std::max(droppedAtMs, marked.droppedAtMs);
+        const qint64 ageMs = m_options.limits.age.count();
+        troubles = troubles.since(ageMs > 0 ? m_clock.wallNow().toMSecsSinceEpoch() - ageMs : 0);
+        if (troubles != marked)
+            markRecording(m_options.file, troubles);
+    }
+    const std::lock_guard guard(m_mutex);
+    m_status.unsavedSinceMs = troubles.unsavedSinceMs;
 }
 
 void LockRecorder::tell(const std::optional<Error>& error)

@@ -29,6 +29,7 @@ struct RecorderStatus {
     qint64 fileBytes = 0;
     quint64 events = 0; ///< that were recorded
     qint64 sinceMs = 0; ///< wall clock, ms since the epoch
+    qint64 unsavedSinceMs = 0; ///< as in RecorderTroubles, even if the recording cannot be marked
 };
 
 /// Keeps in a file what a watch tells: a thread of its own writes, five times a second. What a full disk, or too much
@@ -61,6 +62,8 @@ private:
     void run();
     [[nodiscard]] Status openFile();
     void lookAtFile();
+    void flush();
+    void noteTroubles(bool isBehind, qint64 droppedAtMs);
     void tell(const std::optional<Error>& error);
 
     const RecordingOptions m_options;

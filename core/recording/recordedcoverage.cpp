@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordedcoverage.h"
 
+#include "base/durationtext.h"
 #include "recording/historytext.h"
 #include "recording/recordingtext.h"
 
@@ -14,9 +15,27 @@ BlindSpot gapSpot(const RecordedGap& gap)
     return { kind, gapText(gap) };
 }
 
-Coverage limitsOf(const LockHistory& history)
+Coverage coverageOf(const RecorderTroubles& troubles)
 {
     Coverage coverage = Coverage::complete();
+    if (troubles.unsavedSinceMs > 0)
+        coverage.add({ BlindSpot::Kind::NotRecorded,
+            RecordingText::tr("the recorder has been unable to save its files since %1, so later holds, incidents and "
+                              "actions may be missing. Check the recorder's disk space and log")
+                .arg(wallTimeText(troubles.unsavedSinceMs)) });
+    // Any client can publish a malformed announcement, which must not make every result incomplete.
+    if (troubles.droppedAtMs > 0)
+        coverage.add({ BlindSpot::Kind::StalledConsumer,
+            RecordingText::tr("some actions of operators may be missing: the recorder dropped announcements that were "
+                              "malformed, too large or too numerous, most recently at %1")
+                .arg(wallTimeText(troubles.droppedAtMs)),
+            false });
+    return coverage;
+}
+
+Coverage limitsOf(const LockHistory& history)
+{
+    Coverage coverage = coverageOf(history.troubles);
     for (const RecordedFilter& filter : history.filters)
         coverage.add({ BlindSpot::Kind::NotRecorded, filterText(filter) });
     if (history.wasPolled)

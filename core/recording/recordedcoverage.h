@@ -12,5 +12,6 @@ namespace lockscope {
 /// All blind spots of the answer to `query`.
 [[nodiscard]] Coverage coverageOf(const LockHistory& history, const HistoryQuery& query);
 [[nodiscard]] Coverage coverageOf(const PastLocks& past);
+[[nodiscard]] Coverage coverageOf(const RecorderTroubles& troubles);
 
 } // namespace lockscope

@@ -51,6 +51,7 @@ struct RecordedIncident {
     qint64 aliveMs = 0; ///< the last sign of life of a holder that was already reported as blocking; 0 if none
     qint64 lastSeenMs = 0;
     qint64 endedMs = 0; ///< 0 if no end was observed
+    qint64 clockSetByMs = 0; ///< during the incident. Its times include this change, but earlier actions do not
     HoldEnd ending = HoldEnd::StillHeld;
     QList<AuditEntry> actions; ///< oldest first; read from the audit log, and not stored
 };

@@ -95,9 +95,12 @@ RecordedSpan Recording::span(const Clock& clock)
         return {};
     const qint64 lastMs = endOf(segments.back(), true);
     const qint64 nowMs = clock.wallNow().toMSecsSinceEpoch();
-    const auto first = std::min_element(
-        segments.begin(), segments.end(), [](const Segment& a, const Segment& b) { return a.startMs < b.startMs; });
-    return { first->startMs, lastMs, !segments.back().isClosed() && std::abs(nowMs - lastMs) < liveToleranceMs };
+    qint64 firstMs = lastMs;
+    for (const Segment& segment : segments) {
+        if (!segment.isDamaged)
+            firstMs = std::min(firstMs, segment.startMs);
+    }
+    return { firstMs, lastMs, !segments.back().isClosed() && std::abs(nowMs - lastMs) < liveToleranceMs };
 }
 
 qint64 Recording::coveredUntil(const Segment& segment, const std::vector<Segment>& all)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "locks/changes/lockdelta.h"
+#include "recording/recordertroubles.h"
 #include "recording/recordingentries.h"
 #include "recording/segmentfile.h"
 
@@ -43,6 +44,7 @@ public:
 
     [[nodiscard]] RecordedSpan span(const Clock& clock = SystemClock::instance());
     [[nodiscard]] PastLocks at(qint64 atMs, const Clock& clock = SystemClock::instance());
+    [[nodiscard]] RecorderTroubles troubles() const { return troublesOfRecording(m_file->path()); }
 
     /// The time around `atMs` that no segment covers, if there is one.
     [[nodiscard]] std::optional<RecordedGap> unrecordedAt(qint64 atMs, const Clock& clock = SystemClock::instance());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordingcut.h"
 
+#include "recording/historytext.h"
 #include "recording/recordingtext.h"
 #include "recording/selectedholders.h"
 #include "recording/wholerecording.h"
@@ -90,6 +91,7 @@ public:
         m_reader = std::move(reader);
         m_tokens.readFrom(*m_reader);
         m_goesOn = goesOn && m_hasBegun;
+        m_knownUntilMs = knownUntilMs;
         m_scope = {};
         m_slots.each([](quint32 /*slot*/, Copied& copied) { copied = {}; });
     }
@@ -168,14 +170,20 @@ public:
     }
     void onDamage() override
     {
+        if (!m_isOpen && m_hasBegun) // nothing of this segment could be read
+            beginSegment(m_knownUntilMs);
         if (m_isOpen)
             m_entries.damage();
+        else
+            m_beginsWithDamage = true;
     }
 
     /// `continues`: the source goes on after `knownUntilMs`.
     [[nodiscard]] Status finish(qint64 knownUntilMs, bool continues)
     {
         endSegment(knownUntilMs, continues);
+        if (m_written && !m_hasBegun && m_beginsWithDamage)
+            return fail(ErrorKind::Unreadable, gapText({ 0, 0, GapReason::Damaged }));
         if (m_written && !m_hasBegun)
             return fail(ErrorKind::NoSuchKey, RecordingText::tr("nothing was recorded at that time"));
         return m_written;
@@ -198,6 +206,8 @@ private:
         note(m_segments->beginSegment(atMs, !m_goesOn, 0));
         m_isOpen = m_hasBegun = true;
         m_entries.restart(atMs);
+        if (std::exchange(m_beginsWithDamage, false) && atMs > m_sinceMs)
+            m_entries.gap({ 0, atMs, GapReason::Damaged });
         writeScope(false);
     }
     void beginWithState()
@@ -284,6 +294,8 @@ private:
     WatchStatus m_status;
     RecordedScope m_scope; // of the source's segment
     Status m_written; // the first error
+    qint64 m_knownUntilMs = 0; // before the source's segment
+    bool m_beginsWithDamage = false;
     bool m_isOpen = false; // the source's segment has a counterpart
     bool m_hasBegun = false;
     bool m_goesOn = false;

@@ -6,10 +6,12 @@
 #include "base/files/savefile.h"
 #include "base/platform/filesystem.h"
 #include "recording/packedbytes.h"
+#include "recording/recordertroubles.h"
 #include "recording/recordinghead.h"
 #include "recording/recordingtext.h"
 
 #include <QFileInfo>
+#include <QtEndian>
 
 #include <algorithm>
 #include <cerrno>
@@ -29,8 +31,11 @@ using namespace segmentfile;
 
 namespace {
 
+constexpr qint64 droppedOffset = 24; // in the header: RecorderTroubles::droppedAtMs
 constexpr qint64 aliveOffset = 32; // in the header: until when it was surely being written
 constexpr qint64 progressOffset = 40; // in the header: the open segment's sequence and its end, as of that time
+constexpr qint64 unsavedOffset = 56; // in the header: RecorderTroubles::unsavedSinceMs
+constexpr qint64 latestHeaderMs = qint64(1) << 48; // the header has no checksum
 constexpr qint64 chunkHeaderBytes = 8;
 constexpr int compressionLevel = 3;
 constexpr qint64 leastSegmentBytes = 64 * 1024;
@@ -101,6 +106,59 @@ Segment segmentFrom(QByteArrayView bytes)
     return makesSense ? segment : Segment();
 }
 
+/// Whether the index entry is unreadable and may have listed a segment. An unused entry consists of zeros, so one that
+/// is still mostly zeros has lost nothing.
+bool isDamagedPlace(QByteArrayView bytes)
+{
+    constexpr qsizetype fewestUsedBytes = 8; // the sequence, the offset and the start time have more
+    const qsizetype used = std::ranges::count_if(bytes.first(placeBytes - 4), [](char byte) { return byte != 0; });
+    return used >= fewestUsedBytes && segmentFrom(bytes).isFree();
+}
+
+std::bitset<places> damagedPlacesIn(QByteArrayView head)
+{
+    std::bitset<places> damaged;
+    for (qsizetype place = 0; place < places; ++place) {
+        const qint64 at = headerBytes + place * placeBytes;
+        damaged[size_t(place)] = at + placeBytes > head.size() || isDamagedPlace(head.sliced(at, placeBytes));
+    }
+    return damaged;
+}
+
+qint64 headerTimeAt(QByteArrayView header, qint64 offset)
+{
+    return header.size() < headerBytes ? 0 : std::clamp<qint64>(takeFixed<qint64>(header, offset), 0, latestHeaderMs);
+}
+
+/// Of the segment that was open at the last heartbeat; 0 if there was none.
+quint64 heartbeatSequenceIn(QByteArrayView header)
+{
+    const auto sequence = header.size() < headerBytes ? 0 : takeFixed<quint64>(header, progressOffset);
+    return sequence > std::numeric_limits<quint32>::max() ? 0 : sequence;
+}
+
+/// A damaged entry does not say which period it covered, so every missing sequence is suspect.
+std::vector<Segment> withDamagedSegments(const std::vector<Segment>& intact, quint64 heartbeatSequence)
+{
+    std::vector<Segment> all;
+    Segment missing { .sequence = 1, .beginsRecording = true, .isDamaged = true };
+    for (const Segment& segment : intact) {
+        if (segment.sequence > missing.sequence) {
+            missing.sequence = segment.sequence - 1;
+            missing.length = 1;
+            missing.endMs = segment.startMs;
+            all.push_back(missing);
+        }
+        all.push_back(segment);
+        missing = {
+            .sequence = segment.sequence + 1, .startMs = std::max(segment.startMs, segment.endMs), .isDamaged = true
+        };
+    }
+    if (intact.empty() || heartbeatSequence >= missing.sequence)
+        all.push_back(missing);
+    return all;
+}
+
 Status checkHeader(QByteArrayView header, const QString& path)
 {
     const QByteArrayView expected(magic);
@@ -160,10 +218,43 @@ Result<std::vector<Segment>> segmentsOfHead(QByteArrayView head)
 QByteArray headWithOnly(QByteArray head, const std::function<bool(quint64)>& keeps)
 {
     for (qint64 at = headerBytes; at + placeBytes <= head.size(); at += placeBytes) {
-        if (!keeps(takeFixed<quint64>(head, at)))
+        if (!keeps(takeFixed<quint64>(head, at)) && !isDamagedPlace(QByteArrayView(head).sliced(at, placeBytes)))
             head.replace(at, placeBytes, placeBytesOf({}));
     }
     return head;
+}
+
+RecorderTroubles troublesOfRecording(const QString& file)
+{
+    QFile recording(file);
+    if (!QFileInfo(file).isFile() || !recording.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        return {};
+    const QByteArray header = recording.read(headerBytes);
+    if (!checkHeader(header, file))
+        return {};
+    return { headerTimeAt(header, unsavedOffset), headerTimeAt(header, droppedOffset) };
+}
+
+QByteArray markedHead(QByteArray head, const RecorderTroubles& troubles)
+{
+    if (head.size() >= headerBytes) {
+        qToLittleEndian(troubles.unsavedSinceMs, head.data() + unsavedOffset);
+        qToLittleEndian(troubles.droppedAtMs, head.data() + droppedOffset);
+    }
+    return head;
+}
+
+void markRecording(const QString& file, const RecorderTroubles& troubles)
+{
+    QFile recording(file);
+    if (QFileInfo(file).isSymLink()
+        || !recording.open(QIODevice::ReadWrite | QIODevice::ExistingOnly | QIODevice::Unbuffered))
+        return;
+    const QByteArray header = markedHead(recording.read(headerBytes), troubles);
+    for (const qint64 offset : { unsavedOffset, droppedOffset }) {
+        if (checkHeader(header, file) && recording.seek(offset))
+            recording.write(header.sliced(offset, sizeof(qint64)));
+    }
 }
 
 struct SegmentWriter::Compressor {
@@ -269,6 +360,9 @@ Status SegmentWriter::takeOver(qint64 nowMs)
             m_end = segment.offset + segment.length;
         }
     }
+    m_damagedPlaces = damagedPlacesIn(start);
+    if (m_damagedPlaces.any())
+        m_damagedUntil = m_lastSequence = std::max({ m_lastSequence, heartbeatSequenceIn(start), quint64(1) });
     return fileBytes() > fileLimit() ? shrink() : Status();
 }
 
@@ -319,6 +413,7 @@ Status SegmentWriter::shrink()
         return fault(qt_error_string(errno));
     std::swap(m_descriptor, smaller.m_descriptor);
     m_table = smaller.m_table;
+    m_damagedPlaces.reset();
     m_end = smaller.m_end;
     m_writtenEnd = smaller.m_writtenEnd;
     return {};
@@ -361,6 +456,7 @@ Status SegmentWriter::writeAt(qint64 offset, QByteArrayView bytes)
 Status SegmentWriter::writePlace(size_t place, const Segment& segment)
 {
     m_table[place] = segment;
+    m_damagedPlaces.reset(place);
     return writeAt(headerBytes + qint64(place) * placeBytes, placeBytesOf(segment));
 }
 
@@ -368,9 +464,14 @@ Status SegmentWriter::writePlace(size_t place, const Segment& segment)
 Status SegmentWriter::release(size_t place)
 {
     const Segment old = m_table[place];
-    const Status written = writePlace(place, {});
+    Status written = writePlace(place, {});
     if (written && old.length > 0)
         punchHole(m_descriptor, old.offset, old.length);
+    // Retention has passed the lost segments.
+    for (size_t other = 0; old.length > 0 && old.sequence >= m_damagedUntil && other < m_table.size(); ++other) {
+        if (written && m_damagedPlaces[other])
+            written = writePlace(other, {});
+    }
     return written;
 }
 
@@ -421,7 +522,7 @@ Result<size_t> SegmentWriter::findPlace()
 {
     size_t oldest = 0;
     for (size_t place = 0; place < m_table.size(); ++place) {
-        if (m_table[place].isFree())
+        if (m_table[place].isFree() && !m_damagedPlaces[place])
             return place;
         if (m_table[place].sequence < m_table[oldest].sequence)
             oldest = place;
@@ -528,13 +629,20 @@ Result<std::unique_ptr<SegmentReader>> SegmentReader::open(const QString& path)
 
 std::vector<Segment> SegmentReader::segments()
 {
-    m_file.seek(headerBytes);
-    const QByteArray table = m_file.read(dataStart - headerBytes);
-    std::vector<Segment> segments = segmentsIn(table);
+    const auto readHead = [this] { return m_file.seek(0) ? m_file.read(dataStart) : QByteArray(); };
+    QByteArray head = readHead();
+    bool isDamaged = damagedPlacesIn(head).any();
+    if (isDamaged) { // the writer may have been changing the entry
+        head = readHead();
+        isDamaged = damagedPlacesIn(head).any();
+    }
+    if (head.size() < headerBytes)
+        return {};
+    std::vector<Segment> segments = segmentsIn(QByteArrayView(head).sliced(headerBytes));
     std::erase_if(segments, [](const Segment& segment) { return segment.isFree(); });
     std::sort(
         segments.begin(), segments.end(), [](const Segment& a, const Segment& b) { return a.sequence < b.sequence; });
-    return segments;
+    return isDamaged ? withDamagedSegments(segments, heartbeatSequenceIn(head)) : segments;
 }
 
 qint64 SegmentReader::recordedUntilMs()
@@ -641,6 +749,8 @@ std::optional<SegmentReader::End> SegmentReader::tell(const Pieces& pieces, cons
 
 SegmentReader::End SegmentReader::read(const Segment& segment, SegmentPlace& place, const Receiver& receiver)
 {
+    if (segment.isDamaged)
+        return End::Damaged;
     m_buffer.clear(); // what was not written then may be now
     Pieces pieces;
     for (int i = 0; i < piecesBeforeThread; ++i) {

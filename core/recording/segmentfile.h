@@ -8,6 +8,7 @@
 #include <QFile>
 
 #include <array>
+#include <bitset>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -37,6 +38,7 @@ struct Segment {
     qint64 startMs = 0;
     qint64 endMs = 0; ///< 0 as above
     bool beginsRecording = false; ///< nobody was recording just before it
+    bool isDamaged = false; ///< stands for segments whose index entries are unreadable; `startMs` is 0 if unknown
 
     [[nodiscard]] bool isFree() const { return sequence == 0; }
     [[nodiscard]] bool isClosed() const { return length > 0; }
@@ -107,6 +109,8 @@ private:
     const RecordingLimits m_limits;
     int m_descriptor = -1;
     std::array<Segment, segmentfile::places> m_table;
+    std::bitset<segmentfile::places> m_damagedPlaces; // kept, so that readers continue to report the loss
+    quint64 m_damagedUntil = 0; // the highest sequence that these entries can have had
     Segment m_segment; // the open one; sequence 0: none
     size_t m_place = 0; // of it
     qint64 m_end = segmentfile::dataStart; // where the next byte goes
@@ -149,7 +153,8 @@ public:
     /// Errors: Unreadable (it is no recording, or cannot be opened), NotSupported (of a later version).
     [[nodiscard]] static Result<std::unique_ptr<SegmentReader>> open(const QString& path);
 
-    /// As the file has them now, in the order of writing.
+    /// As the file has them now, in the order of writing. If the index is damaged, each range of missing sequences
+    /// is one segment that reads as End::Damaged.
     [[nodiscard]] std::vector<Segment> segments();
     /// Until when the file was surely being written; ms since the epoch.
     [[nodiscard]] qint64 recordedUntilMs();

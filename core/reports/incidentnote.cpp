@@ -8,6 +8,8 @@
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
 #include "operations/release/acttext.h"
+#include "recording/announcements/announcedhistory.h"
+#include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/tracetext.h"
@@ -193,7 +195,8 @@ AuditQuery incidentActs(const QByteArray& key)
     return query;
 }
 
-QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, int database, qint64 nowMs)
+QList<NotedHold> recordedHolds(
+    const QString& recording, const QByteArray& key, int database, qint64 nowMs, const QList<AuditEntry>& audited)
 {
     Result<Recording> read = Recording::open(recording);
     if (!read)
@@ -202,7 +205,9 @@ QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, 
     query.key = key;
     query.database = database;
     query.sinceMs = nowMs - noteHours;
-    const LockHistory history = historyOf(*read, query);
+    LockHistory history = historyOf(*read, query);
+    noteForcedEnds(history, audited);
+    noteAnnouncedEnds(history, announcementsBeside(recording));
     QList<NotedHold> holds;
     // After a recovery, healthy holds soon outnumber the one that matters.
     const auto longest = std::ranges::max_element(

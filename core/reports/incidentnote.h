@@ -33,9 +33,9 @@ struct IncidentFacts {
 };
 
 /// The latest, the force-released and the longest holds of the last day, oldest first. No recording: none. Blocks while
-/// it reads.
+/// it reads. Force-releases are recognized from `audited` and from the announcements beside the recording.
 [[nodiscard]] QList<NotedHold> recordedHolds(
-    const QString& recording, const QByteArray& key, int database, qint64 nowMs);
+    const QString& recording, const QByteArray& key, int database, qint64 nowMs, const QList<AuditEntry>& audited = {});
 
 /// The newest actions on this key, on any server and in any database.
 [[nodiscard]] AuditQuery incidentActs(const QByteArray& key);

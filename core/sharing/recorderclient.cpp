@@ -7,6 +7,7 @@
 #include "deployment/markfile.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/incidentfile.h"
+#include "recording/recordedcoverage.h"
 #include "sharing/sharingtext.h"
 #include "watch/holds/holdhistory.h"
 
@@ -74,6 +75,16 @@ void RecorderClient::open(Handler<void> done)
     });
 }
 
+QStringList RecorderClient::troubles() const
+{
+    constexpr qint64 mentionedMs = 3'600'000;
+    const RecorderTroubles recent = m_about.deployments.value(m_chosen).troubles.since(m_about.nowMs - mentionedMs);
+    QStringList sentences;
+    for (const QList<BlindSpot> spots = coverageOf(recent).blindSpots(); const BlindSpot& spot : spots)
+        sentences += spot.message;
+    return sentences;
+}
+
 // Addresses prove nothing: `localhost` differs between machines, and one server has other names behind a tunnel.
 Result<bool> RecorderClient::choose(
     const QList<ConnectionSpec>& masters, const DatabaseChoice& databases, const ServerFacts& facts)
@@ -83,6 +94,7 @@ Result<bool> RecorderClient::choose(
     const QList<qint32> wanted
         = databases.all || !databases.numbers.isEmpty() ? databases.numbers : QList { masters.first().database };
     std::optional<int> unconfirmed;
+    bool hasOwnAddress = false;
     QStringList names;
     for (int i = 0; i < m_about.deployments.size(); ++i) {
         const RecordedServers& recorded = m_about.deployments.at(i);
@@ -95,9 +107,16 @@ Result<bool> RecorderClient::choose(
             m_chosen = i;
             return true;
         }
-        if (!isComparable && (m_about.deployments.size() == 1 || recorded.name == MarkFile::serverName(masters)))
+        const bool isOwnAddress = recorded.name == MarkFile::serverName(masters);
+        hasOwnAddress = hasOwnAddress || isOwnAddress;
+        if (!isComparable && (m_about.deployments.size() == 1 || isOwnAddress))
             unconfirmed = i;
     }
+    if (!unconfirmed && hasOwnAddress)
+        return fail(ErrorKind::Usage,
+            SharingText::tr("it knows a different Redis process at %1. If the server has just restarted, try again in "
+                            "a few seconds. Otherwise, this address leads to another server on the recorder's machine")
+                .arg(MarkFile::serverName(masters)));
     if (!unconfirmed)
         return fail(ErrorKind::Usage,
             SharingText::tr("it watches another server or database: %1").arg(names.join(QStringLiteral("; "))));

@@ -39,6 +39,9 @@ public:
     [[nodiscard]] const RecordedServers& deployment() const { return m_about.deployments[m_chosen]; }
     /// The recorder's wall clock minus ours.
     [[nodiscard]] Milliseconds clockOffset() const { return m_clockOffset; }
+    /// Why the recorder's knowledge is incomplete or behind, as of the last open(): translated sentences without a
+    /// final period. Dropped announcements are mentioned for an hour.
+    [[nodiscard]] QStringList troubles() const;
 
     /// The copy of the recording. The incidents and announcements are beside it.
     [[nodiscard]] QString recording() const { return m_folder.filePath(QStringLiteral("recorder.lockrec")); }

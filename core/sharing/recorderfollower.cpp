@@ -98,24 +98,41 @@ void RecorderFollower::update()
         else if (isFirst)
             Q_EMIT extended();
     };
-    m_client->fetchRecording({ .mostBytes = followedRecordingBytes }, grown, [this](const Status& fetched) {
-        if (!check(fetched))
-            return;
-        m_update.start(recorderUpdateInterval);
-        if (!m_failure.isEmpty())
-            Q_EMIT recovered(std::exchange(m_failure, {}));
-    });
+    m_client->fetchRecording({ .mostBytes = followedRecordingBytes, .mostSegmentBytes = 1024 * mebibyte }, grown,
+        [this](const Status& fetched) {
+            if (!check(fetched))
+                return;
+            m_update.start(recorderUpdateInterval);
+            if (!m_failure.isEmpty())
+                Q_EMIT recovered(std::exchange(m_failure, {}));
+        });
 }
 
 void RecorderFollower::updateDocuments()
 {
     m_documentsDueAt = steadyNow() + recorderDocumentInterval;
-    m_client->open([this](const Status& opened) { check(opened); }); // its rules may have changed
+    m_client->open([this](const Status& opened) { // its rules may have changed
+        if (check(opened))
+            reportTroubles();
+    });
     m_client->fetchIncidents([this](const Status& fetched) { check(fetched); });
     m_client->fetchAlerts(m_options.target, [this](const Result<RecorderClient::Alerts>& fetched) {
         if (check(fetched.map([](const auto&) {})))
             Q_EMIT alertsFetched(alertsForWindow(*fetched, m_client->deployment(), m_options.target));
     });
+}
+
+/// Dropped announcements are noted only in the timeline, because a flood would raise a warning every few seconds.
+void RecorderFollower::reportTroubles()
+{
+    const bool isUnsaved = m_client->deployment().troubles.unsavedSinceMs > 0;
+    const QString troubles = isUnsaved ? QString(capitalized(m_client->troubles().value(0)) + u'.') : QString();
+    if (troubles == m_troubles)
+        return;
+    if (const QString former = std::exchange(m_troubles, troubles); !former.isEmpty())
+        Q_EMIT recovered(former);
+    if (isUnsaved)
+        Q_EMIT warned(troubles);
 }
 
 void RecorderFollower::reportFailure(const QString& sentence)

@@ -54,6 +54,7 @@ private:
     void choose();
     void update();
     void updateDocuments();
+    void reportTroubles();
     void reportFailure(const QString& sentence);
     /// Whether `status` is a success. If not, the follower starts over later.
     bool check(const Status& status);
@@ -65,6 +66,7 @@ private:
     QTimer m_update;
     QString m_recording;
     QString m_failure;
+    QString m_troubles; // the last warning about them
     SteadyTime m_documentsDueAt {};
     bool m_hasHoldTimes = false;
 };

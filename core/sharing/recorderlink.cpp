@@ -12,12 +12,22 @@
 
 namespace lockscope {
 
+namespace {
+
+/// Less than this does not restart the timeout, or a trickle could block a command forever.
+constexpr qsizetype leastShareProgressBytes = 16 * 1024;
+
+} // namespace
+
 RecorderLink::RecorderLink(const RecorderAddress& address, Milliseconds timeout)
 {
     m_timeout.setSingleShot(true);
     m_timeout.setInterval(timeout);
     connect(&m_timeout, &QTimer::timeout, this, [this, timeout] {
-        end(makeError(ErrorKind::Timeout, SharingText::tr("no reply within %1").arg(durationText(timeout))));
+        const QString text = m_reader.isGreeted() && m_receivedBytes > 0
+            ? SharingText::tr("the reply is too slow: less than 16 KiB arrived within %1")
+            : SharingText::tr("no reply within %1");
+        end(makeError(ErrorKind::Timeout, text.arg(durationText(timeout))));
     });
     connect(&m_socket, &QLocalSocket::readyRead, this, &RecorderLink::receive);
     connect(&m_socket, &QLocalSocket::errorOccurred, this, &RecorderLink::noteSocketError);
@@ -50,7 +60,10 @@ void RecorderLink::ask(const ShareRequest& request, Handler handler)
 void RecorderLink::receive()
 {
     constexpr int longestRefusal = 500;
-    m_reader.add(m_socket.readAll());
+    const QByteArray bytes = m_socket.readAll();
+    m_receivedBytes += bytes.size();
+    bool hasProgressed = !m_reader.isGreeted() || m_receivedBytes >= leastShareProgressBytes;
+    m_reader.add(bytes);
     while (!m_error) {
         Result<std::optional<ShareReplyReader::Reply>> next = m_reader.next();
         if (!next)
@@ -65,6 +78,7 @@ void RecorderLink::receive()
             return end(result ? malformedShareReply().value() : result.error());
         Handler handler = std::move(m_pending.front().handler);
         m_pending.pop_front();
+        hasProgressed = true;
         handler(std::move(result));
     }
     if (m_error || !m_reader.isGreeted())
@@ -73,6 +87,9 @@ void RecorderLink::receive()
         m_tunnel->noteArrival();
     if (!m_unsent.isEmpty())
         m_socket.write(std::exchange(m_unsent, {}));
+    if (!hasProgressed)
+        return;
+    m_receivedBytes = 0;
     if (m_pending.empty())
         m_timeout.stop();
     else

@@ -24,7 +24,8 @@ public:
     /// reason why the link ended. The detail is a complete explanation.
     using Handler = UniqueFunction<void(Result<QByteArray>)>;
 
-    /// Starts connecting. `timeout`: how long the recorder may send nothing while a reply is due.
+    /// Starts connecting. `timeout`: while a reply is due, how long the recorder may take to complete it or to send
+    /// another 16 KiB of it.
     RecorderLink(const RecorderAddress& address, Milliseconds timeout);
     ~RecorderLink() override;
     Q_DISABLE_COPY_MOVE(RecorderLink)
@@ -47,6 +48,7 @@ private:
     std::unique_ptr<Tunnel> m_tunnel; // null for a local socket
     ShareReplyReader m_reader;
     QTimer m_timeout;
+    qsizetype m_receivedBytes = 0; // since m_timeout was started
     QByteArray m_unsent; // until the greeting
     std::deque<Pending> m_pending;
     std::optional<Error> m_error;

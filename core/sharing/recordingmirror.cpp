@@ -3,22 +3,31 @@
 
 #include "base/platform/filesystem.h"
 #include "sharing/shareprotocol.h"
+#include "sharing/sharingtext.h"
 
 #include <algorithm>
+#include <cerrno>
 
 namespace lockscope {
 
 /// The newest first.
-std::vector<Segment> RecordingMirror::select(const std::vector<Segment>& segments, const MirrorPeriod& period)
+Result<std::vector<Segment>> RecordingMirror::select(const std::vector<Segment>& segments, const MirrorPeriod& period)
 {
     std::vector<Segment> wanted;
     qint64 bytes = 0;
+    const qint64 limit = std::max(period.mostBytes, period.mostSegmentBytes);
     m_truncatedAtMs = 0;
     for (size_t i = segments.size(); i-- > 0;) {
         // The first segment after the period shows that the recording continued until then.
         if (segments[i].length == 0 || (i > 0 && segments[i - 1].startMs > period.untilMs))
             continue;
-        if (bytes >= period.mostBytes) {
+        if (wanted.empty() && segments[i].length > limit)
+            return fail(ErrorKind::Storage,
+                SharingText::tr("a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB. "
+                                "With --since, the limit is 1024 MiB")
+                    .arg((segments[i].length + mebibyte - 1) / mebibyte)
+                    .arg(limit / mebibyte));
+        if (!wanted.empty() && (bytes >= period.mostBytes || bytes + segments[i].length > limit)) {
             m_truncatedAtMs = wanted.back().startMs;
             break;
         }
@@ -38,11 +47,14 @@ Result<std::deque<RecordingMirror::Range>> RecordingMirror::plan(const QByteArra
         return fail(segments.error());
     if (std::ranges::any_of(*segments, [](const Segment& segment) { return segment.length > longestSegment; }))
         return malformedShareReply();
+    const Result<std::vector<Segment>> selected = select(*segments, period);
+    if (!selected)
+        return fail(selected.error());
     m_head = head;
     m_missing.clear();
     std::map<quint64, Segment> earlier = std::exchange(m_copied, {});
     std::deque<Range> ranges;
-    for (const Segment& segment : select(*segments, period)) {
+    for (const Segment& segment : *selected) {
         qint64 copied = 0;
         // A truncated recording starts its sequence again.
         if (const auto known = earlier.find(segment.sequence); known != earlier.end()
@@ -89,7 +101,10 @@ Status RecordingMirror::writeAt(qint64 offset, const QByteArray& bytes)
     const bool isOpen = m_file.isOpen() || m_file.open(QIODevice::ReadWrite | QIODevice::Unbuffered);
     if (isOpen && m_file.seek(offset) && m_file.write(bytes) == bytes.size())
         return {};
-    return fail(ErrorKind::Storage, QStringLiteral("%1: %2").arg(m_file.fileName(), m_file.errorString()));
+    // QFile sets no error if only a part of the bytes fits.
+    const QString cause = m_file.error() == QFileDevice::NoError ? qt_error_string(ENOSPC) : m_file.errorString();
+    return fail(
+        ErrorKind::Storage, SharingText::tr("its recording cannot be copied to %1: %2").arg(m_file.fileName(), cause));
 }
 
 } // namespace lockscope

@@ -16,6 +16,8 @@ struct MirrorPeriod {
     qint64 sinceMs = 0;
     qint64 untilMs = std::numeric_limits<qint64>::max();
     qint64 mostBytes = 1024 * mebibyte; ///< older segments are left out once the newer ones have this size
+    /// A segment is copied whole or not at all. No segment takes the copy beyond both this size and `mostBytes`.
+    qint64 mostSegmentBytes = 64 * mebibyte;
 };
 
 /// A local copy of some segments of a recorder's file, at their original offsets, so that the ordinary readers can
@@ -34,7 +36,8 @@ public:
     }
 
     /// Starts an update to the state that `head` describes, and returns the missing bytes, the newest segment first.
-    /// The caller passes each range to take(), in that order. Errors: as segmentsOfHead(), Protocol and Storage.
+    /// The caller passes each range to take(), in that order. Errors: as segmentsOfHead(), Protocol, and
+    /// Storage, also if the newest segment of the period exceeds the limits.
     [[nodiscard]] Result<std::deque<Range>> plan(const QByteArray& head, const MirrorPeriod& period);
     /// Returns whether readers can now see more. Errors: Protocol, Storage.
     [[nodiscard]] Result<bool> take(const Range& range, const QByteArray& bytes);
@@ -42,7 +45,7 @@ public:
     [[nodiscard]] qint64 truncatedAtMs() const { return m_truncatedAtMs; }
 
 private:
-    [[nodiscard]] std::vector<Segment> select(const std::vector<Segment>& segments, const MirrorPeriod& period);
+    [[nodiscard]] Result<std::vector<Segment>> select(const std::vector<Segment>& segments, const MirrorPeriod& period);
     [[nodiscard]] Status publish();
     [[nodiscard]] Status writeAt(qint64 offset, const QByteArray& bytes);
 

@@ -36,6 +36,14 @@ Result<QByteArray> readSharedFile(const QString& path, qint64 largest)
     return QFileInfo::exists(path) ? readText(path, largest) : QByteArray();
 }
 
+/// A recorder that cannot even mark its recording still knows that it cannot save.
+RecorderTroubles sharedTroubles(const SharedDeployment& deployment)
+{
+    RecorderTroubles troubles = troublesOfRecording(deployment.recording);
+    troubles.unsavedSinceMs = std::max(troubles.unsavedSinceMs, deployment.about.troubles.unsavedSinceMs);
+    return troubles;
+}
+
 /// Without the evaluator's private memory, and without the output of hooks, which may contain a webhook's secret.
 Result<QByteArray> sharedAlertState(const AlertFiles& files)
 {
@@ -52,6 +60,8 @@ Result<QByteArray> sharedAlertState(const AlertFiles& files)
         runs += run;
     }
     state.insert(u"hook_runs", runs);
+    if (isAlertStateMarkedOutdated(files))
+        state.insert(u"save_failed", true); // the mark is a file time, which a copy does not have
     return QJsonDocument(state).toJson(QJsonDocument::Compact);
 }
 
@@ -104,11 +114,13 @@ Result<QByteArray> SharedKnowledge::reply(const ShareRequest& request)
     case Kind::About: {
         RecorderAbout about { QDateTime::currentMSecsSinceEpoch(), {} };
         for (const SharedDeployment& one : deployments)
-            about.deployments += one.about;
+            about.deployments.emplace_back(one.about).troubles = sharedTroubles(one);
         return encodeRecorderAbout(about);
     }
     case Kind::Head:
-        return readSharedPart(deployment.recording, 0, segmentfile::dataStart);
+        return readSharedPart(deployment.recording, 0, segmentfile::dataStart).map([&](const QByteArray& head) {
+            return markedHead(head, sharedTroubles(deployment));
+        });
     case Kind::Read:
         return readSharedPart(deployment.recording, request.offset, request.length);
     case Kind::Silences:

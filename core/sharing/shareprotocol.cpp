@@ -25,6 +25,7 @@ constexpr qsizetype longestSharePreamble = 4096;
 constexpr qsizetype longestShareReplyHeader = 32;
 constexpr qsizetype longestSilenceText = 2000;
 constexpr int longestRecordedName = 200;
+constexpr qint64 latestSharedMs = qint64(1) << 48; // so that differences between times cannot overflow
 
 bool hasControlCharacter(const QString& text)
 {
@@ -82,6 +83,8 @@ RecordedServers recordedServersFrom(const QJsonValue& json)
     deployment.evaluatesAlerts = json[u"alerts"].toBool();
     for (const QJsonArray all = json[u"rules"].toArray(); const QJsonValue& rule : all)
         deployment.rules += unmaskedText(rule.toString().toUtf8());
+    deployment.troubles = { std::clamp<qint64>(json[u"unsaved_since_ms"].toInteger(), 0, latestSharedMs),
+        std::clamp<qint64>(json[u"dropped_at_ms"].toInteger(), 0, latestSharedMs) };
     return deployment;
 }
 
@@ -141,7 +144,9 @@ QByteArray encodeRecorderAbout(const RecorderAbout& about)
         deployments
             += QJsonObject { { QStringLiteral("name"), deployment.name }, { QStringLiteral("servers"), servers },
                    { QStringLiteral("databases"), databases }, { QStringLiteral("alerts"), deployment.evaluatesAlerts },
-                   { QStringLiteral("rules"), QJsonArray::fromStringList(deployment.rules) } };
+                   { QStringLiteral("rules"), QJsonArray::fromStringList(deployment.rules) },
+                   { QStringLiteral("unsaved_since_ms"), deployment.troubles.unsavedSinceMs },
+                   { QStringLiteral("dropped_at_ms"), deployment.troubles.droppedAtMs } };
     }
     const QJsonObject json { { QStringLiteral("now_ms"), about.nowMs },
         { QStringLiteral("deployments"), deployments } };
@@ -150,12 +155,11 @@ QByteArray encodeRecorderAbout(const RecorderAbout& about)
 
 Result<RecorderAbout> parseRecorderAbout(const QByteArray& text)
 {
-    constexpr qint64 latestMs = qint64(1) << 48; // so that differences between times cannot overflow
     const QJsonObject json = QJsonDocument::fromJson(text).object();
     RecorderAbout about { json[u"now_ms"].toInteger(), {} };
     for (const QJsonArray all = json[u"deployments"].toArray(); const QJsonValue& deployment : all)
         about.deployments += recordedServersFrom(deployment);
-    if (about.nowMs <= 0 || about.nowMs > latestMs || about.deployments.isEmpty())
+    if (about.nowMs <= 0 || about.nowMs > latestSharedMs || about.deployments.isEmpty())
         return malformedShareReply();
     return about;
 }

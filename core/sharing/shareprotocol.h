@@ -4,6 +4,7 @@
 #include "alerts/notice.h"
 #include "base/result.h"
 #include "locks/status/serveridentity.h"
+#include "recording/recordertroubles.h"
 
 #include <optional>
 
@@ -53,6 +54,7 @@ struct RecordedServers {
     QList<qint32> databases {}; ///< empty: all
     bool evaluatesAlerts = false;
     QStringList rules {}; ///< the names of the alert rules
+    RecorderTroubles troubles {}; ///< recorders of version 0.4.0 report none
 };
 struct RecorderAbout {
     qint64 nowMs = 0; ///< the recorder's wall clock

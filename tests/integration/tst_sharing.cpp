@@ -2,8 +2,10 @@
 #include "alerts/recorderalerts.h"
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
+#include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
 #include "redis/connectionuri.h"
+#include "reports/incidentnote.h"
 #include "sharing/recorderclient.h"
 #include "sharing/reportedproblems.h"
 #include "sharing/shareserver.h"
@@ -156,6 +158,11 @@ private Q_SLOTS:
     void badClientsDelayNothing();
     void clientsAreLimited();
     void theCopyFollowsTheRecording();
+    void aRecorderThatCannotSaveSaysSo();
+    void aTrickleDoesNotExtendTheTimeout();
+    void theFirstSegmentIsLimited();
+    void aRestartedServerIsNotCalledAnother();
+    void theReportNamesAColleaguesRelease();
     void theRecordersTextsAndCommandsAreNotTrusted();
     void storedHoldTimesStayReadable();
     void theRecordersAlertNeverHidesMore();
@@ -253,7 +260,7 @@ void SharingTest::aFaultyRecorderIsNamed_data()
     row("other program", QByteArray(5000, 'x'), {}, "is not a Lockscope recorder");
     row("malformed", shareGreeting(), "ok 2\n[]", "malformed or too long");
     row("too long", shareGreeting(), "ok 99999999999\n", "malformed or too long");
-    row("stalled", shareGreeting(), "ok 100\n{", "no reply within");
+    row("stalled", shareGreeting(), "ok 100\n{", "the reply is too slow");
 }
 
 void SharingTest::aFaultyRecorderIsNamed()
@@ -727,6 +734,93 @@ void SharingTest::aStoredRecordingPathStaysReadable()
     const QString found = existingRecording(specs);
     QVERIFY(QDir::setCurrent(before) && QFile::remove(pointer) && isCopied);
     QCOMPARE(found, u"version1.lockrec"_s);
+}
+
+void SharingTest::aRecorderThatCannotSaveSaysSo()
+{
+    Team team;
+    const QString file = team.cli.path(u"r.lockrec"_s);
+    QVERIFY(SegmentWriter::open(file, {}, 1000));
+    SharedDeployment shared { { u"db-1:6379"_s, {}, {}, true }, file, AlertFiles::beside(file) };
+    AlertState state;
+    state.savedMs = QDateTime::currentMSecsSinceEpoch();
+    VERIFY_RESULT(saveAlertState(shared.alerts, state, "{}"));
+    markAlertStateOutdated(shared.alerts);
+    const auto server = ShareServer::open(team.socket, { shared }, {});
+    RecorderClient client({ team.socket }, 30s);
+    VERIFY_RESULT(awaitHandler<void>([&](auto done) { client.open(done); }));
+    QCOMPARE(client.troubles(), QStringList());
+    VERIFY_CONTAINS(team.ask(u"a"_s, u"alerts"_s).out, "cannot save the alert state");
+
+    markRecording(file, { .droppedAtMs = state.savedMs });
+    shared.about.troubles.unsavedSinceMs = state.savedMs;
+    (*server)->setDeployments({ shared });
+    VERIFY_RESULT(awaitHandler<void>([&](auto done) { client.open(done); }));
+    QCOMPARE(client.troubles().size(), 2);
+    for (const QString& line : { u"history"_s, u"history --incidents"_s, u"history --actions"_s, u"alerts"_s }) {
+        const QByteArray said = team.ask(u"a"_s, line).err;
+        VERIFY_CONTAINS(said, "unable to save its files");
+        VERIFY_CONTAINS(said, "dropped announcements");
+    }
+}
+
+void SharingTest::aTrickleDoesNotExtendTheTimeout()
+{
+    const QTemporaryDir folder;
+    QLocalServer server;
+    QVERIFY(server.listen(folder.filePath(u"r.sock"_s)));
+    QTimer trickle;
+    connect(&server, &QLocalServer::newConnection, &server, [&] {
+        QLocalSocket* socket = server.nextPendingConnection();
+        socket->write(shareGreeting() + "ok 100000\n");
+        connect(&trickle, &QTimer::timeout, socket, [socket] { socket->write(" "); });
+        trickle.start(10);
+    });
+    RecorderClient client({ server.fullServerName() }, 1s);
+    const Status opened = awaitHandler<void>([&](auto done) { client.open(done); });
+    QVERIFY(!opened);
+    QCOMPARE(opened.error().kind, ErrorKind::Timeout);
+}
+
+void SharingTest::theFirstSegmentIsLimited()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"r.lockrec"_s);
+    const auto writer = SegmentWriter::open(file, {}, 1000);
+    QVERIFY(writer && (*writer)->beginSegment(1000, true, 0) && (*writer)->append("entries") && (*writer)->tick(2000));
+    const QByteArray head = fileContents(file).first(segmentfile::dataStart);
+    RecordingMirror mirror(folder.filePath(u"copy.lockrec"_s));
+    QVERIFY(mirror.plan(head, { .mostBytes = 1 }));
+    const auto refused = mirror.plan(head, { .mostBytes = 1, .mostSegmentBytes = 1 });
+    QVERIFY(!refused);
+    VERIFY_CONTAINS(refused.error().detail.toUtf8(), "exceeds the download limit");
+}
+
+void SharingTest::aRestartedServerIsNotCalledAnother()
+{
+    Team team;
+    const QString name = MarkFile::serverName({ *parseConnectionUri(team.cli.uri()) });
+    const auto server = ShareServer::open(team.socket, { { { name, { { {}, "former-run-id" } } }, {}, {} } }, {});
+    VERIFY_CONTAINS(team.ask(u"a"_s, u"alerts"_s).err, "If the server has just restarted");
+}
+
+void SharingTest::theReportNamesAColleaguesRelease()
+{
+    Team team;
+    const QString file = team.cli.path(u"service.lockrec"_s);
+    QVERIFY(team.startRecorder(u"--enable-notifications --out "_s + file));
+    team.cli.ask({ "SET", "lock:billing", "worker-2:4712", "EX", "600" });
+    QTRY_VERIFY_WITH_TIMEOUT(team.ask(u"a"_s, u"history"_s).out.contains("lock:billing"), 30'000);
+    QCOMPARE(team.run(u"a"_s, u"force-release lock:billing --any-token --reason INC-7 --yes"_s).status, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(team.ask(u"b"_s, u"history --json"_s).out.contains(R"("forced")"), 30'000);
+    const QString report = team.cli.path(u"report.json"_s);
+    team.ask(u"a"_s, u"diagnose --no-trace --duration 1s --out "_s + report);
+    const QJsonValue hold = QJsonDocument::fromJson(fileContents(report))[u"timeline"][0];
+    QCOMPARE(hold[u"key"].toString() + u' ' + hold[u"ended"].toString(), u"lock:billing forced"_s);
+    // Without an audit log, the announcement decides.
+    const QList<NotedHold> holds = recordedHolds(file, "lock:billing", 0, QDateTime::currentMSecsSinceEpoch());
+    QCOMPARE(holds.size(), 1);
+    QCOMPARE(holds.first().ended, HoldEnd::Forced);
 }
 
 QTEST_GUILESS_MAIN(SharingTest)

@@ -192,6 +192,9 @@ Result<int> AlertsCommand::show(Session& session) const
     const QStringList remarks = state->isCurrent(nowMs) ? state->remarks.lines : QStringList();
     for (const QString& remark : remarks)
         session.note(remark);
+    for (const QStringList all = shared ? session.recorder().client()->troubles() : QStringList();
+         const QString& trouble : all)
+        session.complain(trouble);
     if (invocation().json)
         return 0;
     const Result<QList<Silence>> silences = shared ? shared->silences : readSilences(alertFiles(invocation()), nowMs);

@@ -9,6 +9,7 @@
 #include "connections/connectionimport.h"
 #include "connections/kubeaccess.h"
 
+#include <QFileInfo>
 #include <QSet>
 
 #include <algorithm>
@@ -130,6 +131,11 @@ Result<SavedConnection> typedConnection(const Invocation& invocation, const QStr
     connection.readOnly
         = invocation.deployment.readOnly || (connection.environment == Environment::Production && !isWritable);
     connection.matches = invocation.deployment.watch.matches;
+    if (invocation.typed.recorder) {
+        // A saved connection is used from any folder.
+        const QString& address = *invocation.typed.recorder;
+        connection.recorder = address.contains(u"://") ? address : QFileInfo(address).absoluteFilePath();
+    }
     if (const CredentialOptions& credentials = invocation.typed.credentials; credentials.passwordCommand) {
         connection.passwordSource = PasswordSource::Command;
         connection.passwordCommand = passwordCommandOfText(*credentials.passwordCommand);

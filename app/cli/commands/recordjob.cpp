@@ -219,6 +219,8 @@ SharedDeployment RecordJob::shared() const
         about.databases += options.specs.first().database;
     for (const AlertRule& rule : alerts ? alerts->judge().rules() : QList<AlertRule>())
         about.rules += rule.name;
+    if (m_deployment)
+        about.troubles.unsavedSinceMs = m_deployment->recorderStatus().value_or(RecorderStatus()).unsavedSinceMs;
     return { about, m_plan.recording.file, alertFiles(m_invocation),
         m_deployment ? m_deployment->holdHistory() : nullptr };
 }

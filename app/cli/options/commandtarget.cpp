@@ -47,6 +47,21 @@ CommandTarget targetWithoutUser(QList<ConnectionSpec> specs)
     return target;
 }
 
+QString serverWithoutLogin(ConnectionSpec spec)
+{
+    spec.user.clear();
+    spec.forgetPasswords();
+    spec.isLoneWord = false;
+    spec.database = 0;
+    return spec.redactedUri();
+}
+
+bool lacksTypedUser(const Invocation& invocation)
+{
+    const QList<ConnectionSpec>& specs = invocation.deployment.specs;
+    return !invocation.typed.connection && !specs.isEmpty() && specs.first().user.isEmpty();
+}
+
 } // namespace
 
 CommandTarget commandTarget(const Invocation& invocation)
@@ -96,6 +111,30 @@ Error withKeychainNote(Error error, const Invocation& invocation)
                   "and the Lockscope window")
               .arg(invocation.keychainConnection);
     return error;
+}
+
+Error withUserNote(Error error, const Invocation& invocation)
+{
+    if (error.serverCode != "WRONGPASS" || !lacksTypedUser(invocation))
+        return error;
+    error.detail.chop(error.detail.endsWith(u'.') ? 1 : 0);
+    error.detail += QStringLiteral("; ") + Cli::tr("to log in as an ACL user other than default, add --user NAME");
+    return error;
+}
+
+bool borrowEnvironmentUser(Invocation& invocation)
+{
+    QList<ConnectionSpec>& specs = invocation.deployment.specs;
+    const Result<ConnectionSpec> own = parseConnectionUri(qEnvironmentVariable("LOCKSCOPE_URI"));
+    if (!own || !lacksTypedUser(invocation) || invocation.typed.uris.size() != 1 || specs.first().isLoneWord
+        || (own->user.isEmpty() && !own->isLoneWord) || serverWithoutLogin(*own) != serverWithoutLogin(specs.first()))
+        return false;
+    ConnectionSpec spec = *own;
+    spec.database = specs.first().database;
+    if (spec.wantsPassword() && !specs.first().password.isEmpty())
+        spec.givePassword(specs.first().password, specs.first().passwordProvider);
+    specs.first() = spec;
+    return true;
 }
 
 } // namespace lockscope::cli

@@ -15,4 +15,11 @@ namespace lockscope::cli {
 /// Adds that the password is in the keychain, which the CLI does not read, so that it does not look like a wrong one.
 [[nodiscard]] Error withKeychainNote(Error error, const Invocation& invocation);
 
+/// Names `--user` if the server has rejected the login of the default user. An alert's command has no user.
+[[nodiscard]] Error withUserNote(Error error, const Invocation& invocation);
+
+/// Gives `--uri` the login of `$LOCKSCOPE_URI`, if only the latter has a user and both name the same server in the same
+/// way. Returns whether it did.
+[[nodiscard]] bool borrowEnvironmentUser(Invocation& invocation);
+
 } // namespace lockscope::cli

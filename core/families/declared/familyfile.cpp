@@ -48,6 +48,7 @@ private:
     std::unique_ptr<FamilySection> m_section;
     bool m_skipping = false; // the entries of a section that cannot be read
     int m_line = 0;
+    int m_groupPatterns = 0;
 };
 
 FamilyFileContents Parser::parse(const QByteArray& text)
@@ -66,6 +67,13 @@ FamilyFileContents Parser::parse(const QByteArray& text)
             beginSection(line.text);
         else
             readEntry(line);
+        if (m_groupPatterns > maximumGroupPatterns) {
+            addFault(m_line,
+                FamilyFileText::tr("the groups have more than %1 'key' patterns. Use * to cover several keys with one "
+                                   "pattern")
+                    .arg(maximumGroupPatterns));
+            break;
+        }
     }
     endSection();
     if (!m_isShipped)
@@ -166,6 +174,8 @@ void Parser::readEntry(const ConfLine<QByteArrayView>& line)
     if (!m_section)
         return addFault(m_line,
             FamilyFileText::tr("this line is outside any section; add a header such as [family NAME] above it"));
+    if (m_section->kind() == FamilySection::Kind::Group && line.key == QByteArrayView("key"))
+        ++m_groupPatterns;
     m_section->readEntry(m_line, line.key, line.value);
 }
 

@@ -22,6 +22,8 @@ inline constexpr qsizetype maximumFamilyFileBytes = 1024 * 1024;
 /// More declarations than anybody has; ids are bytes.
 inline constexpr size_t maximumDeclaredFamilies = 100;
 inline constexpr size_t maximumDeclaredGroups = 250;
+/// Of all groups together. Every lock is matched against each pattern.
+inline constexpr int maximumGroupPatterns = 2500;
 
 /// Reads the text of a families file (format: docs/families-file.md), as any editor saves it. `fileName` is what rules
 /// call it. Never fails: faults are in the result.

@@ -71,6 +71,13 @@ std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
 {
     const QByteArray& token = candidate.seen.token;
     const bool isRetaken = candidate.guards.value(token).isBroken && isHeldWith(candidate.found, token);
+    // A typed expiry time may have been computed on another machine.
+    if (isRetaken && candidate.expectedDeadline.value_or(noDeadline) != noDeadline && candidate.found.ttlMs >= 0)
+        return makeError(ErrorKind::Taken,
+            ReviewText::tr(
+                "the lock does not expire at the expected time. Either it was reacquired or renewed with the "
+                "same token, or this computer's clock differs from that of the computer that printed the "
+                "command. Run diagnose here to get a current command"));
     return isRetaken ? std::optional(retakenError()) : std::nullopt;
 }
 

@@ -47,26 +47,30 @@ bool isAlreadyAudited(const AuditEntry& announced, const QList<AuditEntry>& acti
     });
 }
 
-void noteAnnouncedLock(RecordedIncident& incident, const Announcement& announcement, const AnnouncedLock& lock)
+/// `shiftMs` is added to the announcement's times. Returns whether the announcement belongs to the incident.
+bool noteAnnouncedLock(
+    RecordedIncident& incident, const Announcement& announcement, const AnnouncedLock& lock, qint64 shiftMs)
 {
-    const auto hold = std::ranges::find_if(incident.holds, [&lock](const IncidentHold& one) {
+    const auto hold = std::ranges::find_if(incident.holds, [&lock, shiftMs](const IncidentHold& one) {
         return one.key == lock.key && one.fingerprint == lock.fingerprint
-            && (lock.endedMs == 0 || one.endedMs == lock.endedMs);
+            && (lock.endedMs == 0 || one.endedMs == lock.endedMs + shiftMs);
     });
     if (incident.holds.isEmpty() ? !incident.keys.contains(lock.key) : hold == incident.holds.end())
-        return;
-    const AuditEntry entry = announcedEntry(announcement, lock);
+        return false;
+    AuditEntry entry = announcedEntry(announcement, lock);
+    entry.atMs += shiftMs;
     if (entry.atMs < incident.startedMs || entry.atMs > std::max(incident.endedMs, incident.lastSeenMs))
-        return;
+        return false;
     if (!isAlreadyAudited(entry, incident.actions))
         incident.actions.append(entry);
     if (lock.endedMs == 0 || hold == incident.holds.end() || !mayHaveBeenForced(hold->ending))
-        return;
+        return true;
     hold->ending = HoldEnd::Forced;
     if (hold->forcedBy.isEmpty())
         hold->forcedBy = announcement.user + u'@' + announcement.host;
     if (incident.endedMs != 0)
         incident.ending = HoldEnd::Forced;
+    return true;
 }
 
 } // namespace
@@ -112,8 +116,10 @@ void noteAnnouncedEnds(LockHistory& history, const QList<Announcement>& announce
 void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>& announcements)
 {
     for (const Announcement& announcement : announcements) {
-        for (qsizetype i = 0; announcement.database == incident.database && i < announcement.locks.size(); ++i)
-            noteAnnouncedLock(incident, announcement, announcement.locks[i]);
+        for (qsizetype i = 0; announcement.database == incident.database && i < announcement.locks.size(); ++i) {
+            if (!noteAnnouncedLock(incident, announcement, announcement.locks[i], 0) && incident.clockSetByMs != 0)
+                noteAnnouncedLock(incident, announcement, announcement.locks[i], incident.clockSetByMs);
+        }
     }
     std::stable_sort(incident.actions.begin(), incident.actions.end(),
         [](const AuditEntry& one, const AuditEntry& other) { return one.atMs < other.atMs; });

@@ -27,6 +27,7 @@ AnnouncementWriter::AnnouncementWriter(const QString& recording, const Recording
 void AnnouncementWriter::take(const AnnouncementNews& news)
 {
     m_announcements += news.received;
+    m_hasIgnored = m_hasIgnored || news.ignored > 0;
     m_isUnsaved = m_isUnsaved || !news.received.isEmpty() || !news.ends.isEmpty();
     for (const AnnouncedEnd& end : news.ends) {
         const auto found = std::find_if(m_announcements.rbegin(), m_announcements.rend(),
@@ -56,8 +57,22 @@ void AnnouncementWriter::load()
         [](const Announcement& one, const Announcement& other) { return one.receivedMs < other.receivedMs; });
 }
 
+/// `before`: the list before some announcements were removed from it.
+void AnnouncementWriter::noteRemoved(const QList<Announcement>& before)
+{
+    qsizetype kept = 0;
+    for (const Announcement& one : before) {
+        if (kept < m_announcements.size() && m_announcements.at(kept).id == one.id)
+            ++kept;
+        else
+            m_droppedAtMs = std::max(m_droppedAtMs, one.receivedMs);
+    }
+}
+
 void AnnouncementWriter::tick(qint64 nowMs, bool ownsRecording)
 {
+    if (std::exchange(m_hasIgnored, false))
+        m_droppedAtMs = nowMs;
     if (!std::exchange(m_isLoaded, ownsRecording) && ownsRecording)
         load();
     if (!ownsRecording || !m_maySave) {
@@ -69,7 +84,9 @@ void AnnouncementWriter::tick(qint64 nowMs, bool ownsRecording)
     if (!m_isUnsaved && !isPruned)
         return;
     const qint64 share = m_limits.bytes > 0 ? m_limits.bytes / announcementShare : mostAnnouncementFileBytes;
+    const QList<Announcement> before = m_announcements;
     const Status saved = saveAnnouncements(m_file, m_announcements, std::min(share, mostAnnouncementFileBytes));
+    noteRemoved(before);
     if (!saved && !m_hasFailed)
         qCWarning(logDeployment).noquote() << errorMessage(saved.error());
     m_isUnsaved = m_hasFailed = !saved;

@@ -28,6 +28,8 @@ private Q_SLOTS:
     void unescapedPasswordIsExplained();
     void watchReportsARejectedPassword();
     void readOnlyRefusalNamesTheSavedConnection();
+    void anAlertsCommandUsesTheOperatorsUser();
+    void aSavedConnectionKeepsItsRecorder();
     void savedScopeApplies();
     void savedPatternsNeverSelectForRelease();
 
@@ -319,6 +321,34 @@ void CliCredentialsTest::savedPatternsNeverSelectForRelease()
     QCOMPARE(m_cli->ask({ "EXISTS", "job:lock:2", "other:lock:1" }), QByteArray("2"));
     QCOMPARE(m_cli->run(words(release + QStringLiteral(" other:lock:1 --any-token"))).status, 0);
     QCOMPARE(m_cli->ask({ "KEYS", "*" }), QByteArray("job:lock:2"));
+}
+
+void CliCredentialsTest::anAlertsCommandUsesTheOperatorsUser()
+{
+    m_cli->ask({ "ACL", "SETUSER", "anna", "on", ">annas-secret", "~*", "&*", "+@all" });
+    m_cli->ask({ "ACL", "SETUSER", "default", "resetpass", ">another-secret" });
+    m_cli->setEnvironment(QStringLiteral("REDISCLI_AUTH"), QStringLiteral("annas-secret"));
+    const QStringList command = words(QStringLiteral("diagnose --no-trace --duration 1s --uri ") + m_cli->uri());
+    ConnectionSpec own = *parseConnectionUri(m_cli->uri());
+    own.user = QStringLiteral("anna");
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"), own.redactedUri());
+    const CliResult same = m_cli->run(command);
+    QVERIFY2(same.status == 0, same.err.constData());
+    // The login of one server is never sent to another.
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"),
+        QStringLiteral("unix://anna:annas-secret@") + m_cli->path(QStringLiteral("x")));
+    const CliResult other = m_cli->run(command);
+    QVERIFY2(other.status != 0 && other.err.contains("add --user NAME"), other.err.constData());
+}
+
+void CliCredentialsTest::aSavedConnectionKeepsItsRecorder()
+{
+    const QString socket = m_cli->path(QStringLiteral("absent.sock"));
+    QCOMPARE(m_cli->run(words(QStringLiteral("connections add shop --uri %1 --recorder %2").arg(m_cli->uri(), socket)))
+                 .status,
+        0);
+    const CliResult alerts = m_cli->run(words(QStringLiteral("alerts --connection shop")));
+    QVERIFY2(alerts.err.contains(socket.toUtf8()), alerts.err.constData());
 }
 
 QTEST_GUILESS_MAIN(CliCredentialsTest)

@@ -37,6 +37,7 @@ private Q_SLOTS:
     void librariesKnowTheirRoles();
     void aDeclarationWins();
     void theSampleFileIsRead();
+    void patternsAreLimited();
     void declarationsDecideWhatIsALock();
     void errorsHaveALine_data();
     void errorsHaveALine();
@@ -170,6 +171,21 @@ void LockRoleTest::theSampleFileIsRead()
     QCOMPARE(roleText("lock:region:eu:poller"), u"leader/declared");
     QCOMPARE(roleText("lock:page:7"), u"none/declared");
     QVERIFY(roleText("job:7", "jobs").startsWith(u"queued_job/"));
+}
+
+void LockRoleTest::patternsAreLimited()
+{
+    QByteArray text;
+    for (int i = 0; i < maximumGroupPatterns; ++i) {
+        if (i % 500 == 0)
+            text += "[group g" + QByteArray::number(i) + "]\nrole = leader\n";
+        text += "key = lock:" + QByteArray::number(i) + ":*\n";
+    }
+    QVERIFY(parseFamilyFile(text, {}).faults.isEmpty());
+    const FamilyFileContents refused = parseFamilyFile(text + QByteArray("key = more:*\n").repeated(20'000), {});
+    QCOMPARE(refused.faults.size(), 1);
+    QCOMPARE(refused.faults.first().line, text.count('\n') + 1);
+    QVERIFY(refused.faults.first().message.contains(u"more than 2500"));
 }
 
 QTEST_GUILESS_MAIN(LockRoleTest)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "recording/announcements/announcedhistory.h"
 #include "recording/incidentfile.h"
 #include "recording/incidentwriter.h"
 #include "reports/diagnosis/pastincidents.h"
@@ -21,6 +22,7 @@ private Q_SLOTS:
     void incidentEndsWithItsHold();
     void nextHoldWithTheSameTokenIsAnotherIncident();
     void outageEndsNoIncident();
+    void aClockChangeKeepsTheDurationAndTheEnding();
     void aDeadlockIsOneIncidentUntilItIsBroken();
     void restartContinuesTheIncident();
     void oldIncidentsAreDeleted();
@@ -37,7 +39,7 @@ private:
     void restart() { m_writer = std::make_unique<IncidentWriter>(recording(), RecordingLimits()); }
     [[nodiscard]] QString recording() const { return m_folder->filePath(QStringLiteral("shop.lockrec")); }
     [[nodiscard]] QList<RecordedIncident> stored() const { return readIncidents(incidentFileOf(recording())).value(); }
-    [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch(); }
+    [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch() + m_wallSetMs; }
     void send(LockDelta delta, LinkState link = LinkState::Ready);
     void pass(std::chrono::seconds time);
     void block(); ///< a hold of ten minutes with three waiters
@@ -45,6 +47,7 @@ private:
     void writeFile(const QByteArray& text) const;
 
     SteppedClock m_clock;
+    qint64 m_wallSetMs = 0;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<IncidentWriter> m_writer;
     LockRecord m_lock;
@@ -53,6 +56,7 @@ private:
 void IncidentsTest::init()
 {
     m_lock = LockRecord();
+    m_wallSetMs = 0;
     m_folder = std::make_unique<QTemporaryDir>();
     restart();
 }
@@ -61,6 +65,7 @@ void IncidentsTest::send(LockDelta delta, LinkState link)
 {
     delta.status.link = link;
     delta.status.completeness.complete = link == LinkState::Ready;
+    m_writer->followClock({ m_clock.now(), nowMs() });
     m_writer->take(delta);
     pass(1s);
 }
@@ -69,7 +74,7 @@ void IncidentsTest::pass(std::chrono::seconds time)
 {
     for (; time > 0s; --time) {
         m_clock.advance(1s);
-        m_writer->tick(EvidenceMoment::of(m_clock), true);
+        m_writer->tick({ m_clock.now(), nowMs() }, true);
     }
 }
 
@@ -386,6 +391,33 @@ void IncidentsTest::aRestartedHolderRemainsAHungOne()
         QCOMPARE(
             tracker.incidents().constFirst().kind, renewsMeanwhile ? ProblemKind::Blocking : ProblemKind::Abandoned);
     }
+}
+
+void IncidentsTest::aClockChangeKeepsTheDurationAndTheEnding()
+{
+    QList<qint64> durations;
+    for (const qint64 setMs : { 0, -600'000, 600'000 }) {
+        init();
+        block();
+        pass(10s);
+        Announcement earlier;
+        earlier.action = AnnouncedAction::Shorten;
+        earlier.locks = { { m_lock.key, tokenFingerprint(m_lock.token) } };
+        earlier.receivedMs = nowMs();
+        pass(10s);
+        m_wallSetMs = setMs;
+        Announcement release;
+        release.locks = { { m_lock.key, tokenFingerprint(m_lock.token), nowMs() } };
+        end(LockEventKind::Released);
+        QCOMPARE(stored().size(), 1);
+        RecordedIncident incident = stored().constFirst();
+        QCOMPARE(incident.ending, HoldEnd::Released);
+        noteAnnouncedActions(incident, { earlier, release });
+        QCOMPARE(incident.ending, HoldEnd::Forced);
+        QCOMPARE(incident.actions.size(), 2);
+        durations += incident.endedMs - incident.startedMs;
+    }
+    QCOMPARE(durations, QList<qint64>(3, durations.first()));
 }
 
 QTEST_GUILESS_MAIN(IncidentsTest)

@@ -5,13 +5,16 @@
 #include "recording/lockrecorder.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
+#include "recording/recordinghead.h"
 #include "recording/replay.h"
 #include "reports/recordingjson.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testfiles.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
+#include <QDir>
 #include <QTemporaryDir>
 
 #include <algorithm>
@@ -96,6 +99,10 @@ private Q_SLOTS:
     void anOutageInProgressIsAGap();
     void damageIsAGap_data();
     void damageIsAGap();
+    void aDamagedIndexIsAGap_data();
+    void aDamagedIndexIsAGap();
+    void aReleaseInAGapIsNotDatedAfterIt();
+    void troublesAreMarkedInTheRecording();
     void aTimeOutsideTheRecordingIsAGap();
     void aStaleLockIsNotStillHeld();
     void anInferredEndingLeavesTheHoldObserved();
@@ -1264,6 +1271,109 @@ void RecordingTest::aPermitDoesNotInheritTheAgeOfItsKey()
         QCOMPARE(held.untilMs - held.fromMs, 3000);
         QVERIFY(held.isFromKnown);
     }
+}
+
+void RecordingTest::aDamagedIndexIsAGap_data()
+{
+    QTest::addColumn<int>("segments");
+    QTest::addColumn<int>("damaged");
+    QTest::newRow("only") << 1 << 0;
+    QTest::newRow("first") << 3 << 0;
+    QTest::newRow("middle") << 3 << 1;
+    QTest::newRow("last") << 3 << 2;
+    QTest::newRow("unused") << 3 << 5;
+}
+
+void RecordingTest::aDamagedIndexIsAGap()
+{
+    QFETCH(const int, segments);
+    QFETCH(const int, damaged);
+    const qint64 lostMs = wallMs() + damaged * 2000LL + 500;
+    const auto recordSegment = [this](int number) {
+        happens(LockEventKind::Acquired, lock("lock:" + QByteArray::number(number), "t"));
+        m_clock.advance(1s);
+        end();
+        m_clock.advance(1s);
+        begin();
+    };
+    for (int i = 0; i < segments; ++i)
+        recordSegment(i);
+    m_writer.reset();
+    const QByteArray intact = fileContents(path());
+    const bool isLost = damaged < segments;
+    const auto hasDamage
+        = [this] { return std::ranges::count(history().gaps, GapReason::Damaged, &RecordedGap::reason) > 0; };
+    for (qsizetype byte = 0; byte < segmentfile::placeBytes; ++byte) {
+        QByteArray bytes = intact;
+        bytes[segmentfile::headerBytes + damaged * segmentfile::placeBytes + byte] ^= 0x10;
+        QVERIFY(writeFile(path(), bytes));
+        QCOMPARE(hasDamage(), isLost);
+        QCOMPARE(history().intervals.size(), size_t(segments - (isLost ? 1 : 0)));
+    }
+    if (!isLost)
+        return;
+    Result<Recording> recording = Recording::open(path());
+    QCOMPARE(recording->at(lostMs, m_clock).gap.value_or(RecordedGap()).reason, GapReason::Damaged);
+    const QString copy = m_folder->filePath(QStringLiteral("copy.lockrec"));
+    const QByteArray bytes = fileContents(path());
+    const auto keepsIntact = [damaged](quint64 sequence) { return sequence != quint64(damaged) + 1; };
+    QVERIFY(writeFile(
+        copy, headWithOnly(bytes.first(segmentfile::dataStart), keepsIntact) + bytes.sliced(segmentfile::dataStart)));
+    QCOMPARE(answerOf(copy, {}), answerOf(path(), {}));
+    const Status cut = cutRecording(*recording, {}, copy);
+    QCOMPARE(cut.has_value(), segments > 1);
+    QVERIFY(!cut || answerOf(copy, {}).join().contains("damaged"));
+    // The next recorder does not erase the evidence.
+    begin();
+    recordSegment(9);
+    QVERIFY(hasDamage());
+}
+
+void RecordingTest::aReleaseInAGapIsNotDatedAfterIt()
+{
+    const LockRecord record = lock("lock:a", "t1");
+    happens(LockEventKind::Acquired, record);
+    m_clock.advance(1s);
+    LockDelta delta;
+    delta.status.link = LinkState::Ready;
+    delta.status.gapOpen = true;
+    delta.status.gapSinceMs = wallMs();
+    m_clock.advance(20s);
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = LockEventKind::Released;
+    event.source = LockEventSource::Pass;
+    event.inGap = true;
+    event.atMs = wallMs();
+    event.id = record.id;
+    event.key = record.key;
+    delta.removed = { record.id };
+    write(delta);
+    end();
+    const HeldInterval held = history().intervals.front();
+    QCOMPARE(held.untilMs, delta.status.gapSinceMs);
+    QVERIFY(held.isUncertain);
+}
+
+void RecordingTest::troublesAreMarkedInTheRecording()
+{
+    m_writer.reset();
+    const QString blocked = m_folder->filePath(QStringLiteral("a.actions.json"));
+    QVERIFY(QDir().mkdir(blocked)); // cannot be replaced, as on a full disk
+    const auto recorder = LockRecorder::start({ path(), {}, false });
+    VERIFY_RESULT(recorder);
+    LockDelta delta;
+    delta.status.completeness.complete = true;
+    delta.announcements.received.emplace_back().receivedMs = QDateTime::currentMSecsSinceEpoch();
+    delta.announcements.ignored = 1;
+    (*recorder)->take(delta);
+    QTRY_VERIFY_WITH_TIMEOUT(history().troubles.unsavedSinceMs > 0, 30'000);
+    QVERIFY(!limitsOf(history()).isComplete());
+    QVERIFY(QDir().rmdir(blocked));
+    QTRY_COMPARE_WITH_TIMEOUT(history().troubles.unsavedSinceMs, 0, 30'000);
+    QVERIFY(limitsOf(history()).isComplete() && limitsOf(history()).summary().contains(u"dropped announcements"));
+    HistoryQuery later;
+    later.sinceMs = history().troubles.droppedAtMs + 1;
+    QCOMPARE(history(later).troubles.droppedAtMs, 0);
 }
 
 QTEST_GUILESS_MAIN(RecordingTest)

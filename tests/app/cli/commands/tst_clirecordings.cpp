@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/deltawriter.h"
 #include "support/clifixture.h"
+#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -32,6 +33,8 @@ private Q_SLOTS:
     void anUnreadableLockIsNotStillHeld();
     void aFileInUseIsNotAHeldLock();
     void aCountOfOneIsSingular();
+    void anotherClockIsNotCalledARenewal();
+    void theAuditLogGivesATracesLimitAsALimit();
     void aStoppedProcessReportsAGap();
     void answersNameTheRecordedDatabases();
 
@@ -154,7 +157,11 @@ void CliRecordingsTest::aCountOfOneIsSingular()
 
 void CliRecordingsTest::aStoppedProcessReportsAGap()
 {
-    const auto recorder = record();
+    // Without the stop, this rule would fire for a lock that is released during the stop.
+    const QString rules = m_cli->path(QStringLiteral("alerts.conf"));
+    QVERIFY(writeFile(rules, "[rule soon]\nfilter = lock:soon\nfor = 5s\n"));
+    const auto recorder = record(QStringLiteral("--alerts --rules %1 --out %2").arg(rules, m_file));
+    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, 20000));
     const auto watcher = m_cli->start({ QStringLiteral("watch"), QStringLiteral("--json") });
     QByteArray events;
     QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAll()).contains("lock:there"), 20000);
@@ -162,11 +169,16 @@ void CliRecordingsTest::aStoppedProcessReportsAGap()
         ::kill(pid_t(recorder->processId()), number);
         ::kill(pid_t(watcher->processId()), number);
     };
+    const QDeadlineTimer firing(4500);
+    m_cli->ask({ "SET", "lock:soon", "web-5:5:main", "PX", "600000" });
+    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:soon"); }, 20000));
+    const bool mayHaveFired = firing.hasExpired(); // on a slow machine
     QString during;
     {
         signalBoth(SIGSTOP);
         const auto resume = qScopeGuard([&] { signalBoth(SIGCONT); });
         QTest::qWait(1000); // the length of the stop is the input of this test
+        m_cli->ask({ "DEL", "lock:soon" });
         m_cli->ask({ "SET", "lock:kept", "web-2:2:main", "PX", "600000" });
         m_cli->ask({ "SET", "lock:brief", "web-3:3:main", "PX", "600000" });
         during = rfc3339(QDateTime::currentDateTimeUtc());
@@ -178,7 +190,9 @@ void CliRecordingsTest::aStoppedProcessReportsAGap()
     m_cli->ask({ "SET", "lock:later", "web-4:4:main", "PX", "600000" });
     QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:later"), 20000);
     stop(*watcher);
-    stop(*recorder);
+    recorder->terminate();
+    const CliResult recorded = CliFixture::finish(*recorder);
+    QVERIFY2(recorded.status == 130 && (mayHaveFired || !recorded.out.contains("lock:soon")), recorded.out.constData());
 
     const QJsonObject past = run(QStringLiteral("list --json --at %1 --in %2").arg(during, m_file)).json();
     QCOMPARE(past.value(u"complete").toBool(true), false);
@@ -192,7 +206,7 @@ void CliRecordingsTest::aStoppedProcessReportsAGap()
             uncertain.insert(line.value(u"key").toString(), line.value(u"uncertain").toBool());
     }
     const QMap<QString, bool> expected { { QStringLiteral("lock:there"), true }, { QStringLiteral("lock:kept"), true },
-        { QStringLiteral("lock:later"), false } };
+        { QStringLiteral("lock:later"), false }, { QStringLiteral("lock:soon"), true } };
     QCOMPARE(uncertain, expected);
 }
 
@@ -478,6 +492,24 @@ void CliRecordingsTest::wrongUsageIsStatusTwo()
              QStringLiteral("history --hide-names"), QStringLiteral("history --since 1h --until 2h"),
              QStringLiteral("record --max-size 0"), QStringLiteral("history --stats --by day") })
         QVERIFY2(run(line).status == 2, qPrintable(line));
+}
+
+void CliRecordingsTest::anotherClockIsNotCalledARenewal()
+{
+    const QDateTime expiry = QDateTime::currentDateTimeUtc().addSecs(600);
+    m_cli->ask({ "SET", "lock:a", "web-1:1", "PXAT", QByteArray::number(expiry.toMSecsSinceEpoch()) });
+    const CliResult result
+        = run(QStringLiteral("force-release lock:a --dry-run --expect-token web-1:1 --expect-expiry ")
+            + rfc3339(expiry.addSecs(-3)));
+    const QByteArray said = result.out + result.err;
+    QVERIFY2(said.contains("clock differs"), said.constData());
+}
+
+void CliRecordingsTest::theAuditLogGivesATracesLimitAsALimit()
+{
+    QCOMPARE(run(QStringLiteral("trace --duration 1s --yes --force")).status, 0);
+    const QByteArray log = run(QStringLiteral("audit --json")).out;
+    QVERIFY2(log.contains("MONITOR for at most 1 s"), log.constData());
 }
 
 QTEST_GUILESS_MAIN(CliRecordingsTest)
