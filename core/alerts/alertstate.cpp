@@ -5,6 +5,7 @@
 #include "alerts/noticejson.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
+#include "base/files/versionedjson.h"
 #include "base/platform/hostsystem.h"
 
 #include <QCoreApplication>
@@ -50,17 +51,7 @@ HookRun runFromJson(const QJsonObject& json)
 /// An object that one of our own files holds; empty where there is no file.
 Result<QJsonObject> readObject(const QString& path)
 {
-    if (!QFileInfo::exists(path))
-        return QJsonObject();
-    const Result<QByteArray> text = readText(path, mostStateBytes);
-    if (!text)
-        return fail(text.error());
-    const Result<QJsonDocument> document = parseJson(*text);
-    if (!document)
-        return fail(ErrorKind::Unreadable, AlertText::tr("%1: %2").arg(path, document.error().detail));
-    if (document->object().value(QStringLiteral("version")).toInt() > stateVersion)
-        return fail(ErrorKind::NotSupported, AlertText::tr("%1 was written by a newer version of Lockscope").arg(path));
-    return document->object();
+    return readVersionedJson(path, mostStateBytes, { .newest = stateVersion, .oldest = 0 });
 }
 
 /// An object of this version, whose fields `write` adds.

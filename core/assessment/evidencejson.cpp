@@ -2,6 +2,7 @@
 #include "assessment/evidencejson.h"
 
 #include "assessment/assessmenttext.h"
+#include "base/files/versionedjson.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -274,12 +275,11 @@ QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& no
 
 Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMoment& now)
 {
-    const QJsonObject document = QJsonDocument::fromJson(text).object();
-    const int version = document.value(u"version").toInt();
-    if (version != evidenceFileVersion)
-        return fail(version > evidenceFileVersion ? ErrorKind::NotSupported : ErrorKind::Unreadable);
+    const Result<QJsonObject> document = parseVersionedJson(text, { evidenceFileVersion });
+    if (!document)
+        return fail(document.error());
     QList<PlacedEntry> stored;
-    EvidenceReader(document, now)("locks", stored);
+    EvidenceReader(*document, now)("locks", stored);
     LedgerEntries entries;
     for (auto& [place, entry] : stored) {
         // An entry from the future was written under another clock setting, so its ages would be wrong.

@@ -3,6 +3,7 @@
 
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
+#include "base/files/versionedjson.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
@@ -506,15 +507,11 @@ void SavedConnections::put(const SavedConnection& connection)
 
 Result<SavedConnections> parseSavedConnections(const QByteArray& text)
 {
-    const Result<QJsonDocument> document = parseJson(plainText(text));
+    const Result<QJsonObject> document = parseVersionedJson(plainText(text), { bookVersion });
     if (!document)
         return fail(document.error());
-    const QJsonObject root = document->object();
-    const int version = root.value(QLatin1StringView("version")).toVariant().toInt(); // "1" is 1
-    if (version > bookVersion)
-        return fail(
-            ErrorKind::NotSupported, ConnectionText::tr("the file was written by a newer version of Lockscope"));
-    if (version < 1 || !root.value(QLatin1StringView("connections")).isArray())
+    const QJsonObject& root = *document;
+    if (!root.value(QLatin1StringView("connections")).isArray())
         return fail(ErrorKind::Unreadable, ConnectionText::tr("the file does not contain a list of connections"));
     SavedConnections book;
     book.root = root;

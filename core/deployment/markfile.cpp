@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
+#include "base/files/versionedjson.h"
 #include "base/platform/hostsystem.h"
 #include "base/text/bytetext.h"
 #include "redis/kube/kubetarget.h"
@@ -103,15 +104,12 @@ Result<QList<MarkedKey>> MarkFile::load() const
     const Result<QByteArray> text = readText(m_path, largestMarkFile);
     if (!text)
         return fail(text.error());
-    const Result<QJsonDocument> document = parseJson(*text);
+    const Result<QJsonObject> document = parseVersionedJson(*text, { markVersion });
     if (!document)
-        return markFault(m_path, document.error().detail, ErrorKind::Unreadable);
-    const QJsonObject root = document->object();
-    const int version = root.value(QLatin1StringView("version")).toVariant().toInt(); // "1" is 1
-    if (version < 1 || !root.value(QLatin1StringView("marks")).isArray())
+        return markFault(m_path, document.error().detail, document.error().kind);
+    const QJsonObject& root = *document;
+    if (!root.value(QLatin1StringView("marks")).isArray())
         return markFault(m_path, MarkText::tr("the file is not a list of marked keys"), ErrorKind::Unreadable);
-    if (version > markVersion)
-        return markFault(m_path, MarkText::tr("the file was written by a newer version"), ErrorKind::NotSupported);
     QList<MarkedKey> keys;
     for (const QJsonValue& value : root.value(QLatin1StringView("marks")).toArray()) {
         const std::optional<MarkedKey> marked = markedKeyOf(value.toObject());

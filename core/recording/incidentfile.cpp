@@ -2,10 +2,8 @@
 #include "recording/incidentfile.h"
 
 #include "base/files/savefile.h"
-#include "base/files/textfile.h"
+#include "base/files/versionedjson.h"
 
-#include <QCoreApplication>
-#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -189,21 +187,11 @@ QString incidentFileOf(const QString& recording)
 
 Result<QList<RecordedIncident>> readIncidents(const QString& file)
 {
+    const Result<QJsonObject> stored = readVersionedJson(file, 2 * mostIncidentFileBytes, { incidentFileVersion });
+    if (!stored)
+        return fail(stored.error());
     QList<RecordedIncident> incidents;
-    if (!QFileInfo::exists(file))
-        return incidents;
-    const Result<QByteArray> text = readText(file, 2 * mostIncidentFileBytes);
-    if (!text)
-        return fail(text.error());
-    const QJsonObject stored = QJsonDocument::fromJson(*text).object();
-    const int version = stored[u"version"].toInt();
-    if (version != incidentFileVersion) {
-        return fail(version > incidentFileVersion ? ErrorKind::NotSupported : ErrorKind::Unreadable,
-            QCoreApplication::translate(
-                "lockscope::Incidents", "%1 is damaged or was written by a later version of Lockscope")
-                .arg(file));
-    }
-    IncidentDecoder::read(stored[u"incidents"], incidents);
+    IncidentDecoder::read(stored->value(u"incidents"), incidents);
     return incidents;
 }
 

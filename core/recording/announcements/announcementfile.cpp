@@ -3,14 +3,11 @@
 
 #include "base/errortext.h"
 #include "base/files/savefile.h"
-#include "base/files/textfile.h"
+#include "base/files/versionedjson.h"
 #include "base/logging.h"
 #include "base/text/jsonwriter.h"
 
-#include <QCoreApplication>
-#include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -31,20 +28,12 @@ QString announcementFileOf(const QString& recording)
 
 Result<QList<Announcement>> readAnnouncements(const QString& file)
 {
+    const Result<QJsonObject> stored
+        = readVersionedJson(file, 2 * mostAnnouncementFileBytes, { announcementFileVersion });
+    if (!stored)
+        return fail(stored.error());
     QList<Announcement> announcements;
-    if (!QFileInfo::exists(file))
-        return announcements;
-    const Result<QByteArray> text = readText(file, 2 * mostAnnouncementFileBytes);
-    if (!text)
-        return fail(text.error());
-    const QJsonObject stored = QJsonDocument::fromJson(*text).object();
-    if (const int version = stored[u"version"].toInt(); version != announcementFileVersion) {
-        return fail(version > announcementFileVersion ? ErrorKind::NotSupported : ErrorKind::Unreadable,
-            QCoreApplication::translate(
-                "lockscope::Incidents", "%1 is damaged or was written by a later version of Lockscope")
-                .arg(file));
-    }
-    for (const QJsonArray array = stored[u"actions"].toArray(); const QJsonValue& item : array) {
+    for (const QJsonArray array = stored->value(u"actions").toArray(); const QJsonValue& item : array) {
         if (std::optional<Announcement> announcement = announcementFromJson(item.toObject()))
             announcements.append(std::move(*announcement));
     }

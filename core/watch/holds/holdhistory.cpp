@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/holdhistory.h"
 
+#include "base/files/versionedjson.h"
 #include "base/text/jsonwriter.h"
 #include "families/lockrole.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -202,12 +202,12 @@ QByteArray HoldHistory::toJson() const
 
 bool HoldHistory::addFromJson(const QByteArray& text)
 {
-    const QJsonObject document = QJsonDocument::fromJson(text).object();
-    if (document.value(QStringLiteral("version")).toInt() != jsonVersion)
+    const Result<QJsonObject> document = parseVersionedJson(text, { jsonVersion });
+    if (!document)
         return false;
     const auto countIn
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
-    const QJsonArray patterns = document.value(QStringLiteral("patterns")).toArray();
+    const QJsonArray patterns = document->value(QStringLiteral("patterns")).toArray();
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
