@@ -9,8 +9,9 @@
 
 namespace lockscope {
 
-/// A duration as people type it: `250ms`, `90s`, `5m`, `1.5h`, `7d`; a bare number counts as so many `bareUnit`.
-/// Nothing where it is none, is negative, or is longer than a century.
-[[nodiscard]] std::optional<Milliseconds> typedDuration(QStringView text, Milliseconds bareUnit);
+/// The one parser of durations: `250ms`, `90s`, `5m` or `5min`, `1.5h`, `7d`, `1m30s`. A bare number counts as so many
+/// `bareUnit`, and is refused without one. No value if the text is no duration, is negative, or exceeds `longest`.
+[[nodiscard]] std::optional<Milliseconds> typedDuration(
+    QStringView text, std::optional<Milliseconds> bareUnit, Milliseconds longest = std::chrono::days(100 * 365));
 
 } // namespace lockscope

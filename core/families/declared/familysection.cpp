@@ -88,15 +88,11 @@ std::bitset<256> firstBytesOf(const QRegularExpression& expression)
     return bytes;
 }
 
-/// `10s`, `500ms`, `20min`, `2h`; -1: none.
-qint64 durationOf(const QByteArray& text)
+/// The duration of `beyond-10s`; -1 if the text is none.
+qint64 beyondMsOf(const QByteArray& text)
 {
-    const auto unit = std::find_if(text.begin(), text.end(), [](char c) { return c < '0' || c > '9'; });
-    const QByteArray name(unit, text.end() - unit);
-    const qint64 factor = name == "ms" ? 1 : name == "s" ? 1000 : name == "min" ? 60'000 : name == "h" ? 3'600'000 : 0;
-    bool isNumber = false;
-    const qint64 number = text.first(unit - text.begin()).toLongLong(&isNumber);
-    return isNumber && factor > 0 && number < 1'000'000 ? number * factor : -1;
+    constexpr Milliseconds longest = std::chrono::hours(1'000'000); // the file format has always allowed this much
+    return typedDuration(QString::fromUtf8(text), {}, longest).value_or(Milliseconds(-1)).count();
 }
 
 } // namespace
@@ -323,9 +319,7 @@ void FamilySection::readRole(QByteArrayView value)
 void FamilySection::readUsualHold(QByteArrayView value)
 {
     // A number without a unit is too easily misread.
-    const QString text = QString::fromUtf8(value).replace(QStringLiteral("min"), QStringLiteral("m"));
-    m_usualHold = (isDigit(value.back()) ? std::nullopt : typedDuration(text, std::chrono::seconds(1)))
-                      .value_or(Milliseconds(0));
+    m_usualHold = typedDuration(QString::fromUtf8(value), {}).value_or(Milliseconds(0));
     if (m_usualHold.count() <= 0)
         addFault(FamilyFileText::tr("'usual-hold' must be a duration with a unit, such as 500ms, 90s, 15m, 2h or 7d"));
 }
@@ -462,8 +456,8 @@ void FamilySection::readConfidence(QByteArrayView value)
             when.withoutName = true;
         } else if (word == "renewed") {
             when.renewed = true;
-        } else if (word.startsWith(beyond) && durationOf(word.mid(beyond.size())) >= 0) {
-            when.beyondMs = durationOf(word.mid(beyond.size()));
+        } else if (word.startsWith(beyond) && beyondMsOf(word.mid(beyond.size())) >= 0) {
+            when.beyondMs = beyondMsOf(word.mid(beyond.size()));
         } else {
             return addFault(FamilyFileText::tr("'%1' must be one of: %2")
                                 .arg(displayText(word, 40), QStringLiteral("no-ttl, no-name, renewed, beyond-10s")));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/model/stressconfig.h"
 
+#include "base/config/typedduration.h"
 #include "base/text/plural.h"
 #include "lab/model/fault.h"
 #include "lab/model/strategyregistry.h"
@@ -160,17 +161,11 @@ QByteArray FaultSpec::text() const
 
 Result<Milliseconds> parseDuration(const QByteArray& value)
 {
-    static constexpr std::pair<QByteArrayView, double> units[]
-        = { { "ms", 1 }, { "s", 1000 }, { "m", 60'000 }, { "", 1 } };
-    for (const auto& [unit, factor] : units) {
-        if (!value.endsWith(unit))
-            continue;
-        bool ok = false;
-        const double number = value.chopped(unit.size()).toDouble(&ok) * factor;
-        if (ok && number > -1e9 && number < 1e9)
-            return Milliseconds(qint64(number));
-        break;
-    }
+    constexpr Milliseconds longest { 1'000'000'000 };
+    const QString typed = text(value).trimmed();
+    const bool isNegative = typed.startsWith(u'-'); // a clock can jump back
+    if (const auto duration = typedDuration(QStringView(typed).sliced(isNegative ? 1 : 0), Milliseconds(1), longest))
+        return isNegative ? -*duration : *duration;
     return usage(
         StressText::tr("'%1' is not a valid duration (examples: 250ms, 2s, 1m)").arg(QString::fromUtf8(value)));
 }

@@ -25,6 +25,9 @@ void TypedDurationTest::isReadAsPeopleWriteIt_data()
     row("90s", 90s);
     row("90 s", 90s);
     row("5m", 5min);
+    row("5min", 5min);
+    row("1min30s", 90s);
+    row("1e3ms", 1s);
     row("1.5h", 90min);
     row("7D", 168h);
     row("3", 3s);

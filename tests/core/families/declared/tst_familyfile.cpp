@@ -145,6 +145,8 @@ void TestFamilyFile::faults_data()
     row("a guess", good + "confidence = 0.3\n", "f:3: 'confidence' ... 0.5 to 1");
     row("a guess that a script confirms",
         good + "confidence = 0.3\nscript = 5a22d7e8431313862816d4416b5e46dd70fc340d refresh, ours 1.0\n", "");
+    row("durations", good + "confidence = 0.9\nconfidence = 0.6 beyond-5m\nconfidence = 0.7 beyond-999999h\n", "");
+    row("duration without a unit", good + "confidence = 0.6 beyond-5\n", "f:3: 'beyond-5' ... beyond-10s");
     row("confidence where", good + "confidence = 0.9\nconfidence = 0.6 no-ttl beyond-10s\n", "");
     row("confidence nowhere", good + "confidence = 0.9 at-night\n",
         "f:3: 'at-night' ... no-ttl, no-name, renewed, beyond-10s");
