@@ -5,7 +5,6 @@ namespace lockscope {
 
 Q_LOGGING_CATEGORY(logRedis, "lockscope.redis", QtWarningMsg)
 Q_LOGGING_CATEGORY(logWatch, "lockscope.watch", QtWarningMsg)
-Q_LOGGING_CATEGORY(logOperations, "lockscope.operations", QtWarningMsg)
 Q_LOGGING_CATEGORY(logDeployment, "lockscope.deployment", QtWarningMsg)
 Q_LOGGING_CATEGORY(logUi, "lockscope.ui", QtWarningMsg)
 

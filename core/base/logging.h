@@ -9,7 +9,6 @@ namespace lockscope {
 // Never log a token, a password or a value: log the key (displayKey) and the kind of thing that happened.
 Q_DECLARE_LOGGING_CATEGORY(logRedis)
 Q_DECLARE_LOGGING_CATEGORY(logWatch)
-Q_DECLARE_LOGGING_CATEGORY(logOperations)
 Q_DECLARE_LOGGING_CATEGORY(logDeployment)
 Q_DECLARE_LOGGING_CATEGORY(logUi)
 

@@ -307,8 +307,6 @@ void LockTableModel::setFrozen(bool frozen)
     d->changeStructure(true);
 }
 
-bool LockTableModel::isFrozen() const { return d->isFrozen; }
-
 qsizetype LockTableModel::heldBackCount() const { return d->view.pendingCount(); }
 
 void LockTableModel::setFilter(const LockFilter& filter)

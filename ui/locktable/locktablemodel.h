@@ -36,7 +36,6 @@ public:
     /// Holds values still, too: changes are taken in behind the rows, merged by lock. Time goes on, and a lock that
     /// ends is a ghost at once. A new filter or sort shows the present, and so does the end, at once.
     void setFrozen(bool frozen);
-    [[nodiscard]] bool isFrozen() const;
     /// Locks whose change is held back.
     [[nodiscard]] qsizetype heldBackCount() const;
 

@@ -36,6 +36,7 @@ public:
     void setPaused(bool paused);
     [[nodiscard]] bool isPaused() const { return m_pausedAtMs.has_value(); }
     [[nodiscard]] RatePlot* plot(Rate rate) const { return m_plots[size_t(rate)]; }
+    [[nodiscard]] const RateHistory& history() const { return m_history; }
     [[nodiscard]] int draws() const { return m_draws; } ///< how often the plots were drawn
 
 protected:

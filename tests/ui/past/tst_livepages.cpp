@@ -12,7 +12,7 @@
 #include "locktable/locktableview.h"
 #include "past/historypage.h"
 #include "past/recordingkeeper.h"
-#include "server/ratehistory.h"
+#include "server/serverpage.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "stresslab/violationmodel.h"
@@ -235,13 +235,19 @@ void LivePagesTest::presentationModeHidesRecordedHolders()
 
 void LivePagesTest::theServerPageHasEarlierRoundTrips()
 {
+    // This copy only shows when the window has had enough statuses.
     const auto history = std::make_shared<RateHistory>();
     const QMetaObject::Connection feed = connect(&session(), &Session::statusChanged, this,
         [this, history] { history->note(session().status(), QDateTime::currentMSecsSinceEpoch()); });
     const auto stop = qScopeGuard([&feed] { disconnect(feed); });
     const auto isMeasured
         = [](const RateHistory::Sample& sample) { return sample.values[size_t(Rate::RoundTrip)] > 0; };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count_if(history->samples(), isMeasured) >= 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count_if(history->samples(), isMeasured) >= 3, patienceMs);
+    QVERIFY(!m_live->part<ServerPage>());
+    m_live->action(ActionId::ShowServer)->trigger();
+    const auto* page = m_live->part<ServerPage>();
+    QVERIFY(page);
+    QVERIFY(std::ranges::count_if(page->history().samples(), isMeasured) >= 2);
 }
 
 void LivePagesTest::vulnerabilitiesAreFolded()
