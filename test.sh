@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# test.sh [--no-install] [--conda] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
+# test.sh [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
+# With -R NAME, it builds only what those tests need, in the dev preset unless --release is specified.
 set -euo pipefail
 script=${BASH_SOURCE[0]}
 while [[ -L $script ]]; do
@@ -10,23 +11,41 @@ done
 root=$(CDPATH='' cd -P "$(dirname "$script")" && pwd)
 source "$root/scripts/packages.sh"
 
-install=yes from=auto chosen=no
+install=yes from=auto chosen=no named=no release=no
 options=(--output-on-failure) # bash 3.2 treats an empty array as unset
 for argument in "$@"; do
     case $argument in
     --no-install) install=no && continue ;;
     --conda) from=conda && continue ;;
-    -R* | -E* | -L* | -I* | -N | --tests-* | --label-* | --exclude-* | --show-only* | --rerun-failed) chosen=yes ;;
+    --release) release=yes && continue ;;
+    -R* | --tests-regex*) named=yes ;;
+    -E* | -L* | -I* | -N | --tests-* | --label-* | --exclude-* | --show-only* | --rerun-failed) chosen=yes ;;
     esac
     options+=("$argument")
 done
 
 ensure_dependencies "$root" "$install" "$from" "${packages_build[@]}" "${packages_run[@]}" "${packages_test[@]}"
 cd "$root"
+[[ $named == no || $release == yes || $preset != release ]] || preset=dev
 quiet=(--)
 [[ -t 1 ]] || quiet+=(--quiet)
 # An option -j given to test.sh comes later and wins.
 tests=(ctest --preset "$preset" --parallel 8)
+
+if [[ $named == yes ]]; then
+    # ctest knows a new test file only after the build files have been brought up to date.
+    build_preset "$root" "$preset" --target build.ninja "${quiet[@]}"
+    # Each test has a target of its name.
+    targets=()
+    while read -r name; do
+        targets+=("$name")
+    done < <("${tests[@]}" "${options[@]}" -N 2>/dev/null | sed -n 's/^ *Test *#[0-9]*: \([a-z_0-9]*\)$/\1/p')
+    if ((${#targets[@]} > 0)); then
+        say "building the selected tests (build/$preset)"
+        build_preset "$root" "$preset" --target "${targets[@]}" "${quiet[@]}"
+    fi
+    exec "${tests[@]}" "${options[@]}" # also says that no test matches
+fi
 
 if [[ $chosen == yes ]]; then
     say "building everything (build/$preset)"

@@ -213,6 +213,12 @@ set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchl
     tst_announcements PROPERTIES COST 30)
 
 add_dependencies(tst_install manual)
+if(LOCKSCOPE_GUI)
+    add_dependencies(tst_install lockscope)
+endif()
+if(LOCKSCOPE_SHARED) # the shared libraries are not installed
+    set_tests_properties(tst_install PROPERTIES DISABLED ON)
+endif()
 
 if(LOCKSCOPE_GUI)
     set_tests_properties(tst_program tst_auditwindow tst_alertspanel tst_problempanel tst_livepages tst_shellwindow

@@ -161,6 +161,7 @@ private Q_SLOTS:
     void aFailedBuildIsReported();
     void bothProgramsAreInstalledWithoutRoot();
     void oneBuildRunsAtATime();
+    void namedTestsBuildOnlyThemselves();
     void theScriptsAvoidNewerShellFeatures();
     void anOldToolGivesOneMessage_data();
     void anOldToolGivesOneMessage();
@@ -208,7 +209,7 @@ void ScriptsTest::choosesTheDependencies()
         QCOMPARE(QByteArray('\n' + result.calls).contains(QByteArray('\n' + installer + " create --yes ")), usesConda);
         const QByteArray last = script.startsWith("run")
             ? QByteArray("started " + preset + "/app/gui/lockscope --screenshot a.png --sandbox with ")
-            : QByteArray("ctest --preset " + preset);
+            : QByteArray("ctest --preset " + (script.contains("-R") && !usesConda ? "dev"_ba : preset));
         QVERIFY2(result.calls.contains(last), result.calls.constData());
         QVERIFY(!result.calls.contains("--conda") && !result.calls.contains("--no-install "));
     }
@@ -379,6 +380,32 @@ void ScriptsTest::bothProgramsAreInstalledWithoutRoot()
             QByteArray(result.errors + result.calls).constData());
         QVERIFY(!result.calls.contains("sudo") && result.errors.contains("not on your PATH"));
     }
+}
+
+void ScriptsTest::namedTestsBuildOnlyThemselves()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    const StubSystem system("installed-debian");
+    system.stub("ctest", R"(case $* in
+        *other*) exit 8 ;;
+        *-N) printf 'Test project x\n  Test   #7: tst_one\n  Test #130: tst_two\n  Test #131: tst_off (Disabled)\n' ;;
+        *) exit 3 ;;
+        esac)");
+    for (const auto& [line, preset] :
+        { std::pair("test.sh -R name", "dev"), { "test.sh --release -R name", "release" } }) {
+        const ScriptResult result = system.run(line);
+        const QByteArray build = "cmake --build --preset "_ba + preset + " --target ";
+        QVERIFY2(result.calls.contains(QByteArray(build + "tst_one tst_two --")), result.calls.constData());
+        QCOMPARE(result.calls.count("cmake --build"), result.calls.count(build));
+        QVERIFY(result.calls.endsWith("-R name\n") && !result.calls.contains("--release"));
+        QCOMPARE(result.status, 3);
+    }
+    const ScriptResult none = system.run("test.sh -R other");
+    QVERIFY(none.status == 8 && none.calls.count("cmake --build") == 1);
+
+    system.stub("cmake", "case $* in *tst_one*) exit 1 ;; esac");
+    const ScriptResult broken = system.run("test.sh -R name");
+    QVERIFY(broken.status == 1 && !broken.calls.endsWith("-R name\n"));
 }
 
 void ScriptsTest::oneBuildRunsAtATime()
