@@ -57,10 +57,22 @@ void noteShortLease(LockAccount::ShortLease& lease, const ExpiryStreak& streak, 
         lease.hasMoreKeys = true;
 }
 
+void noteLapse(LockAccount::Lapses& lapses, const LockEvent& event)
+{
+    constexpr qsizetype mostLapsedKeys = 10;
+    ++lapses.count;
+    lapses.lastMs = event.atMs;
+    lapses.leaseMs = event.hold.isStartKnown ? event.hold.lease.count() : lapses.leaseMs;
+    lapses.wasRenewed = lapses.wasRenewed || event.hold.wasRenewed;
+    lapses.keys.removeOne(event.key);
+    lapses.keys.prepend(event.key);
+    lapses.keys.resize(std::min(lapses.keys.size(), mostLapsedKeys));
+}
+
 GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
 {
     const KnownRole known = place.second.isEmpty() ? KnownRole() : knownRoleOf(totals.firstKey, totals.family);
-    GroupSummary group { place.second, place.first, known.role, known.source };
+    GroupSummary group { place.second, place.first, known.role, known.source, place.second };
     if (!totals.hasOtherKeys && !totals.firstKey.isEmpty() && !place.second.isEmpty() && known.pattern.isEmpty())
         group.pattern = totals.firstKey;
     if (known.source == RoleSource::Observed && totals.isThrottle())
@@ -155,6 +167,8 @@ void LockAccount::take(const LockEvent& event)
     }
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))
         noteLeader(event);
+    if (isExpiryUnderHolder(event) && !event.hold.wasShortened)
+        noteLapse(totals.lapses, event);
     if (const auto streak = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs)))
         noteShortLease(totals.shortLease, *streak, event);
 }

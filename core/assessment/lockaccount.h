@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/expirytally.h"
+#include "assessment/results/lead.h"
 #include "families/lockrole.h"
 #include "locks/evidence/tracereport.h"
 
@@ -17,6 +18,11 @@ struct GroupSummary {
     qint32 database = 0;
     LockRole role = LockRole::Mutex;
     RoleSource roleSource = RoleSource::Observed;
+    QByteArray glob {}; ///< groupPatternOf() its keys; empty if `pattern` is
+    // addGroupResults() sets these three.
+    GroupResult result = GroupResult::Expected;
+    Lead lead {}; ///< if the result is Unverified
+    QList<QByteArray> keys {}; ///< up to ten that led to the result, the most telling first
     qint64 held = 0; ///< at the end of the observation
     qint64 oldestHoldMs = -1; ///< among the current holds; a lower bound
     qint64 acquisitions = 0;
@@ -51,6 +57,14 @@ public:
         qint64 expiredMs = 0;
         qint64 succeededMs = 0; ///< 0 until the lock is acquired again
     };
+    /// The holds of one group that expired although their holders had not shortened the TTL.
+    struct Lapses {
+        qint64 count = 0;
+        qint64 lastMs = 0; ///< wall clock
+        qint64 leaseMs = 0; ///< of the latest hold whose acquisition was seen; else 0
+        bool wasRenewed = false; ///< any of them
+        QList<QByteArray> keys {}; ///< the latest few, the latest first
+    };
     struct Totals {
         QByteArray firstKey {};
         bool hasOtherKeys = false;
@@ -64,6 +78,7 @@ public:
         qint64 longestEndedMs = -1;
         std::array<quint32, 128> holds {}; ///< a histogram with four buckets for each doubling
         ShortLease shortLease {};
+        Lapses lapses {};
 
         /// Whether the keys are left to expire, and neither holders nor waiters act as if that were a surprise.
         [[nodiscard]] bool isThrottle() const;

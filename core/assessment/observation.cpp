@@ -56,6 +56,16 @@ bool isLossExplained(const TraceReport& report, const TracedLock& lock)
 
 } // namespace
 
+bool hasObservedWarning(const ProblemReport& report, Milliseconds observed)
+{
+    return std::ranges::any_of(report.problems, [&](const Problem& problem) {
+        const Assessment& verdict = problem.verdict;
+        return problem.severity != TraceSeverity::Info && !verdict.isPresumed
+            && std::max(verdict.evidenceAge, verdict.findingAge) <= observed
+            && (!problem.hasEnded() || Milliseconds(report.takenAtMs - problem.endedAtMs) <= observed);
+    });
+}
+
 bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced)
 {
     const Assessment verdict = assess(record, now);

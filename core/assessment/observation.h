@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/evidence/tracereport.h"
-#include "locks/lockrecord.h"
+#include "assessment/problemreport.h"
 
 // Decides when a diagnosis has observed enough. Pure functions.
 
 namespace lockscope {
 
+/// Scripts rely on this duration.
 inline constexpr Milliseconds defaultDiagnosisDuration { 45'000 };
+/// Long enough for a job that runs once a minute. It is the default wherever the operator can stop a diagnosis.
+inline constexpr Milliseconds interactiveDiagnosisDuration { 70'000 };
 
 struct ObservationTime {
     Milliseconds elapsed { 0 };
@@ -18,6 +20,9 @@ struct ObservationTime {
     [[nodiscard]] bool isMinimumOver() const { return elapsed >= Milliseconds(8000); }
 };
 
+/// Whether a warning of the report rests on its latest `observed` time, and not only on what was known before. A
+/// diagnosis without such a warning uses all of its time.
+[[nodiscard]] bool hasObservedWarning(const ProblemReport& report, Milliseconds observed);
 /// Whether observing this hold until the limit could change its verdict. `isTraced` says whether MONITOR is running.
 [[nodiscard]] bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced);
 /// The same for all locks of a running trace, including those whose holds keep ending.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/observationperiod.h"
 
+#include "assessment/results/groupresults.h"
 #include "assessment/thresholds.h"
 #include "families/lockrole.h"
 
@@ -57,18 +58,30 @@ void ObservationPeriod::take(const LockSnapshot& snapshot)
     m_finder.take(all);
 }
 
+void ObservationPeriod::finish()
+{
+    m_limit = std::min(m_limit, elapsed());
+    m_isFinished = true;
+}
+
 bool ObservationPeriod::isSettled(bool isTraced) const
+{
+    if (m_isFinished)
+        return true;
+    // Each test is slow on some servers, so the one that failed last time comes first.
+    if (m_hadWarning && !areVerdictsStable(isTraced))
+        return false;
+    const bool wasStable = std::exchange(m_hadWarning, hasObservedWarning(problems(), elapsed()));
+    return m_hadWarning && (wasStable || areVerdictsStable(isTraced));
+}
+
+bool ObservationPeriod::areVerdictsStable(bool isTraced) const
 {
     const ObservationTime time { elapsed(), m_limit };
     if (!m_locks.status().completeness.complete || m_finder.isUndecided(isTraced))
         return false;
     if (isTraced ? !m_trace || needsMoreObservation(*m_trace, Milliseconds(m_trace->durationMs) + remaining())
                  : !time.isMinimumOver())
-        return false;
-    // The operator suspects this lock, and a fault in one of many holds takes time to appear.
-    const auto isBusySuspect
-        = [this](const TracedLock& lock) { return lock.key == m_key && lock.releases > 0 && lock.failedAttempts > 0; };
-    if (isTraced && m_key && !m_trace->hasWarnings() && std::ranges::any_of(m_trace->locks, isBusySuspect))
         return false;
     const SteadyTime now = m_clock.now();
     QSet<LockPlace> traced;
@@ -133,6 +146,7 @@ ProblemReport ObservationPeriod::report() const
                 group.role = LockRole::Mutex;
         }
     }
+    addGroupResults(result, m_finder, held, result.wasTraced ? trace() : nullptr);
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate("lockscope::Assessment",

@@ -18,6 +18,8 @@ public:
     void limitTo(const QByteArray& key) { m_key = key; }
     /// Does not count this time towards the limit, because the operator was reading a question.
     void extend(Milliseconds time) { m_start += time; }
+    /// Ends the period now, because the operator has seen enough.
+    void finish();
 
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
@@ -27,7 +29,8 @@ public:
     void take(const LockSnapshot& snapshot);
 
     [[nodiscard]] Milliseconds remaining() const;
-    /// Whether more observation would not change a verdict. `isTraced`: whether the trace is still running.
+    /// Whether the period may end before its limit: it has observed a warning, and more observation would not change a
+    /// verdict; or finish() was called. `isTraced`: whether the trace is still running.
     [[nodiscard]] bool isSettled(bool isTraced) const;
     [[nodiscard]] const LockMirror& locks() const { return m_locks; }
     /// The latest report of the trace, or null.
@@ -38,15 +41,18 @@ public:
 
 private:
     [[nodiscard]] Milliseconds elapsed() const;
+    [[nodiscard]] bool areVerdictsStable(bool isTraced) const;
     [[nodiscard]] bool hasUnjudgedWaiters() const;
 
     const Clock& m_clock;
-    const Milliseconds m_limit;
+    Milliseconds m_limit;
     SteadyTime m_start;
     std::optional<QByteArray> m_key;
     LockMirror m_locks;
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;
+    bool m_isFinished = false;
+    mutable bool m_hadWarning = false; // at the latest check
 };
 
 } // namespace lockscope

@@ -26,6 +26,8 @@ public:
     /// the watch's locks until the next delta.
     [[nodiscard]] qsizetype candidateCount() const { return m_candidates.size(); }
     [[nodiscard]] const LockAccount& account() const { return m_account; }
+    [[nodiscard]] const ErrorTrend& errors() const { return m_errors; }
+    [[nodiscard]] const QList<PossibleLock>& possibleLocks() const { return m_status.possibleSample; }
     /// Whether expiries or errors have been seen that may yet turn out to be a problem.
     [[nodiscard]] bool isUndecided(bool isTraced) const;
     /// A copy that shares only immutable records with this object, so another thread may use it.

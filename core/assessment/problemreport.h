@@ -88,7 +88,7 @@ struct Problem {
 /// The problems of a deployment at one moment. A value.
 struct ProblemReport {
     std::vector<Problem> problems; ///< the worst first
-    QList<GroupSummary> groups; ///< the most notable first; only a diagnosis has them
+    QList<GroupSummary> groups; ///< problems first, then leads; empty until addGroupResults() has run
     std::shared_ptr<const Recollection> memory; ///< what was known before the observation; null if nothing was
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths

@@ -22,7 +22,8 @@ struct ProblemText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
 };
 
-constexpr int widestProblemKey = 80;
+/// A reader must be able to copy a key, so only one that would fill the screen is shortened.
+constexpr int widestProblemKey = 1000;
 constexpr int widestProblemToken = 16;
 constexpr qsizetype mostSubjectKeys = 2;
 
@@ -252,14 +253,6 @@ bool needsEvidence(const Problem& problem)
     const bool isJobMissing = !problem.locks.empty() && jobStateOf(*problem.locks.front()) == JobState::Missing;
     const bool isExtended = !problem.locks.empty() && evidenceIn(*problem.locks.front()).isExtendedByOthers;
     return problem.finding || isJobMissing || isExtended || !periodEvidence(problem).isEmpty();
-}
-
-QString diagnosisSummary(const ProblemReport& diagnosis)
-{
-    if (!diagnosis.problems.empty())
-        return ProblemText::tr("%n problems found.", nullptr, pluralCount(diagnosis.problems.size()));
-    return diagnosis.coverage.isComplete() ? ProblemText::tr("No problems found.")
-                                           : ProblemText::tr("No problems found so far, but the result is incomplete.");
 }
 
 } // namespace lockscope

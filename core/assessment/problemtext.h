@@ -27,9 +27,6 @@ struct ProblemRowText {
 
 /// Further evidence, each item as complete sentences.
 [[nodiscard]] QStringList problemEvidence(const Problem& problem, SteadyTime now);
-/// One line for a diagnosis: the number of problems, or that none was found. It says "No problems" without
-/// qualification only if the coverage is complete.
-[[nodiscard]] QString diagnosisSummary(const ProblemReport& diagnosis);
 
 /// Whether the summary is not enough without the first text of problemEvidence().
 [[nodiscard]] bool needsEvidence(const Problem& problem);

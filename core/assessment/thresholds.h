@@ -121,6 +121,15 @@ inline constexpr int mostLeaderTerms = 20;
 /// Errors must occur between this many successive samples of INFO. One NOSCRIPT followed by EVAL is normal.
 inline constexpr int failingSamples = 2;
 
+// Leads
+
+/// Without a usual hold to compare with, a silent hold is old after this time. Most critical sections are far shorter.
+inline constexpr Milliseconds oldHold { 60'000 };
+/// A job can wait in its queue for minutes, but rarely for longer than this.
+inline constexpr Milliseconds oldQueuedJob { 3'600'000 };
+/// A group with more old holds probably keeps its keys on purpose.
+inline constexpr qint64 fewOpenHolds = 3;
+
 // Memory
 
 /// A trace reports twice a second, so older evidence is from an observation that has ended.

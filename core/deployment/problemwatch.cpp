@@ -2,6 +2,7 @@
 #include "deployment/problemwatch.h"
 
 #include "assessment/observation.h"
+#include "assessment/results/groupresults.h"
 #include "base/async/workerpool.h"
 #include "monitor/problemtally.h"
 
@@ -12,17 +13,30 @@ namespace {
 constexpr Milliseconds problemUpdateInterval { 1000 };
 /// Assessing more locks than this would delay a frame of the window.
 constexpr qsizetype mostForegroundCandidates = 200;
+/// The same for the groups and the traced locks together.
+constexpr qsizetype mostForegroundGroups = 200;
+
+ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::Sample& held, const TraceReport* trace)
+{
+    ProblemReport report = finder.diagnose(trace, EvidenceMoment::of(SystemClock::instance()));
+    trace = report.wasTraced ? trace : nullptr;
+    report.groups = finder.account().groups(held.oldest, trace, report.takenAt);
+    for (GroupSummary& group : report.groups)
+        group.held = std::max(group.held, held.counts.value({ group.database, group.glob }));
+    addGroupResults(report, finder, held.oldest, trace);
+    return report;
+}
 
 struct DiagnosisJob {
     ProblemFinder finder;
+    HeldGroups::Sample held;
     std::optional<TraceReport> trace;
     ProblemReport result;
 };
 
 void runDiagnosisJob(DiagnosisJob& job)
 {
-    job.result = std::exchange(job.finder, {})
-                     .diagnose(job.trace ? &*job.trace : nullptr, EvidenceMoment::of(SystemClock::instance()));
+    job.result = reportWithResults(std::exchange(job.finder, {}), job.held, job.trace ? &*job.trace : nullptr);
 }
 
 } // namespace
@@ -41,6 +55,7 @@ ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
 void ProblemWatch::take(const LockDelta& delta)
 {
     m_finder.take(delta);
+    m_held.take(delta);
     // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
     if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true))
         m_update.start(0);
@@ -50,6 +65,7 @@ void ProblemWatch::take(const LockDelta& delta)
 void ProblemWatch::clear()
 {
     m_finder = {};
+    m_held = {};
     m_wasScanned = false;
     m_diagnosis = {};
     m_update.stop();
@@ -81,14 +97,16 @@ const TraceReport* ProblemWatch::traceOfAllLocks() const
 
 void ProblemWatch::update()
 {
-    if (m_finder.candidateCount() <= mostForegroundCandidates)
+    const TraceReport* trace = traceOfAllLocks();
+    const qsizetype groups = std::max(m_held.groupCount(), m_finder.account().totals().size());
+    if (m_finder.candidateCount() <= mostForegroundCandidates
+        && groups + (trace ? trace->locks.size() : 0) <= mostForegroundGroups)
         return updateNow();
     m_update.start(updateInterval());
     if (std::exchange(m_isUpdating, true))
         return;
-    const TraceReport* trace = traceOfAllLocks();
     runInPool<DiagnosisJob>(
-        this, { m_finder.snapshot(), trace ? std::optional(*trace) : std::nullopt, {} }, &runDiagnosisJob,
+        this, { m_finder.snapshot(), m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} }, &runDiagnosisJob,
         [this, number = ++m_latestUpdate](DiagnosisJob job) {
             m_isUpdating = false;
             if (number == m_latestUpdate)
@@ -100,17 +118,18 @@ void ProblemWatch::update()
 void ProblemWatch::updateNow()
 {
     ++m_latestUpdate;
-    show(m_finder.diagnose(traceOfAllLocks(), EvidenceMoment::of(SystemClock::instance())));
+    show(reportWithResults(m_finder, m_held.sample(), traceOfAllLocks()));
 }
 
 void ProblemWatch::show(ProblemReport diagnosis)
 {
     rankByEvidence(diagnosis.problems);
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
-    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced)
+    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0)
         m_update.start(updateInterval());
+    const ResultCounts counts = countResults(m_diagnosis);
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
-        || before.otherSuspects != m_diagnosis.otherSuspects || isDiagnosing())
+        || counts.unverified > 0 || counts != countResults(before) || isDiagnosing())
         Q_EMIT changed();
 }
 
@@ -119,7 +138,7 @@ void ProblemWatch::diagnose(const QList<qint32>& databases)
     if (m_trace.step() == TraceFlow::Step::Running)
         return;
     const Milliseconds previous = m_previousDuration.value_or(m_trace.request().duration);
-    m_trace.setDuration(defaultDiagnosisDuration);
+    m_trace.setDuration(interactiveDiagnosisDuration);
     m_trace.prepare({}, databases);
     m_previousDuration = previous;
     onTraceChanged();
@@ -139,7 +158,7 @@ void ProblemWatch::onTraceChanged()
 void ProblemWatch::onReport()
 {
     const std::optional<TraceReport>& report = m_trace.report();
-    if (isDiagnosing() && report && !report->isFinal && !needsMoreObservation(*report, m_trace.request().duration))
+    if (isDiagnosing() && report && !report->isFinal && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs)) && !needsMoreObservation(*report, m_trace.request().duration))
         m_trace.finishEarly();
     scheduleUpdate();
 }

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "assessment/problemfinder.h"
+#include "assessment/results/heldgroups.h"
 #include "deployment/traceflow.h"
 
 namespace lockscope {
 
-/// The current problems of a watched deployment, for the window and the terminal UI. Use it from the deployment's
-/// thread.
+/// The current problems and group results of a watched deployment, for the window and the terminal UI. Use it from the
+/// deployment's thread.
 class ProblemWatch final : public QObject {
     Q_OBJECT
 public:
@@ -18,8 +19,8 @@ public:
     void take(const LockDelta& delta);
     /// Forgets all locks, for another deployment.
     void clear();
-    /// Prepares a trace of all locks that ends as soon as more observation would not change a verdict. The operator
-    /// consents through TraceFlow::start(), as for any trace.
+    /// Prepares a trace of all locks that ends early only after a warning, once more observation would not change a
+    /// verdict. The operator consents through TraceFlow::start(), as for any trace.
     void diagnose(const QList<qint32>& databases);
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
@@ -30,7 +31,7 @@ public:
     [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
 
 Q_SIGNALS:
-    /// diagnosis() or isDiagnosing() has changed. While there are problems, this is emitted once a second, or
+    /// diagnosis() or isDiagnosing() has changed. While there are problems or leads, this is emitted once a second, or
     /// up to every three seconds if thousands of locks may have a problem.
     void changed();
 
@@ -45,6 +46,7 @@ private:
 
     TraceFlow& m_trace;
     ProblemFinder m_finder;
+    HeldGroups m_held;
     ProblemReport m_diagnosis;
     QTimer m_update;
     quint64 m_latestUpdate = 0; // the result of an earlier one is outdated

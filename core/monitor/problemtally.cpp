@@ -2,6 +2,7 @@
 #include "monitor/problemtally.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/results/leadtext.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/text/plural.h"
@@ -127,11 +128,15 @@ QString tallySentence(const ProblemTally& tally)
     else if (tally.quietSinceMs != 0)
         sentences += TallyText::tr("No lock has been acquired since %1.")
                          .arg(wallTimeText(tally.quietSinceMs).section(u'.', 0, -2));
+    else if (tally.problems == 0 && tally.groups.unverified > 0)
+        sentences += unverifiedText(tally.groups);
+    else if (tally.problems == 0 && tally.groups.total() == 0)
+        sentences += TallyText::tr("No lock activity has been seen.");
     else if (tally.problems == 0 && tally.state == State::Complete)
         sentences += TallyText::tr("No problems found.");
     else if (tally.problems == 0)
         sentences += TallyText::tr("No problems found so far.");
-    if (tally.worthChecking > 0 && tally.problems == 0)
+    if (tally.worthChecking > 0 && tally.problems == 0 && (tally.groups.unverified == 0 || tally.state == State::Checking))
         sentences += TallyText::tr("%n findings are worth checking.", nullptr, pluralCount(tally.worthChecking));
     return sentences.join(u' ');
 }
@@ -154,6 +159,7 @@ ProblemTally ProblemCounter::count(const ProblemReport& report, Health health, b
     m_isChecked = m_isChecked || (m_scannedAt && now - *m_scannedAt >= firstCheckTime);
     const bool isComplete = health == Health::Live && report.wasTraced && !isTracing && report.coverage.isComplete();
     tally.state = !m_isChecked ? State::Checking : isComplete ? State::Complete : State::Incomplete;
+    tally.groups = countResults(report);
     for (const Problem& problem : report.problems)
         addToTally(tally, problem);
     return tally;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/problemreport.h"
+#include "assessment/results/groupresults.h"
 #include "locks/status/health.h"
 
 // The one count of problems that every part of the window shows. Pure functions and values, for any thread.
@@ -43,6 +43,7 @@ struct ProblemTally {
     qint64 blocked = 0; ///< clients; one that waits in several problems counts for each
     bool isBlockedExact = true; ///< false: there may be more
     Urgency worst = Urgency::None;
+    ResultCounts groups {};
     qint64 quietSinceMs = 0; ///< wall clock: when all regular acquisitions stopped; 0 if they have not
 
     [[nodiscard]] bool isKnown() const { return state != State::Unknown && (state != State::Checking || problems > 0); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
+#include "assessment/results/groupresults.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -152,6 +153,8 @@ QByteArray incidentToJson(const Incident& incident)
     json.beginObject();
     json.fieldOrNull("server", incident.server);
     json.timeField("taken_at", diagnosis.takenAtMs);
+    json.field("result", answerName(incident.reported.isEmpty() ? answerOf(diagnosis) : Answer::Problem));
+    writeProblemCount(json, "unverified_count", countResults(diagnosis).unverified);
     json.field("traced", diagnosis.wasTraced);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
     writeCoverage(json, diagnosis.coverage);

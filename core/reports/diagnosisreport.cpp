@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
+#include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -12,9 +13,11 @@
 #include "reports/auditwords.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 namespace lockscope {
 
@@ -24,10 +27,11 @@ struct IncidentText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
 };
 
-constexpr size_t mostBriefProblems = 4;
+constexpr qsizetype mostBriefProblems = 4;
 constexpr qsizetype mostBriefHolds = 6;
 constexpr qsizetype mostBriefGroups = 5;
 constexpr qsizetype mostFullGroups = 100;
+constexpr qsizetype mostUnbrokenKeys = 10; // of one section; no text names more
 constexpr int incidentLabelWidth = 9;
 
 struct IncidentLine {
@@ -41,6 +45,7 @@ struct IncidentSection {
     QString title;
     TraceSeverity severity = TraceSeverity::Info;
     QList<IncidentLine> lines {};
+    QList<QByteArray> keys {}; ///< that its texts may contain
 };
 
 /// Whether the problem will clear by itself.
@@ -98,9 +103,8 @@ QString latestActionsText(const Incident& incident, bool isFull)
     return text;
 }
 
-IncidentSection problemSection(const Incident& incident, size_t index, bool isFull)
+IncidentSection problemSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
 {
-    const Problem& problem = incident.diagnosis.problems[index];
     const SteadyTime now = incident.diagnosis.takenAt;
     // Output that is piped has no colors to tell a remark from a warning.
     const QString summary = problem.severity == TraceSeverity::Info
@@ -110,7 +114,7 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
                                   .arg(QString::number(index + 1),
                                       problemKindTitle(problem.kind).leftJustified(incidentLabelWidth - 1),
                                       problemSubject(problem), summary),
-        problem.severity };
+        problem.severity, {}, problem.keys.mid(0, mostUnbrokenKeys) };
     const auto add = [&section](const QString& label, const QString& text) {
         if (!text.isEmpty())
             section.lines.append({ label, text });
@@ -151,13 +155,12 @@ IncidentSection problemSection(const Incident& incident, size_t index, bool isFu
     return section;
 }
 
-IncidentSection reportedSection(const Incident& incident, qsizetype index)
+IncidentSection reportedSection(const ReportedProblem& reported, qsizetype index)
 {
-    const ReportedProblem& reported = incident.reported[index];
     IncidentSection section { IncidentText::tr("%1. %2 (reported by the recorder)")
-                                  .arg(QString::number(qsizetype(incident.diagnosis.problems.size()) + index + 1),
+                                  .arg(QString::number(index + 1),
                                       pastIncidentTitle(reported.incident)),
-        reported.incident.severity };
+        reported.incident.severity, {}, reported.incident.keys.mid(0, mostUnbrokenKeys) };
     QString label = IncidentText::tr("Next");
     for (const NextStep& step : reported.steps) {
         section.lines.append({ std::exchange(label, {}), step.text });
@@ -169,21 +172,71 @@ IncidentSection reportedSection(const Incident& incident, qsizetype index)
     return section;
 }
 
+IncidentSection leadSection(const Incident& incident, const GroupSummary& lead, qsizetype index)
+{
+    const LeadText text = leadText(lead, incident.diagnosis, incident.target);
+    IncidentSection section { QStringLiteral("%1. %2  %3").arg(QString::number(index + 1), IncidentText::tr("Unverified"), text.subject),
+        TraceSeverity::Info,
+        { { IncidentText::tr("Seen"), text.facts }, { IncidentText::tr("However"), text.innocent },
+            { IncidentText::tr("To decide"), text.decision } },
+        lead.keys };
+    if (!text.command.isEmpty())
+        section.lines.append({ {}, text.command, true });
+    return section;
+}
+
+/// The numbered entries of a report: warnings, then leads, and then the remaining remarks.
+struct IncidentFindings {
+    QList<IncidentSection> sections {};
+    qsizetype omittedProblems = 0;
+    qsizetype omittedLeads = 0;
+};
+
+IncidentFindings incidentFindings(const Incident& incident, bool isFull)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    IncidentFindings findings;
+    QList<IncidentSection>& sections = findings.sections;
+    QSet<const Problem*> shown;
+    const auto hasRoom = [&] { return isFull || sections.size() < mostBriefProblems; };
+    const auto addProblem = [&](const Problem& problem) {
+        shown += &problem;
+        sections += problemSection(incident, problem, sections.size(), isFull);
+    };
+    for (const Problem& problem : diagnosis.problems) {
+        if (problem.severity != TraceSeverity::Info && hasRoom())
+            addProblem(problem);
+    }
+    for (const ReportedProblem& reported : incident.reported) {
+        if (hasRoom())
+            sections += reportedSection(reported, sections.size());
+        else
+            ++findings.omittedProblems;
+    }
+    const QList<GroupSummary> leads = leadsOf(diagnosis, isFull ? mostFullGroups : mostShownLeads);
+    for (const GroupSummary& lead : leads) {
+        if (const Problem* remark = remarkOf(diagnosis, lead); !remark)
+            sections += leadSection(incident, lead, sections.size());
+        else if (!shown.contains(remark) && hasRoom())
+            addProblem(*remark);
+    }
+    for (const Problem& problem : diagnosis.problems) {
+        if (!shown.contains(&problem) && hasRoom())
+            addProblem(problem);
+    }
+    findings.omittedProblems += std::ssize(diagnosis.problems) - shown.size();
+    findings.omittedLeads = countResults(diagnosis).unverified - leads.size();
+    return findings;
+}
+
 QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 {
     QStringList lines;
-    if (diagnosis.wasTraced && diagnosis.problems.empty() && diagnosis.groups.isEmpty() && diagnosis.lockCount == 0
-        && !isFull) {
-        lines += IncidentText::tr("No lock was seen at all. If you expected one, check the server and the database, "
-                                  "and pass its key or a pattern to diagnose.");
-    }
-    if (diagnosis.otherSuspects > 0) {
-        lines += IncidentText::tr("%n other locks are possibly stuck. Run list --stuck to see the evidence.", nullptr,
-            pluralCount(diagnosis.otherSuspects));
-    }
-    if (diagnosis.possibleLocks > 0 && (isFull || !diagnosis.hasWarnings())) {
-        lines += IncidentText::tr("%n more keys may be locks, and were not assessed. Run list --possible to see them.",
-            nullptr, pluralCount(diagnosis.possibleLocks));
+    if (const QString counts = resultCountsText(countResults(diagnosis)); !counts.isEmpty())
+        lines += counts;
+    if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty()) {
+        lines += IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
+                                  "expected a lock, observe for longer with --duration, and check the database number.");
     }
     if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
         lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
@@ -196,9 +249,11 @@ QString incidentHeadline(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
     const QString summary = incident.reported.isEmpty()
-        ? diagnosisSummary(diagnosis)
+        ? answerText(diagnosis)
         : IncidentText::tr("%n problems found, including the recorder's.", nullptr,
-            pluralCount(diagnosis.problems.size() + size_t(incident.reported.size())));
+            pluralCount(std::ssize(diagnosis.problems) - std::ranges::count(diagnosis.problems, TraceSeverity::Info, &Problem::severity) + incident.reported.size()));
+    if (incident.reported.isEmpty() && answerOf(diagnosis) == Answer::NothingSeen)
+        return summary;
     const QString observed = diagnosis.wasTraced
         ? IncidentText::tr("Locks held: %1. The observation lasted %2 and included a MONITOR trace.")
         : diagnosis.duration.count() > 0
@@ -223,10 +278,7 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     for (const QString& line : QStringList(incidentHeadline(incident)) + incidentClosingLines(diagnosis, true))
         summary.lines.append({ {}, line });
     QList<IncidentSection> sections { summary };
-    for (size_t i = 0; i < diagnosis.problems.size(); ++i)
-        sections += problemSection(incident, i, true);
-    for (qsizetype i = 0; i < incident.reported.size(); ++i)
-        sections += reportedSection(incident, i);
+    sections += incidentFindings(incident, true).sections;
     for (const RecordedIncident& past : incident.past) {
         sections.append({ IncidentText::tr("Recorded incident. %1").arg(pastIncidentTitle(past)) });
         for (const auto& [label, text] : pastIncidentLines(past))
@@ -283,32 +335,47 @@ QByteArray incidentToMarkdown(const Incident& incident)
     return text.toUtf8();
 }
 
+QString sectionToText(const IncidentSection& section, int cells)
+{
+    WordWrap wrap(cells);
+    for (const QByteArray& key : section.keys) {
+        wrap.keepWhole(displayText(key));
+        wrap.keepWhole(displayText(groupPatternOf(key)));
+    }
+    const qsizetype numberEnd = section.title.indexOf(u' ') + 1;
+    QString text = wrap.line(section.title.first(numberEnd), section.title.sliced(numberEnd));
+    for (const IncidentLine& line : section.lines) {
+        const QString start = u"   " + line.label.leftJustified(incidentLabelWidth) + u' ';
+        text += line.isCommand ? QString(start + QString(line.text).replace(u'\n', u'\n' + start) + u'\n')
+                               : wrap.line(start, line.text);
+    }
+    return text;
+}
+
 } // namespace
 
-QString incidentToText(const Incident& incident, bool isFull)
+QString incidentToText(const Incident& incident, bool isFull, int cells)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    const size_t found = diagnosis.problems.size();
-    const size_t all = found + size_t(incident.reported.size());
-    const size_t shown = isFull ? all : std::min(all, mostBriefProblems);
-    QString text;
-    for (size_t i = 0; i < shown; ++i) {
-        const IncidentSection section
-            = i < found ? problemSection(incident, i, isFull) : reportedSection(incident, qsizetype(i - found));
-        text += section.title + u'\n';
-        for (const IncidentLine& line : section.lines) {
-            const QString start = u"   " + line.label.leftJustified(incidentLabelWidth) + u' ';
-            text += start + (line.isCommand ? QString(line.text).replace(u'\n', u'\n' + start) : line.text) + u'\n';
-        }
+    const IncidentFindings findings = incidentFindings(incident, isFull);
+    const WordWrap wrap(cells);
+    QString text = wrap.line({}, incidentHeadline(incident)) + (findings.sections.isEmpty() ? u"" : u"\n");
+    for (const IncidentSection& section : findings.sections)
+        text += sectionToText(section, cells);
+    QStringList closing;
+    if (findings.omittedProblems > 0) {
+        closing += IncidentText::tr(
+            "%n more problems are not shown. Use --verbose to show all.", nullptr, pluralCount(findings.omittedProblems));
     }
-    if (shown < all) {
-        text += IncidentText::tr(
-                    "%n more problems are not shown. Use --verbose to show all.", nullptr, pluralCount(all - shown))
-            + u'\n';
+    if (findings.omittedLeads > 0 && !isFull) {
+        closing += IncidentText::tr("%n more unverified groups are not shown. Use --verbose to show all.", nullptr,
+            pluralCount(findings.omittedLeads));
     }
-    const QStringList closing = QStringList(incidentHeadline(incident)) + incidentClosingLines(diagnosis, isFull);
-    text += (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n' + observedHoldsText(incident, isFull)
-        + latestActionsText(incident, isFull);
+    closing += incidentClosingLines(diagnosis, isFull);
+    text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
+    for (const QString& line : std::as_const(closing))
+        text += wrap.line({}, line);
+    text += observedHoldsText(incident, isFull) + latestActionsText(incident, isFull);
     const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
     return groups.isEmpty() ? text : QString(text + u'\n' + groups.join(u'\n') + u'\n');
 }

@@ -164,6 +164,17 @@ QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& 
     return lines.join(u'\n');
 }
 
+QString traceNoticeText(const TracePreflight& preflight, const TraceRequest& request)
+{
+    qint64 commands = 0;
+    for (const TraceNodeLoad& load : preflight.nodes)
+        commands = commands < 0 || load.error || load.commandsPerSecond < 0 ? -1 : commands + load.commandsPerSecond;
+    const QString limit = wholeSecondsText(std::chrono::ceil<std::chrono::seconds>(request.duration));
+    return commands < 0
+        ? TraceText::tr("MONITOR runs for up to %1; the load is unknown.").arg(limit)
+        : TraceText::tr("MONITOR runs for up to %1, at %2 commands/s.").arg(limit, QLocale().toString(commands));
+}
+
 QString traceExtentText(const TraceReport& report)
 {
     const QString locks = tracedCountText(report.locks.size(), report.omittedLocks == 0);

@@ -10,6 +10,8 @@ namespace lockscope {
 
 /// What the operator consents to: the cost of MONITOR and each server's traffic and free memory. Without the risks.
 [[nodiscard]] QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request);
+/// One line, for an operator who has already consented.
+[[nodiscard]] QString traceNoticeText(const TracePreflight& preflight, const TraceRequest& request);
 /// One line: duration, commands and locks.
 [[nodiscard]] QString traceExtentText(const TraceReport& report);
 /// The same with the number of warnings among the findings.

@@ -97,6 +97,7 @@ bool KeyTrace::apply(LockEffect effect)
         token = TokenFacts::of(effect.token, effect.type);
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     judgeWakeup(effect, token);
+    countUseOfFreeKey(effect, token);
     switch (effect.kind) {
     case Attempt:
         return onAttempt(effect, token);
@@ -195,6 +196,37 @@ bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
     const bool isParked = m_waits.park(peer, isSubscription, untilUs);
     m_hasProtocol = m_hasProtocol || isParked;
     return isParked;
+}
+
+void KeyTrace::unpark(const PeerRef& peer, qint64 nowUs)
+{
+    advance(nowUs);
+    if (m_waits.unpark(peer, nowUs) && state() == TracedLock::State::Free)
+        m_counts.sleptWhileFreeUs = std::max(m_counts.sleptWhileFreeUs, nowUs - m_changedUs);
+}
+
+/// A free lock can neither be released nor refuse a client.
+void KeyTrace::countUseOfFreeKey(const LockEffect& effect, const TokenFacts& token)
+{
+    using enum LockEffect::Kind;
+    if (state() != TracedLock::State::Free || effect.servesOtherWork)
+        return;
+    if (effect.kind == Attempt || effect.kind == Grant) {
+        // That script was the first step of this acquisition.
+        if (effect.timeUs - std::exchange(m_refusedWhileFreeUs, 0) < longestAcquisitionUs)
+            --m_counts.refusalsWhileFree;
+    } else if (effect.kind == Check && effect.asksToAcquire) {
+        // A fair lock stays free until the first waiter of its queue wakes up.
+        if (effect.timeUs - m_changedUs > threshold::lateWakeup.count() * traceMillisecond) {
+            ++m_counts.refusalsWhileFree;
+            m_refusedWhileFreeUs = effect.timeUs;
+        }
+    } else if (effect.kind == Delete) {
+        m_counts.strayReleases += effect.verb == MonitorVerb::Script ? 0 : 1;
+    } else if (effect.kind == ReleaseIf || (effect.kind == Check && !effect.hasTtlArgument && effect.isSoleKey)) {
+        // Some clients send their release script after every refusal.
+        m_counts.strayReleases += token.isGenerated && !effect.isRenewal && !m_waits.trail(token.id) ? 1 : 0;
+    }
 }
 
 void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)

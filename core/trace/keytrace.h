@@ -24,6 +24,9 @@ struct KeyCounts {
     qint64 expiries = 0;
     qint64 contendedExpiries = 0;
     qint64 rejectedAttempts = 0;
+    qint64 strayReleases = 0; ///< see TracedLock, also for the next two
+    qint64 refusalsWhileFree = 0;
+    qint64 sleptWhileFreeUs = 0;
     qint64 ignoredHolds = 0; ///< expired holds during which the holder asked for the key again
     qint64 heldUs = 0; ///< the sum of the holds that have ended, without their time before the trace
 };
@@ -57,7 +60,7 @@ public:
 
     /// See KeyWaits.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
-    void unpark(const PeerRef& peer, qint64 nowUs) { m_waits.unpark(peer, nowUs); }
+    void unpark(const PeerRef& peer, qint64 nowUs);
 
     [[nodiscard]] const std::vector<TracedHold>& holds() const { return m_holds; }
     [[nodiscard]] const std::vector<TracedAcquisition>& acquisitions() const { return m_acquisitions; }
@@ -102,6 +105,7 @@ private:
     void onRelease(const LockEffect& effect, const TokenFacts& token);
     void onCheck(const LockEffect& effect, const TokenFacts& token);
     void judgeForeignToken(const LockEffect& effect, const TokenFacts& token);
+    void countUseOfFreeKey(const LockEffect& effect, const TokenFacts& token);
     void judgeWakeup(const LockEffect& effect, const TokenFacts& token);
     void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
     void onOwnershipCheck(const LockEffect& effect, const TokenFacts& token);
@@ -148,6 +152,7 @@ private:
     qint64 m_attemptedUs = 0;
     qint64 m_attemptWithoutTtlUs = 0;
     qint64 m_expiredUs = 0;
+    qint64 m_refusedWhileFreeUs = 0;
     qint64 m_longestReleasedUs = 0;
     qint64 m_leaseUs = 0;
     qint64 m_ownDeletes = 0;

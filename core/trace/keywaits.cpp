@@ -128,6 +128,7 @@ void KeyWaits::extendTrail(TokenTrail& trail, const LockEffect& effect) const
 {
     const qint64 gapUs = effect.timeUs - trail.lastUs;
     const bool isNewRequest = trail.count == 0 || (!isForCurrentHold(trail) && gapUs > slowestTracedRetryUs);
+    trail.retries = isNewRequest ? 0 : trail.retries + 1;
     trail.sinceUs = isNewRequest ? effect.timeUs : trail.sinceUs;
     trail.longestGapUs = isNewRequest ? 0 : std::max<qint64>({ trail.longestGapUs, gapUs, 1 });
     // Tasks that write the current time have equal tokens if they retry together.
@@ -205,6 +206,8 @@ KeyWaits::Failure KeyWaits::noteFailure(
     const qint64 previousUs = trail.lastUs;
     const bool wasAsleep = wait.attempts == 1 || wait.lastGapUs > slowestPromptRetryUs;
     const bool wasParked = wait.parkedUntilUs > nowUs;
+    if (!trail.token.isUnique && nowUs - trail.lastUs > slowestTracedRetryUs && hasDeparted(trail, nowUs))
+        m_departures.add(trail.lastUs - trail.sinceUs);
     addAttempt(wait, effect, isSameRequest);
     extendTrail(trail, effect);
     wait.hasAskedTwice = wasAsleep && trail.isRetrying(nowUs) && effect.isAtomic && gapUs < traceSecond / 4;
@@ -315,6 +318,9 @@ qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& token, qint64 ti
     if (const auto found = m_trails.find(trailId(peer, token)); found != m_trails.end()) {
         const TokenTrail& ended = found->second;
         waitId = ended.waitId;
+        // A process that has one token for all its requests acquires the lock for a later one.
+        if (!token.isUnique && timeUs - ended.lastUs > slowestTracedRetryUs && hasDeparted(ended, timeUs))
+            m_departures.add(ended.lastUs - ended.sinceUs);
         if (!isCounted && token.isUnique && timeUs - ended.lastUs <= slowestTracedRetryUs) {
             addWaitingTime(ended.sinceUs, ended.lastUs, timeUs);
             isCounted = true;
@@ -441,15 +447,43 @@ bool KeyWaits::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
     return true;
 }
 
-void KeyWaits::unpark(const PeerRef& peer, qint64 nowUs)
+/// A client that sleeps until a notification is silent without having left.
+bool KeyWaits::hasDeparted(const TokenTrail& trail, qint64 nowUs) const
 {
+    constexpr qint32 leastRetries = 2;
+    if (trail.retries < leastRetries || !trail.token.isDistinct || m_hasSharedTokens || trail.isAmbiguous
+        || trail.mayHaveAcquired || trail.longestGapUs > slowestTracedRetryUs
+        || nowUs - trail.lastUs <= std::max(2 * slowestPromptRetryUs, trail.longestGapUs * 5 / 2))
+        return false;
+    const auto wait = m_waits.find(trail.waitId);
+    return wait == m_waits.end()
+        || (wait->second.parkedUntilUs == 0 && !wait->second.readsTtl && !wait->second.hasAskedTwice);
+}
+
+KeyWaits::Departures KeyWaits::departures(qint64 nowUs) const
+{
+    Departures all = m_departures;
+    for (const auto& [id, trail] : m_trails) {
+        if (hasDeparted(trail, nowUs))
+            all.add(trail.lastUs - trail.sinceUs);
+    }
+    return all;
+}
+
+bool KeyWaits::unpark(const PeerRef& peer, qint64 nowUs)
+{
+    const qint64 before = m_departures.count;
     for (auto& [id, wait] : m_waits) {
         const bool isPresumed = !wait.parkedOn && wait.parkedUntilUs > 0 && isSameHost(wait.peers.latest(), peer);
         if (wait.parkedOn != peer && !isPresumed)
             continue;
         addWaitingTime(wait.sinceUs, wait.countedUs, std::min(nowUs, wait.parkedUntilUs));
+        // Redisson unsubscribes after it has acquired the lock. Other clients unsubscribe before they try again.
+        if (wait.parkedOn == peer && wait.token.owner != 0)
+            m_departures.add(nowUs - wait.sinceUs);
         endTracedWait(wait);
     }
+    return m_departures.count > before;
 }
 
 } // namespace lockscope

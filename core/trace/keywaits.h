@@ -71,6 +71,7 @@ struct TokenTrail {
     qint64 streak = 0;
     qint64 sinceUs = 0; ///< the first attempt of the current request; some clients keep a token for several requests
     qint64 longestGapUs = 0; ///< between two attempts of that request; 0 after only one
+    qint32 retries = 0; ///< of that request
     bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
     bool isAmbiguous = false; ///< each of its attempts could also be a refused renewal
 
@@ -87,6 +88,14 @@ public:
         bool repeatsUniqueToken = false; ///< as a waiter does; a rate limiter or deduplication key sees new values
         const TracedWait* busyWait = nullptr; ///< set if the client retries too fast; valid until the next call
         bool isBusyByToken = false;
+    };
+
+    /// The clients that kept trying, and then left without the lock.
+    struct Departures {
+        qint64 count = 0;
+        qint64 longestUs = 0; ///< of their waits
+
+        void add(qint64 waitedUs) { *this = { count + 1, std::max(longestUs, waitedUs) }; }
     };
 
     /// `isStateKnown`: the attempt has certainly failed. `isAmbiguous`: it could also be a refused renewal.
@@ -107,7 +116,8 @@ public:
     void retractFailure();
     /// Marks the latest waiter on this peer's connection (blocking) or host (subscription). False if there is none.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
-    void unpark(const PeerRef& peer, qint64 nowUs);
+    /// Returns whether a thread has thereby stopped waiting for a lock that it never acquired.
+    bool unpark(const PeerRef& peer, qint64 nowUs);
 
     [[nodiscard]] const TokenTrail* trail(quint64 tokenId) const;
     /// Clears and returns TokenTrail::mayHaveAcquired of the token.
@@ -142,6 +152,7 @@ public:
     /// The time that clients have waited, each up to its latest attempt or its acquisition.
     [[nodiscard]] qint64 waitedUs() const { return m_waitedUs; }
     [[nodiscard]] qint64 longestWaitUs() const { return m_longestWaitUs; }
+    [[nodiscard]] Departures departures(qint64 nowUs) const;
     [[nodiscard]] size_t entryCount() const { return m_trails.size() + m_waits.size() + m_polls.size(); }
 
 private:
@@ -159,12 +170,14 @@ private:
     void addWaitingTime(qint64 sinceUs, qint64 countedUs, qint64 nowUs);
     void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure) const;
     void measureRhythm(quint64 host, qint64 nowUs);
+    [[nodiscard]] bool hasDeparted(const TokenTrail& trail, qint64 nowUs) const;
 
     std::unordered_map<quint64, TokenTrail> m_trails;
     Table m_waits;
     Table m_polls;
     std::unordered_map<quint64, Rhythm> m_rhythms; // by host
     PeerSet m_observers;
+    Departures m_departures; // without those that m_trails still shows
     quint64 m_generation = 1; // counts changes of holder
     size_t m_capacity = 2048; // of each table; it grows while the entries are in use
     qint64 m_droppedUs = 0; // when entries were last dropped that may have been waiters

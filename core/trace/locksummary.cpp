@@ -54,6 +54,12 @@ void addUsage(TracedLockSummary& summary)
     if (lock.state == TracedLock::State::Free && key.queued > 0 && key.queueCountedUs >= key.trace.changedUs())
         lock.queuedWhileFreeMs = (key.queueCountedUs - key.trace.changedUs()) / traceMillisecond;
     const TracedBurst burst = key.trace.mistakes().isolatedBurst(summary.node->nowUs());
+    const KeyWaits::Departures departures = key.trace.waits().departures(summary.node->nowUs());
+    lock.departures = departures.count;
+    lock.longestDepartureMs = departures.longestUs / traceMillisecond;
+    lock.sleptWhileFreeMs = key.trace.counts().sleptWhileFreeUs / traceMillisecond;
+    lock.refusalsWhileFree = key.countsFreePermits ? 0 : key.trace.counts().refusalsWhileFree;
+    lock.strayReleases = key.trace.counts().strayReleases;
     lock.burstHosts = burst.hosts;
     lock.burstMs = (burst.untilUs - burst.sinceUs) / traceMillisecond;
 }

@@ -2,6 +2,7 @@
 #include "trace/tracedkeys.h"
 
 #include "base/text/globpattern.h"
+#include "families/lockrole.h"
 #include "families/model/tokenshape.h"
 #include "locks/names/namewords.h"
 
@@ -151,8 +152,29 @@ bool TracedKeys::isCountingLock(const LockEffect& effect) const
     return match.own == Verdict::Lock && m_registry.read(match.id, sample).mode == LockMode::Read;
 }
 
+/// Scripts delete the keys of a job whether or not they exist, so only a plain DEL counts.
+void TracedKeys::noteUnmatchedDelete(const LockEffect& effect)
+{
+    constexpr qsizetype mostGroups = 100;
+    const QByteArrayView name = traceBytes(effect.key);
+    if (effect.verb != MonitorVerb::Del || lockWordIn(name) == LockWord::None)
+        return;
+    const NameSense sense = nameSenseOf(name);
+    const bool isNamedLock = lockWordIn(name) == LockWord::Lock && !sense.ofMeasure && !sense.ofOtherLock
+        && !sense.ofSignIn && !sense.ofDescription && !sense.ofListing;
+    const QByteArray key = name.toByteArray();
+    if ((!isNamedLock && knownRoleOf(name, FamilyId::None).source == RoleSource::Observed)
+        || m_registry.isAuxiliary(key, KeyType::String) || !isInTraceScope(m_scope, effect.database, key, {}))
+        return;
+    const std::pair group(effect.database, groupPatternOf(name));
+    if (m_unmatchedDeletes.size() < mostGroups || m_unmatchedDeletes.contains(group))
+        m_unmatchedDeletes.insert(group, { effect.database, key, m_unmatchedDeletes.value(group).count + 1 });
+}
+
 TracedKey* TracedKeys::admit(const LockEffect& effect)
 {
+    if (effect.kind == LockEffect::Kind::Delete)
+        noteUnmatchedDelete(effect);
     if (isCountingLock(effect)) {
         TracedKey& added = insert(effect.keyId, effect.database, traceBytes(effect.key), KeyType::String);
         added.token = "1";

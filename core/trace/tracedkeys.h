@@ -88,6 +88,8 @@ public:
     [[nodiscard]] qint64 evictedLocks() const { return m_evictedLocks; }
     /// The totals of the evicted locks that are within the scope.
     [[nodiscard]] const TraceGroups& evictedGroups() const { return m_evictedGroups; }
+    /// Those within the scope.
+    [[nodiscard]] QList<UnmatchedDeletes> unmatchedDeletes() const { return m_unmatchedDeletes.values(); }
     [[nodiscard]] bool hasReached(TraceLimit limit) const { return m_limits[size_t(limit)]; }
     void setReached(TraceLimit limit, bool isReached = true) { m_limits[size_t(limit)] = isReached; }
 
@@ -98,6 +100,7 @@ private:
     [[nodiscard]] bool isCountingLock(const LockEffect& effect) const;
     [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
     void evict(quint64 id);
+    void noteUnmatchedDelete(const LockEffect& effect);
 
     const TraceScope& m_scope;
     const FamilyRegistry& m_registry;
@@ -110,6 +113,7 @@ private:
     qint64 m_bytes = 0; // an estimate, recomputed at each eviction
     qint64 m_reservedBytes = 0; // beyond the budget, for held locks that refuse clients
     TraceGroups m_evictedGroups;
+    QHash<std::pair<qint32, QByteArray>, UnmatchedDeletes> m_unmatchedDeletes; // by database and group
     std::bitset<traceLimitCount> m_limits;
     qint64 m_evictedLocks = 0;
     qint64 m_evictedUs = 0; // when keys were last dropped

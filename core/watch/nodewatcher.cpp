@@ -573,6 +573,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
+    status.possibleSample = m_tracker.possibleSample();
     status.unreadable = m_tracker.unreadable().count();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();

@@ -531,7 +531,10 @@ void WatchedDatabases::fillStatus(WatchStatus& status) const
         if (answering >= quorum())
             status.silentSince.reset();
         for (const WatchStatus& part : std::as_const(all)) {
-            status.possible = std::max(status.possible, part.possible);
+            if (part.possible > status.possible) {
+                status.possible = part.possible;
+                status.possibleSample = part.possibleSample;
+            }
             status.sampledOut = std::max(status.sampledOut, part.sampledOut);
             if (part.unreadable > status.unreadable) {
                 status.unreadable = part.unreadable;

@@ -2,6 +2,7 @@
 #include "problems/problempanel.h"
 
 #include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -71,6 +72,13 @@ ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidge
         connect(m_rows.constLast(), &ProblemRow::normalRequested, this, &ProblemPanel::normalRequested);
         for (QToolButton* button : m_rows.constLast()->findChildren<QToolButton*>())
             button->installEventFilter(this);
+    }
+    for (qsizetype i = 0; i < mostShownLeads; ++i) {
+        m_leads += new ElidedLabel(this);
+        m_leads.constLast()->setObjectName(QStringLiteral("lead"));
+        m_leads.constLast()->setContentsMargins(10, 2, 8, 4);
+        m_leads.constLast()->hide();
+        m_column->addWidget(m_leads.constLast());
     }
     auto* question = new QVBoxLayout(m_question);
     question->setContentsMargins(8, 0, 8, 4);
@@ -176,6 +184,8 @@ void ProblemPanel::refresh()
         m_kept.start(std::chrono::milliseconds(500));
     } else {
         showRows(count, isCompact);
+        // Problems have the first claim to the room.
+        showLeads(most - count);
         showStatusLine(count, nullptr);
     }
     // The problems are those of the present.
@@ -216,6 +226,27 @@ QList<qsizetype> ProblemPanel::keepRows(bool isCompact)
             shown += next;
     }
     return shown;
+}
+
+void ProblemPanel::showLeads(qsizetype most)
+{
+    const SessionTrace& trace = m_session.trace();
+    const ProblemReport& report = trace.problems().diagnosis();
+    qsizetype count = 0;
+    for (const QList<GroupSummary> leads = leadsOf(report, std::min(mostShownLeads, trace.tally().groups.unverified));
+         const GroupSummary& lead : leads) {
+        // A remark has a row among the problems.
+        if (count == most || remarkOf(report, lead))
+            continue;
+        const LeadText text = leadText(lead, report);
+        ElidedLabel* label = m_leads.at(count++);
+        label->setText(tr("Unverified: %1. %2").arg(text.subject, text.facts));
+        label->setAccessibleDescription(text.innocent + u' ' + text.decision);
+        label->setToolTip(plainTip(QStringList { text.subject, text.facts, text.innocent, text.decision }.join(u'\n')));
+        label->show();
+    }
+    for (; count < m_leads.size(); ++count)
+        m_leads.at(count)->hide();
 }
 
 void ProblemPanel::showRows(qsizetype count, bool isCompact)
@@ -287,8 +318,8 @@ void ProblemPanel::showStatusLine(qsizetype shownProblems, const Problem* withou
     const bool suggestsTrace = trace.refusal().isEmpty() && trace.flow().step() == TraceFlow::Step::Idle
         && tally.problems > 0 && (!report.wasTraced || std::ranges::any_of(report.problems, needsTrace));
     QString summary = tallySentence(tally);
-    if (report.otherSuspects > 0)
-        summary += u' ' + tr("Other possibly stuck locks: %L1. Press Ctrl+4 to see them.").arg(report.otherSuspects);
+    if (tally.problems > 0 && tally.groups.unverified > 0)
+        summary += u' ' + tr("Unverified lock groups: %L1.").arg(tally.groups.unverified);
     m_summary->setMuted(!withoutRow && tally.quietSinceMs == 0);
     if (withoutRow)
         m_summary->setText(summary + u' '
@@ -302,7 +333,7 @@ void ProblemPanel::showStatusLine(qsizetype shownProblems, const Problem* withou
     m_summary->setToolTip(plainTip((QStringList { summary } + limits).join(u'\n')));
     m_next->setText(tr("%Ln more", "problems", int(others)));
     m_next->setVisible(others > 0 && shownProblems > 0);
-    m_export->setVisible(tally.problems > 0);
+    m_export->setVisible(tally.problems > 0 || tally.groups.unverified > 0);
 }
 
 } // namespace lockscope

@@ -20,7 +20,7 @@ class TraceConsent;
 struct Problem;
 
 /// The worst problems of a deployment, above the table, with the question and the progress of Diagnose. Without
-/// problems it is one line. It only displays the session's ProblemWatch. GUI thread.
+/// problems and leads it is one line. It only displays the session's ProblemWatch. GUI thread.
 class ProblemPanel final : public QWidget {
     Q_OBJECT
 public:
@@ -50,6 +50,7 @@ private:
     [[nodiscard]] QLayout* buildStatusLine(QAction* exportAction);
     void startIfSafe();
     void refresh();
+    void showLeads(qsizetype most);
     void showRows(qsizetype count, bool isCompact);
     /// Updates each row in place, and returns the indexes of the problems that have one.
     [[nodiscard]] QList<qsizetype> keepRows(bool isCompact);
@@ -62,6 +63,7 @@ private:
     CommandTarget m_target;
     QVBoxLayout* m_column;
     QList<ProblemRow*> m_rows;
+    QList<ElidedLabel*> m_leads;
     QWidget* m_question; // holds m_consent, which shows itself for any trace
     TraceConsent* m_consent;
     ElidedLabel* m_summary;

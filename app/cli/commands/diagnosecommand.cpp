@@ -5,6 +5,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/recorderbriefing.h"
 #include "cli/options/commandtarget.h"
+#include "cli/output/terminalstyle.h"
 #include "cli/session/earlyfindings.h"
 #include "cli/session/progress.h"
 #include "cli/session/session.h"
@@ -14,6 +15,8 @@
 #include "deployment/diagnosisfeed.h"
 #include "deployment/incidenthistory.h"
 #include "operations/model/safetysettings.h"
+
+#include <unistd.h>
 
 namespace lockscope::cli {
 
@@ -54,7 +57,7 @@ private:
         Session& session, const DiagnosisFeed& run, const RecorderBriefing& briefing) const;
 
     TraceRequest m_request;
-    Milliseconds m_limit = defaultDiagnosisDuration;
+    Milliseconds m_limit { 0 }; // 0 until check() has chosen the default
     std::optional<QString> m_names;
     QString m_output;
     std::optional<QByteArray> m_pattern; // the argument, unless a lock turns out to have exactly this key
@@ -70,7 +73,7 @@ DiagnoseCommand::DiagnoseCommand()
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),
                 Cli::tr("diagnose one lock without running MONITOR") } } })
 {
-    add({ "duration", "DURATION", Cli::tr("maximum observation time (default: 45s; at most 5m)"),
+    add({ "duration", "DURATION", Cli::tr("observation time (default: 70s on a terminal, otherwise 45s; at most 5m)"),
         duration(m_limit, { 1000ms, 1000ms, longestTraceDuration }) });
     add({ "yes", "", Cli::tr("run MONITOR without asking for confirmation"), flag(invocation().yes) });
     add({ "no-trace", "", Cli::tr("do not run MONITOR"), flag(m_isPassive) });
@@ -93,6 +96,9 @@ Status DiagnoseCommand::check()
 {
     if (m_isPassive && (invocation().yes || m_request.force))
         return usage(Cli::tr("--no-trace cannot be used with --yes or --force"));
+    const bool isInteractive = !invocation().json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
+    if (m_limit == 0ms)
+        m_limit = isInteractive ? interactiveDiagnosisDuration : defaultDiagnosisDuration;
     return {};
 }
 
@@ -139,7 +145,7 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
     m_request.duration = std::max<Milliseconds>(run.period().remaining(), 1s);
     const SteadyTime askedAt = steadyNow();
     early.pause();
-    const Result<bool> hasConsent = askForTrace(session, m_request);
+    const Result<bool> hasConsent = askForTrace(session, m_request, true);
     early.resume();
     if (!invocation().yes)
         run.period().extend(std::chrono::duration_cast<Milliseconds>(steadyNow() - askedAt));
@@ -150,7 +156,8 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
     // The trace measures the load for about half a second before it starts.
     m_request.duration = std::max<Milliseconds>(run.period().remaining() - 1s, 1s);
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
-        const Progress progress(session, Cli::tr("Observing locks with MONITOR"), m_request.duration);
+        early.acceptEnter();
+        const Progress progress(session, Cli::tr("Observing locks with MONITOR"), m_request.duration, [&early] { return early.status(); });
         return runTrace(session, m_request);
     });
     if (report)
@@ -177,8 +184,9 @@ Result<int> DiagnoseCommand::run(Session& session)
     if (m_pattern && run.hasLock(*m_pattern))
         run.limitTo(*m_pattern);
     early.resume();
-    if (!trace(session, run, early) && !briefing.knowsProblem()) {
-        const Progress progress(session, Cli::tr("Observing locks"), run.period().remaining());
+    if (!trace(session, run, early)) {
+        early.acceptEnter();
+        const Progress progress(session, Cli::tr("Observing locks"), run.period().remaining(), [&early] { return early.status(); });
         observeUntil(
             session, run.period().remaining(), [&run] { return run.period().isSettled(false) || run.failure(); });
     }
@@ -205,7 +213,7 @@ Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run,
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
     session.writeReport(invocation().json ? QByteArray(incidentToJson(incident) + '\n')
-                                          : incidentToText(incident, invocation().verbose).toUtf8());
+                                          : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
     // The text abridges the blind spots, but this one names the master, where the diagnosis should run.
     for (const BlindSpot& spot : diagnosis.coverage.blindSpots()) {
         if (spot.kind == BlindSpot::Kind::Replica && !spot.couldChangeAnswer && !invocation().json)

@@ -3,9 +3,15 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/terminalstyle.h"
 #include "cli/session/session.h"
+#include "cli/session/terminalprompt.h"
+
+#include <array>
+
+#include <unistd.h>
 
 namespace lockscope::cli {
 
@@ -19,7 +25,7 @@ constexpr int restAfterAssessment = 10;
 
 } // namespace
 
-EarlyFindings::EarlyFindings(Session& session, const ObservationPeriod& period)
+EarlyFindings::EarlyFindings(Session& session, ObservationPeriod& period)
     : m_session(session)
     , m_period(period)
 {
@@ -29,11 +35,60 @@ EarlyFindings::EarlyFindings(Session& session, const ObservationPeriod& period)
 
 void EarlyFindings::resume()
 {
-    if (!TerminalStyle::of(m_session.streams().err).canRewriteLine || m_lines >= mostEarlyFindings)
+    if (!TerminalStyle::of(m_session.streams().err).canRewriteLine)
         return;
     const SteadyTime start = steadyNow();
-    for (const ProblemReport report = m_period.problems(); const Problem& problem : report.problems) {
-        if (problem.severity == TraceSeverity::Info)
+    const ProblemReport report = m_period.report();
+    m_counts = countResults(report);
+    showWarnings(report);
+    showLeads(report);
+    m_timer.start(std::max(
+        earlyFindingInterval, restAfterAssessment * std::chrono::duration_cast<Milliseconds>(steadyNow() - start)));
+}
+
+void EarlyFindings::pause()
+{
+    m_timer.stop();
+    m_input.reset();
+}
+
+void EarlyFindings::acceptEnter()
+{
+    // A background job that reads its terminal is stopped.
+    const auto isInForeground = [this] { return TerminalStyle::of(m_session.streams().err).canRewriteLine; };
+    if (m_input || !TerminalPrompt::isPossible() || !isInForeground())
+        return;
+    QSocketNotifier* input = &m_input.emplace(STDIN_FILENO, QSocketNotifier::Read);
+    QObject::connect(input, &QSocketNotifier::activated, input, [this, input, isInForeground] {
+        input->setEnabled(false);
+        std::array<char, 4096> line {};
+        if (isInForeground() && ::read(STDIN_FILENO, line.data(), line.size()) > 0)
+            m_period.finish();
+    });
+}
+
+QString EarlyFindings::status() const
+{
+    const QString counts = resultCountsText(m_counts);
+    return m_input && m_input->isEnabled() ? QString(Cli::tr("Press Enter to finish.") + u' ' + counts) : counts;
+}
+
+void EarlyFindings::showLeads(const ProblemReport& report)
+{
+    for (const QList<GroupSummary> leads = leadsOf(report); const GroupSummary& lead : leads) {
+        const LockPlace group(lead.database, lead.glob);
+        if (m_shownLeads.size() >= mostShownLeads || m_shownLeads.contains(group))
+            continue;
+        m_shownLeads.insert(group);
+        const LeadText text = leadText(lead, report);
+        m_session.note(Cli::tr("unverified so far: %1  %2").arg(text.subject, text.facts));
+    }
+}
+
+void EarlyFindings::showWarnings(const ProblemReport& report)
+{
+    for (const Problem& problem : report.problems) {
+        if (problem.severity == TraceSeverity::Info || m_lines >= mostEarlyFindings)
             continue;
         // A problem that gains locks is not new.
         const qsizetype before = m_shown.size();
@@ -45,8 +100,6 @@ void EarlyFindings::resume()
                                .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem)));
         }
     }
-    m_timer.start(std::max(
-        earlyFindingInterval, restAfterAssessment * std::chrono::duration_cast<Milliseconds>(steadyNow() - start)));
 }
 
 } // namespace lockscope::cli

@@ -2,33 +2,45 @@
 #pragma once
 
 #include "assessment/observationperiod.h"
+#include "assessment/results/groupresults.h"
 
 #include <QSet>
+#include <QSocketNotifier>
 #include <QTimer>
 
 namespace lockscope::cli {
 
 class Session;
 
-/// Prints each warning of a running diagnosis once on standard error, as soon as the diagnosis has it. It prints
-/// nothing unless standard error is a terminal.
+/// Prints each warning and the first leads of a running diagnosis once on standard error, as soon as the diagnosis has
+/// them, and lets Enter finish the diagnosis. It prints nothing unless standard error is a terminal.
 class EarlyFindings {
 public:
     /// Both outlive this object.
-    EarlyFindings(Session& session, const ObservationPeriod& period);
+    EarlyFindings(Session& session, ObservationPeriod& period);
     Q_DISABLE_COPY_MOVE(EarlyFindings)
     ~EarlyFindings() = default;
 
     /// Prints what is new, and continues to do so until pause().
     void resume();
     /// Keeps the terminal free for a question or for the report.
-    void pause() { m_timer.stop(); }
+    void pause();
+    /// Lets Enter finish the period until pause(), if standard input is a terminal. No question may be open.
+    void acceptEnter();
+    /// Translated, for the status line: how to finish, and the results so far.
+    [[nodiscard]] QString status() const;
 
 private:
+    void showWarnings(const ProblemReport& report);
+    void showLeads(const ProblemReport& report);
+
     Session& m_session;
-    const ObservationPeriod& m_period;
+    ObservationPeriod& m_period;
     QTimer m_timer;
     QSet<std::pair<int, LockPlace>> m_shown; // problem kind and lock
+    QSet<LockPlace> m_shownLeads;
+    std::optional<QSocketNotifier> m_input;
+    ResultCounts m_counts;
     int m_lines = 0;
 };
 

@@ -6,6 +6,8 @@
 #include <QString>
 #include <QTimer>
 
+#include <functional>
+
 namespace lockscope::cli {
 
 class Session;
@@ -16,6 +18,8 @@ class Progress {
 public:
     /// `activity`: a translated phrase. `limit`: the longest wait; 0: none. `session` outlives this object.
     Progress(Session& session, const QString& activity, Milliseconds limit = Milliseconds(0));
+    /// `detail` is called for each update, and returns translated text that follows the time.
+    Progress(Session& session, const QString& activity, Milliseconds limit, const std::function<QString()>& detail);
     ~Progress();
     Q_DISABLE_COPY_MOVE(Progress)
 

@@ -35,7 +35,7 @@ Status prepareTrace(const Session& session, TraceRequest& request, std::optional
     return {};
 }
 
-Result<bool> askForTrace(Session& session, const TraceRequest& request)
+Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isBrief)
 {
     const Invocation& given = session.invocation();
     // With --yes the trace's own check is enough, unless somebody can read the measurements.
@@ -46,6 +46,10 @@ Result<bool> askForTrace(Session& session, const TraceRequest& request)
         return fail(preflight.error());
     if (!preflight->risks.isEmpty() && !request.force)
         return fail(ErrorKind::Busy, preflight->risks.join(u' '));
+    if (given.yes && isBrief) {
+        session.note((QStringList(traceNoticeText(*preflight, request)) + preflight->risks).join(u' '));
+        return true;
+    }
     const QStringList lines = QStringList(tracePreflightText(*preflight, request)) + preflight->risks;
     session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
     if (given.yes)

@@ -17,7 +17,8 @@ class Session;
 
 /// Shows the cost of MONITOR and, without --yes, asks for consent. Returns whether the operator consented. Errors: Busy
 /// without a server code if the safety check refuses the trace, with the risks as its detail; connection errors.
-[[nodiscard]] Result<bool> askForTrace(Session& session, const TraceRequest& request);
+/// `isBrief`: with --yes, the cost is one line.
+[[nodiscard]] Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isBrief = false);
 /// Whether askForTrace() or runTrace() failed because of the safety check.
 [[nodiscard]] bool isUnsafeTrace(const Error& error);
 

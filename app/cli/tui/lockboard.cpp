@@ -364,6 +364,7 @@ void LockBoard::diagnose()
     if (!m_deployment || m_trace.step() == TraceFlow::Step::Running)
         return;
     m_traceScreen.emplace(m_trace);
+    m_wasDiagnosed = true;
     m_problems.diagnose(m_status.databases.isEmpty() ? QList<qint32> { m_status.database } : m_status.databases);
 }
 
@@ -525,8 +526,10 @@ void LockBoard::draw()
 void LockBoard::drawTable()
 {
     const QSize size = m_terminal.size();
-    const QList<LockAnswer> problems
-        = problemLines(m_problems.diagnosis(), std::min(mostProblemLines, size.height() / 8));
+    const int room = std::min(mostProblemLines, size.height() / 8);
+    QList<LockAnswer> problems = problemLines(m_problems.diagnosis(), room);
+    if (m_wasDiagnosed && m_problems.diagnosis().wasTraced)
+        problems += resultLines(m_problems.diagnosis(), room - problems.size());
     m_problemLines = int(problems.size());
     for (int i = 0; i < m_problemLines; ++i)
         m_terminal.write(statusLines + i, 0, size.width(), problems.at(i).text, problems.at(i).style);

@@ -107,6 +107,7 @@ private:
     TraceFlow m_trace;
     ProblemWatch m_problems { m_trace };
     std::vector<Problem> m_menuProblems; // as the menu shows them
+    bool m_wasDiagnosed = false; // the operator has asked for an answer
     int m_problemLines = 0; // as last drawn
     std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed

@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 
@@ -29,6 +30,21 @@ QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most)
     if (const qsizetype others = qsizetype(report.problems.size()) - most; others > 0 && most > 0)
         lines += { {}, Cli::tr("%n more problems (press p)", nullptr, int(others)), TextStyle::Warning };
     return lines;
+}
+
+QList<LockAnswer> resultLines(const ProblemReport& report, qsizetype most)
+{
+    QList<LockAnswer> lines;
+    if (!report.hasWarnings())
+        lines += { {}, answerText(report), TextStyle::Plain };
+    for (const QList<GroupSummary> leads = leadsOf(report); const GroupSummary& lead : leads) {
+        if (remarkOf(report, lead))
+            continue;
+        const LeadText text = leadText(lead, report);
+        lines += { {}, QStringList { Cli::tr("Unverified"), text.subject, text.facts, text.innocent, text.decision }.join(QStringLiteral("  ")),
+            TextStyle::Plain };
+    }
+    return lines.mid(0, std::max<qsizetype>(most, 0));
 }
 
 } // namespace lockscope::cli

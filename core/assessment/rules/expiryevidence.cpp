@@ -17,16 +17,6 @@ namespace rules {
 
 namespace {
 
-/// Whether the key belongs to a general-purpose mutex library, whose holders release their locks. Schedulers and
-/// unique-job libraries let keys expire by design, and a token as common as 32 hex digits identifies no library.
-bool isMeantToBeReleased(const LockEvent& event)
-{
-    static const QByteArrayList mutexes { "distributedlock", "pottery", "python-redis-lock", "redis-py", "redisson",
-        "redsync", "spring-integration" };
-    const QLatin1StringView library = FamilyRegistry::instance().name(event.family);
-    return mutexes.contains(QByteArray(library.data(), library.size())) && hasLockLikeName(event.key);
-}
-
 /// Throttles write flags, counters and timestamps. A holder's token names the holder.
 bool namesHolder(const QByteArray& token)
 {
@@ -47,6 +37,14 @@ bool isIncrement(const LockEvent& event)
     return isNumber && event.token.size() <= mostCounterDigits && event.token.toUInt() > before;
 }
 
+bool isMutexLibrary(FamilyId family)
+{
+    static const QByteArrayList mutexes { "distributedlock", "pottery", "python-redis-lock", "redis-py", "redisson",
+        "redsync", "spring-integration" };
+    const QLatin1StringView library = FamilyRegistry::instance().name(family);
+    return mutexes.contains(QByteArray(library.data(), library.size()));
+}
+
 bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold)
 {
     const LockRole role = knownRoleOf(expiry.key, expiry.family).role;
@@ -62,7 +60,7 @@ std::optional<ExpiryEvidence> evidenceOfExpiry(
     if (100 * counts.releases >= threshold::fewestReleasesPer100Expiries * counts.expiries)
         return ExpiryEvidence::UsuallyReleased;
     // Nearly all holds expire, so the TTL is shorter than the work. A renewed lock has lost its holder instead.
-    if (!hold.wasRenewed && isMeantToBeReleased(expiry))
+    if (!hold.wasRenewed && isMutexLibrary(expiry.family) && hasLockLikeName(expiry.key))
         return ExpiryEvidence::MutexLibrary;
     return {};
 }

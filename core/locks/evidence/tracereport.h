@@ -106,8 +106,18 @@ struct TracedLock {
     /// The most hosts that acquired and released the key in one burst between quiet periods, without waiting.
     qint64 burstHosts = 0;
     qint64 burstMs = 0; ///< the length of that burst
+    // No rule reports the following, but each makes the lock's group a lead.
+    qint64 departures = 0; ///< clients that kept trying, and then left without the lock
+    qint64 longestDepartureMs = 0; ///< the longest of their waits
+    qint64 sleptWhileFreeMs = 0; ///< the longest time for which the lock had been free when a subscriber gave up
+    qint64 refusalsWhileFree = 0; ///< attempts that a script refused although the lock had long been free
+    qint64 strayReleases = 0; ///< releases that found the lock free, by clients that had not been refused
 
     [[nodiscard]] qint64 waiterTotal() const { return waiterCount < 0 ? waiters.size() : waiterCount; }
+    [[nodiscard]] bool hasOddities() const
+    {
+        return departures + sleptWhileFreeMs + refusalsWhileFree + strayReleases > 0;
+    }
     /// Whether the trace saw any client use the lock.
     [[nodiscard]] bool hasActivity() const
     {
@@ -125,6 +135,13 @@ struct TracedGroup {
     qint64 refusals = 0;
     qint64 waitTotalMs = 0;
     qint64 waitMaxMs = 0;
+};
+
+/// DEL commands for the keys of one group that are named like locks, and that the trace had not seen before.
+struct UnmatchedDeletes {
+    qint32 database = 0;
+    QByteArray key; ///< the latest
+    qint64 count = 0;
 };
 
 /// One client of a deadlock. The next step's client holds `waitsFor`; the last step closes the cycle.
@@ -219,6 +236,7 @@ struct TraceReport {
     QList<TracedLock> stalledKeys;
     QList<TraceFinding> findings; ///< most severe first
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
+    QList<UnmatchedDeletes> unmatchedDeletes; ///< of at most 100 groups on each server
     QStringList notes; ///< translated limitations of this result
     Coverage coverage; ///< includes the reason for `stop`
 

@@ -89,6 +89,14 @@ struct DatabaseKeys {
     friend bool operator==(const DatabaseKeys&, const DatabaseKeys&) = default;
 };
 
+/// A key with mixed evidence, which no rule judges.
+struct PossibleLock {
+    QByteArray key;
+    qint32 database = 0;
+    SteadyTime unchangedSince {}; ///< neither its value nor its deadline is known to have changed since then
+    SteadyTime deadline = SteadyTime::max();
+};
+
 /// The error replies that a server has sent to all its clients, from one INFO reply.
 struct ErrorCounts {
     qint64 uptimeSeconds = -1; ///< identifies the sample; -1: there is none
@@ -151,6 +159,7 @@ struct WatchStatus : ServerStatus {
     bool readOnly = false;
     quint64 locks = 0;
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
+    QList<PossibleLock> possibleSample; ///< a few of each group
     QList<QByteArray> unreadableKeys; ///< the first few that this user may not read
     std::optional<Error> refusal; ///< what the server said of the first
     QList<DatabaseKeys> elsewhere; ///< databases that have keys and are not watched

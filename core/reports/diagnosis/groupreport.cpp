@@ -17,7 +17,13 @@ struct GroupText {
 };
 
 constexpr qsizetype mostJsonGroups = 100;
+/// A longer name has a line of its own.
 constexpr int widestGroupPattern = 40;
+constexpr int longestGroupName = 1000;
+
+bool isOtherGroup(const GroupSummary& group) { return group.pattern.isEmpty(); }
+
+QString groupJsonText(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
 
 QStringList groupCells(const GroupSummary& group)
 {
@@ -25,7 +31,7 @@ QStringList groupCells(const GroupSummary& group)
         return ms < 0 ? QStringLiteral("-") : QString(bound + durationText(Milliseconds(ms)));
     };
     const auto count = [](qint64 number) { return number < 0 ? QStringLiteral("?") : QString::number(number); };
-    QString name = group.pattern.isEmpty() ? GroupText::tr("(other)") : displayText(group.pattern, widestGroupPattern);
+    QString name = group.pattern.isEmpty() ? GroupText::tr("(other)") : displayText(group.pattern, longestGroupName);
     if (group.database != 0)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
     const qint64 leastLongestMs = std::max(group.oldestHoldMs, group.longestEndedMs);
@@ -42,17 +48,21 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups)
         json.field(name, value < 0 ? std::nullopt : std::optional(value));
     };
     QList<GroupSummary> listed = groups.mid(0, mostJsonGroups);
-    // The entry `other` comes last, and is all that shows that the limit of groups was reached.
-    if (!groups.isEmpty() && groups.last().pattern.isEmpty())
-        listed.last() = groups.last();
+    // The entry `other` is all that shows that the limit of groups was reached.
+    if (const auto other = std::ranges::find_if(groups, isOtherGroup); other - groups.begin() >= listed.size() && other != groups.end())
+        listed.last() = *other;
     json.beginArray("groups");
     for (const GroupSummary& group : std::as_const(listed)) {
         json.beginObject();
         json.field("pattern",
-            group.pattern.isEmpty()     ? QStringLiteral("other")
-                : isUtf8(group.pattern) ? QString::fromUtf8(group.pattern)
-                                        : displayText(group.pattern));
+            isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
         write("db", group.database);
+        json.field("result", groupResultName(group.result));
+        json.fieldOrNull("reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
+        json.beginArray("keys");
+        for (const QByteArray& key : group.keys)
+            json.string(groupJsonText(key));
+        json.endArray();
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
         write("held", group.held);
@@ -83,11 +93,13 @@ QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most)
         rows.append(groupCells(group));
     QList<int> widths(rows.first().size());
     for (const QStringList& row : std::as_const(rows)) {
-        for (qsizetype i = 0; i < row.size(); ++i)
+        for (qsizetype i = cellWidth(row.first()) > widestGroupPattern ? 1 : 0; i < row.size(); ++i)
             widths[i] = std::max(widths[i], cellWidth(row[i]));
     }
     QStringList lines;
-    for (const QStringList& row : std::as_const(rows)) {
+    for (QStringList& row : rows) {
+        if (cellWidth(row.first()) > widestGroupPattern)
+            lines += std::exchange(row.first(), {});
         QString line;
         for (qsizetype i = 0; i < row.size(); ++i)
             line += row[i] + QString(i + 1 < row.size() ? widths[i] - cellWidth(row[i]) + 2 : 0, u' ');
@@ -95,7 +107,7 @@ QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most)
     }
     if (groups.size() > most)
         lines += GroupText::tr("%n more groups are not shown.", nullptr, pluralCount(groups.size() - most));
-    if (groups.last().pattern.isEmpty())
+    if (std::ranges::any_of(groups, isOtherGroup))
         lines
             += GroupText::tr("Groups beyond the first %1 are counted together as other.").arg(LockAccount::mostGroups);
     return lines;

@@ -65,6 +65,8 @@ void KeyCounter::confirm(QByteArrayView key)
         m_ofPass.insert(hash);
 }
 
+bool KeyCounter::contains(QByteArrayView key) const { return !m_keys.isEmpty() && m_keys.contains(tallyHash(key)); }
+
 void KeyCounter::forget(QByteArrayView key)
 {
     if (m_keys.isEmpty())

@@ -20,6 +20,7 @@ public:
     /// The pass came upon a key that need not be read again: what was true of it still is.
     void confirm(QByteArrayView key);
     void forget(QByteArrayView key);
+    [[nodiscard]] bool contains(QByteArrayView key) const;
     [[nodiscard]] quint64 count() const { return quint64(m_keys.size()); }
     [[nodiscard]] const QList<QByteArray>& names() const { return m_names; }
 

@@ -106,9 +106,17 @@ bool KeyClassifier::isMarkedAsData(QByteArrayView key) const
 void KeyClassifier::countPossible(const QByteArray& key, Verdict verdict)
 {
     if (verdict == Verdict::Possible)
-        m_possible.note(key);
-    else
-        m_possible.forget(key);
+        return m_possible.note(key);
+    if (m_possible.contains(key))
+        m_possibleSample.forget(key);
+    m_possible.forget(key);
+}
+
+QList<PossibleLock> KeyClassifier::possibleSample() const
+{
+    QList<PossibleLock> sample = m_possibleSample.list();
+    sample.removeIf([this](const PossibleLock& lock) { return !m_possible.contains(lock.key); });
+    return sample;
 }
 
 std::vector<QByteArray> KeyClassifier::takePostponed()
@@ -122,6 +130,7 @@ void KeyClassifier::endScan(LockStore& store, const SlotTest& isOwn)
     m_isCompanyKnown = true;
     findRegistries(store, isOwn);
     m_possible.endPass();
+    m_possibleSample.retain([this](const QByteArray& key) { return m_possible.contains(key); });
 }
 
 bool KeyClassifier::observeRenewal(const KeyReading& reading, const LockRecord* known)
@@ -274,6 +283,8 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     Recognition& recognition = look.match.recognition;
     const Verdict verdict = verdictAt(recognition.confidence);
     countPossible(key, verdict);
+    if (verdict == Verdict::Possible)
+        m_possibleSample.note(m_database, look.reading);
     if (verdict == Verdict::Possible && !*recognition.doubt)
         recognition.doubt = littleSpeaks;
     return verdict == Verdict::Lock || m_options.possible;

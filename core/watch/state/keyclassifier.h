@@ -4,6 +4,7 @@
 #include "locks/names/keymarks.h"
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
+#include "watch/scanning/possiblesample.h"
 #include "watch/state/behaviourevidence.h"
 #include "watch/state/lockstore.h"
 #include "watch/state/similarkeys.h"
@@ -55,6 +56,7 @@ public:
     [[nodiscard]] KeyCounter& possible() { return m_possible; }
     [[nodiscard]] const KeyCounter& possible() const { return m_possible; }
     void countPossible(const QByteArray& key, Verdict verdict);
+    [[nodiscard]] QList<PossibleLock> possibleSample() const;
 
     /// Keys whose verdict depends on similar keys. Read them again once a scan has seen all keys.
     [[nodiscard]] std::vector<QByteArray> takePostponed();
@@ -77,6 +79,7 @@ private:
     BehaviourEvidence m_behaviour;
     QSet<size_t> m_registries; // of Spring Integration
     KeyCounter m_possible;
+    PossibleSample m_possibleSample;
     bool m_isCompanyKnown = false; // a scan has seen all keys
     bool m_isNewlyEvident = false;
 };

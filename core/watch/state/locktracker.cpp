@@ -226,7 +226,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         adopt(*slot);
     m_unreadable.note(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
-        m_classifier.possible().forget(reading.sample.key);
+        m_classifier.countPossible(reading.sample.key, Verdict::None);
         if (!slot && reading.outcome == KeyReading::Outcome::Missing)
             reportMissing(reading.sample.key);
         else if (!slot)

@@ -110,6 +110,7 @@ void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
 void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
+    total.possibleSample += part.possibleSample;
     total.unreadable += part.unreadable;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;

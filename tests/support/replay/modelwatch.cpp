@@ -121,6 +121,7 @@ LockDelta ModelWatch::takeDelta()
     delta.status.nodes.first().identity.runId = "model";
     delta.status.locks = m_tracker.store().size();
     delta.status.possible = m_tracker.possible().count();
+    delta.status.possibleSample = m_tracker.possibleSample();
     return delta;
 }
 

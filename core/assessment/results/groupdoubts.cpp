@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/results/groupdoubts.h"
+
+#include "assessment/results/groupresults.h"
+#include "assessment/rules/expiryevidence.h"
+#include "assessment/rules/rules.h"
+#include "assessment/thresholds.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/leasedefaults.h"
+#include "families/model/lockholders.h"
+#include "locks/jobstate.h"
+#include "locks/names/namewords.h"
+
+#include <algorithm>
+#include <span>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+using MaybeDoubt = std::optional<GroupDoubt>;
+
+qint64 releasesOfCase(const GroupCase& group)
+{
+    return std::max<qint64>(group.summary.releases, 0) + (group.remembered ? group.remembered->releases : 0);
+}
+
+/// Whether the acquirer of such a lock is expected to release it.
+bool isHeldAsMutex(const GroupCase& group)
+{
+    return group.summary.role == LockRole::Mutex || group.summary.role == LockRole::Leader;
+}
+
+/// Adds up one counter of the group's traced locks. `longestMs` may be null.
+MaybeDoubt doubtOfTrace(
+    LeadCause cause, const GroupCase& group, qint64 TracedLock::*count, qint64 TracedLock::*longestMs = nullptr)
+{
+    GroupDoubt doubt { { .cause = cause } };
+    for (const TracedLock* lock : group.tracedLocks) {
+        if (lock->*count == 0)
+            continue;
+        doubt.lead.count += lock->*count;
+        doubt.lead.durationMs = std::max(doubt.lead.durationMs, longestMs ? lock->*longestMs : 0);
+        doubt.keys += lock->key;
+    }
+    return doubt.lead.count > 0 ? MaybeDoubt(doubt) : std::nullopt;
+}
+
+/// The server's error counters name no key, so they concern only a group in which clients try and nothing succeeds.
+MaybeDoubt failingDoubt(const GroupCase& group, const ErrorTrend::Failure& errors)
+{
+    if (MaybeDoubt rejected = doubtOfTrace(LeadCause::RejectedAttempts, group, &TracedLock::rejectedAttempts))
+        return rejected;
+    const GroupSummary& seen = group.summary;
+    const bool isStalled = (seen.refusals > 0 && seen.acquisitions == 0) || seen.expiries > 0;
+    if (errors.count == 0 || seen.role != LockRole::Mutex || seen.releases != 0 || !isStalled)
+        return {};
+    GroupDoubt doubt { { .cause = LeadCause::ErrorReplies, .count = errors.count, .errorCode = errors.code } };
+    for (const TracedLock* lock : group.tracedLocks)
+        doubt.keys += lock->key;
+    return doubt;
+}
+
+MaybeDoubt unservedDoubt(const GroupCase& group)
+{
+    GroupDoubt waited { { .cause = LeadCause::WaitedWhileFree } };
+    for (const TracedLock* lock : group.tracedLocks) {
+        const qint64 waitMs = std::max(lock->queuedWhileFreeMs, lock->sleptWhileFreeMs);
+        if (Milliseconds(waitMs) < threshold::lateWakeup)
+            continue;
+        ++waited.lead.count;
+        waited.lead.durationMs = std::max(waited.lead.durationMs, waitMs);
+        waited.keys += lock->key;
+    }
+    if (waited.lead.count > 0)
+        return waited;
+    // Every other role refuses clients on purpose.
+    if (group.summary.role != LockRole::Mutex)
+        return {};
+    if (MaybeDoubt refused = doubtOfTrace(LeadCause::RefusedWhileFree, group, &TracedLock::refusalsWhileFree);
+        refused && refused->lead.count >= threshold::blockingRefusals)
+        return refused;
+    return doubtOfTrace(LeadCause::GaveUp, group, &TracedLock::departures, &TracedLock::longestDepartureMs);
+}
+
+/// The holds that expired without their holder shortening the TTL, from the watch, the trace and memory.
+GroupDoubt expiriesOfCase(const GroupCase& group, qint64 nowMs)
+{
+    GroupDoubt doubt { { .cause = LeadCause::Expiries } };
+    Lead& lead = doubt.lead;
+    if (const LockAccount::Totals* watched = group.watched; watched && watched->expiries > 0) {
+        // The account of the window covers days.
+        if (const LockAccount::Lapses& lapses = watched->lapses;
+            Milliseconds(nowMs - lapses.lastMs) <= threshold::mistakeLifetime) {
+            lead = { .cause = lead.cause, .count = lapses.count, .usualMs = lapses.leaseMs, .lastMs = lapses.lastMs };
+            doubt.keys = lapses.keys;
+        }
+    } else {
+        for (const TracedLock* lock : group.tracedLocks) {
+            if (lock->expiries == 0 || lock->isUsedAsThrottle)
+                continue;
+            lead.count += lock->expiries;
+            lead.usualMs = std::max(lead.usualMs, lock->leaseMs);
+            doubt.keys += lock->key;
+        }
+    }
+    if (const RememberedGroup* earlier = group.remembered; earlier && earlier->expiries > 0) {
+        lead.count += earlier->expiries;
+        lead.lastMs = std::max(lead.lastMs, earlier->lastExpiredMs);
+        doubt.keys += earlier->expiredKeys;
+    }
+    lead.total = lead.count + releasesOfCase(group);
+    return doubt;
+}
+
+bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
+{
+    const GroupSummary& seen = group.summary;
+    const bool isRoleKnown = seen.roleSource != RoleSource::Observed;
+    if (isRoleKnown && seen.role != LockRole::QueuedJob)
+        return isHeldAsMutex(group);
+    if (releasesOfCase(group) * threshold::throttleExpiriesPerRelease >= expired.lead.count)
+        return true;
+    const QByteArray key = expired.keys.value(0);
+    if (isRoleKnown || nameSenseOf(key).ofOutcome)
+        return false;
+    const FamilyId family = group.watched ? group.watched->family
+        : group.remembered                ? group.remembered->family
+                                          : FamilyId::None;
+    // Nobody renews a throttle or sleeps until it ends.
+    const auto wasAwaited
+        = [](const TracedLock* lock) { return lock->contendedExpiries > 0 && !lock->isUsedAsThrottle; };
+    return rules::isMutexLibrary(family) || (group.watched && group.watched->lapses.wasRenewed)
+        || (seen.role != LockRole::Throttle && std::ranges::any_of(group.tracedLocks, wasAwaited))
+        || (expired.lead.count < threshold::conclusiveExpiries && hasLockLikeName(key));
+}
+
+MaybeDoubt unbalancedDoubt(const GroupCase& group, qint64 nowMs)
+{
+    if (GroupDoubt expired = expiriesOfCase(group, nowMs);
+        expired.lead.count > 0 && isGroupMeantToBeReleased(group, expired))
+        return expired;
+    const GroupSummary& seen = group.summary;
+    if (seen.role == LockRole::Throttle || seen.role == LockRole::None)
+        return {};
+    const bool wasHeld = seen.held + seen.acquisitions + seen.releases + seen.expiries != 0
+        || (group.remembered && group.remembered->acquisitions > 0);
+    if (!wasHeld && group.deletes)
+        return GroupDoubt { { .cause = LeadCause::NeverAcquired, .count = group.deletes->count }, { group.deletes->key } };
+    return doubtOfTrace(
+        wasHeld ? LeadCause::StrayReleases : LeadCause::NeverAcquired, group, &TracedLock::strayReleases);
+}
+
+MaybeDoubt stoppedDoubt(const GroupCase& group, const ProblemReport& report)
+{
+    const RememberedGroup* earlier = group.remembered;
+    const GroupSummary& seen = group.summary;
+    if (!earlier || earlier->periodMs <= 0 || seen.acquisitions != 0 || seen.held + seen.releases + seen.expiries > 0)
+        return {};
+    const qint64 startMs = report.takenAtMs - report.duration.count();
+    // An acquisition may have been missed between the end of memory and the start of the observation.
+    const bool isContinuous = Milliseconds(startMs - earlier->watchedUntilMs) <= threshold::currentEvidence;
+    const qint64 quietMs = isContinuous
+        ? report.takenAtMs - earlier->lastAcquiredMs
+        : std::max<qint64>(earlier->watchedUntilMs - earlier->lastAcquiredMs, report.duration.count());
+    if (quietMs <= earlier->periodMs + std::max<qint64>(earlier->periodMs / 2, threshold::blockingHold.count()))
+        return {};
+    return GroupDoubt { { .cause = LeadCause::Overdue,
+                            .durationMs = quietMs,
+                            .usualMs = earlier->periodMs,
+                            .lastMs = earlier->lastAcquiredMs },
+        earlier->keys };
+}
+
+/// The longest hold of the group that is known to have ended by release; 0 if there is none.
+Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
+{
+    const HoldEvidence& evidence = evidenceIn(lock);
+    return std::max({ evidence.longestHold, evidence.longestHoldOfGroup,
+        Milliseconds(group.watched ? group.watched->longestReleasedMs : 0),
+        Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0) });
+}
+
+/// For a library that always renews its locks: whether the remaining TTL shows a recent renewal. Else nothing.
+std::optional<bool> isTtlFresh(const LockRecord& lock, SteadyTime now)
+{
+    const std::optional<LeaseDefaults> defaults = mustBeRenewed(lock) ? leaseDefaultsOf(lock.family) : std::nullopt;
+    if (!defaults)
+        return {};
+    return lock.remaining(now) + defaults->renewalInterval * 3 / 2 + threshold::slack >= defaults->ttl;
+}
+
+bool isHoldExcused(const GroupCase& group, const LockRecord& lock, const Lead& hold, SteadyTime now)
+{
+    const KnownRole role = roleOf(lock);
+    if (role.role == LockRole::Leader)
+        return rules::isTakenOver(lock);
+    // The lock of a lost job stays forever unless it has a TTL.
+    if (role.role == LockRole::QueuedJob && role.source == RoleSource::Family && !lock.hasDeadline()
+        && jobStateOf(lock) != JobState::Found) {
+        return hold.durationMs
+            < std::max<qint64>(threshold::oldQueuedJob.count(), threshold::unusualJobFactor * hold.usualMs);
+    }
+    return isLongHoldNormal(lock, now) || (group.summary.role == LockRole::Throttle && lock.hasDeadline());
+}
+
+/// The lead that this hold alone would give.
+std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, SteadyTime now)
+{
+    const SteadyTime asOf = lock.state == LockState::Stale ? std::min(now, lock.verifiedAt) : now;
+    const HoldFacts facts = holdFactsOf(lock, asOf);
+    Milliseconds age = facts.lastSign != unknownTime ? facts.quietFor : std::max(facts.heldFor, facts.estimatedAge);
+    // The key of a semaphore is older than its permits, and may only count the free ones.
+    if (lock.mode == LockMode::Semaphore && !facts.isContended)
+        age = lock.extras->holders ? std::min(age, oldestHolderAge(lock, asOf)) : 0ms;
+    const Milliseconds usual = usualHoldOfCase(group, lock);
+    Lead lead { .cause = LeadCause::JobMissing,
+        .count = 1,
+        .total = facts.refusals,
+        .durationMs = std::min(age, std::max(facts.heldFor, facts.quietFor)).count(),
+        .usualMs = usual.count(),
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1 };
+    if (jobStateOf(lock) == JobState::Missing)
+        return lead;
+    if (facts.mayStillRenew() || lock.state == LockState::Minority)
+        return {};
+    const Milliseconds old
+        = usual > 0ms ? std::max(threshold::blockingHold, threshold::unusualHoldFactor * usual) : threshold::oldHold;
+    const std::optional<bool> isFresh = isTtlFresh(lock, asOf);
+    // The application may have chosen a shorter TTL than its library's default.
+    const bool isOverdue = facts.haveRenewalsStopped || facts.liveness == Liveness::Gone
+        || (!isFresh.value_or(true) && age >= threshold::longestExpectedRenewal);
+    if ((!isOverdue && (age < old || isFresh.value_or(false))) || isHoldExcused(group, lock, lead, now))
+        return {};
+    lead.cause = isOverdue ? LeadCause::RenewalOverdue
+        : facts.isContended ? LeadCause::RefusingHold
+                            : LeadCause::SilentHold;
+    return lead;
+}
+
+/// Nearly all holds are too young for any doubt, and this test is cheap.
+bool mayBeOpenHold(const LockRecord& lock, SteadyTime now)
+{
+    return lock.extras->evidence || lock.extras->doubts || lock.extras->rhythm
+        || lock.surelyHeldFor(now) >= threshold::blockingHold;
+}
+
+MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
+{
+    std::vector<std::pair<Lead, const LockRecord*>> open;
+    for (const LockRecord* lock : group.holds) {
+        if (std::optional<Lead> lead = mayBeOpenHold(*lock, now) ? leadOfHold(group, *lock, now) : std::nullopt)
+            open.emplace_back(std::move(*lead), lock);
+    }
+    if (open.empty())
+        return {};
+    const std::span listed = std::span(open).first(std::min(open.size(), size_t(mostResultKeys)));
+    std::ranges::partial_sort(open, open.begin() + std::ssize(listed), {}, [](const auto& hold) {
+        return std::tuple<LeadCause, qint64, const QByteArray&>(
+            hold.first.cause, -hold.first.durationMs / 1000, hold.second->key);
+    });
+    GroupDoubt doubt { open.front().first };
+    doubt.lead.count = std::ssize(open);
+    if (doubt.lead.cause == LeadCause::SilentHold && doubt.lead.count > threshold::fewOpenHolds)
+        doubt.lead.cause = LeadCause::ManySilentHolds;
+    for (const auto& hold : listed)
+        doubt.keys += hold.second->key;
+    return doubt;
+}
+
+/// Many similar keys with mixed evidence are data.
+MaybeDoubt possibleLockDoubt(const GroupCase& group, SteadyTime now)
+{
+    if (group.possible.empty() || std::ssize(group.possible) > threshold::fewOpenHolds)
+        return {};
+    const PossibleLock& oldest = **std::ranges::min_element(group.possible, {}, &PossibleLock::unchangedSince);
+    const auto until = [](SteadyTime from, SteadyTime to) { return std::chrono::floor<Milliseconds>(to - from); };
+    if (until(oldest.unchangedSince, now) < threshold::oldHold || oldest.deadline <= now)
+        return {};
+    return GroupDoubt { { .cause = LeadCause::PossibleLock,
+                            .count = 1,
+                            .durationMs = until(oldest.unchangedSince, now).count(),
+                            .ttlMs = oldest.deadline == noDeadline ? -1 : until(now, oldest.deadline).count() },
+        { oldest.key } };
+}
+
+} // namespace
+
+std::optional<GroupDoubt> doubtAbout(
+    const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
+{
+    MaybeDoubt strongest;
+    if (!group.remarkedKeys.isEmpty())
+        strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
+    for (const MaybeDoubt& doubt : { failingDoubt(group, errors), unservedDoubt(group),
+             unbalancedDoubt(group, report.takenAtMs), stoppedDoubt(group, report),
+             openHoldDoubt(group, report.takenAt), possibleLockDoubt(group, report.takenAt) }) {
+        if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
+            strongest = doubt;
+    }
+    return strongest;
+}
+
+bool isSeenWorking(const GroupCase& group, SteadyTime now)
+{
+    return releasesOfCase(group) > 0 || std::ranges::any_of(group.holds, [now](const LockRecord* lock) {
+        return (lock->extras->rhythm || lock->extras->evidence) && holdFactsOf(*lock, now).mayStillRenew();
+    });
+}
+
+} // namespace lockscope

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/results/groupresults.h"
+
+#include "assessment/problemfinder.h"
+#include "assessment/results/groupdoubts.h"
+#include "assessment/thresholds.h"
+#include "locks/names/leadername.h"
+
+#include <algorithm>
+#include <array>
+#include <deque>
+
+namespace lockscope {
+
+namespace {
+
+/// Collects what each source knows about each group. The sources outlive it.
+class GroupCases {
+public:
+    GroupCases(const QList<GroupSummary>& groups, const LockAccount& account)
+    {
+        for (const GroupSummary& summary : groups) {
+            const LockPlace place(summary.database, summary.glob);
+            const auto watched = account.totals().constFind(place);
+            m_index.insert(place, m_cases.size());
+            m_cases.push_back({ summary, watched == account.totals().cend() ? nullptr : &*watched });
+        }
+    }
+
+    [[nodiscard]] std::deque<GroupCase>& all() { return m_cases; }
+
+    /// `key` is one key of the group.
+    GroupCase& of(qint32 database, const QByteArray& glob, const QByteArray& key, FamilyId family = FamilyId::None)
+    {
+        LockPlace place(database, glob);
+        if (glob.isEmpty() || (!m_index.contains(place) && m_index.size() >= LockAccount::mostGroups))
+            place = {};
+        if (const auto found = m_index.constFind(place); found != m_index.cend())
+            return m_cases[*found];
+        m_index.insert(place, m_cases.size());
+        const KnownRole known = place.second.isEmpty() ? KnownRole() : knownRoleOf(key, family);
+        GroupCase& added = m_cases.emplace_back();
+        added.summary = { place.second, place.first, known.role, known.source };
+        added.summary.glob = place.second;
+        return added;
+    }
+    GroupCase& ofKey(qint32 database, const QByteArray& key) { return of(database, groupPatternOf(key), key); }
+
+private:
+    std::deque<GroupCase> m_cases;
+    QHash<LockPlace, size_t> m_index;
+};
+
+void addResultKey(QList<QByteArray>& keys, const QByteArray& key)
+{
+    if (keys.size() < mostResultKeys && !keys.contains(key))
+        keys += key;
+}
+
+/// Standbys wait for a leader that renews, and a throttle refuses clients on purpose.
+bool isRemarkExplained(const Problem& problem, const GroupSummary& group)
+{
+    if (problem.rule != Rule::NoHandover && problem.kind != ProblemKind::Contended)
+        return false;
+    const bool isLeader = group.role == LockRole::Leader || isLeaderName(problem.keys.first());
+    return (isLeader && !problem.hasEnded() && problem.verdict.mayStillRenew()) || group.role == LockRole::None
+        || (group.role == LockRole::Throttle && group.roleSource != RoleSource::Observed);
+}
+
+void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
+{
+    for (const Problem& problem : report.problems) {
+        for (const QByteArray& key : problem.keys) {
+            GroupCase& group = cases.ofKey(problem.database, key);
+            if (problem.severity != TraceSeverity::Info)
+                addResultKey(group.warnedKeys, key);
+            else if (!isRemarkExplained(problem, group.summary))
+                addResultKey(group.remarkedKeys, key);
+        }
+    }
+}
+
+/// Returns the records of the holds that only the trace knows. The cases refer to them.
+std::deque<SharedLock> addTraceToCases(
+    GroupCases& cases, const TraceReport& trace, const std::vector<SharedLock>& held, const ProblemReport& report)
+{
+    for (const UnmatchedDeletes& deletes : trace.unmatchedDeletes)
+        cases.ofKey(deletes.database, deletes.key).deletes = &deletes;
+    const EvidenceMoment now { report.takenAt, report.takenAtMs };
+    const qint64 endMs = trace.startedMs + trace.durationMs;
+    // Nothing tells when a hold ends that only the trace knew.
+    const bool isCurrent = Milliseconds(now.wallMs - endMs) <= threshold::slowestRetry;
+    QHash<LockPlace, std::pair<GroupCase*, const TracedLock*>> unlisted;
+    for (const TracedLock& lock : trace.locks) {
+        GroupCase& group = cases.ofKey(lock.database, lock.key);
+        group.tracedLocks.push_back(&lock);
+        if (isCurrent && lock.state == TracedLock::State::Held && lock.hasActivity())
+            unlisted.insert({ lock.database, lock.key }, { &group, &lock });
+    }
+    for (size_t i = 0; !unlisted.isEmpty() && i < held.size(); ++i)
+        unlisted.remove({ held[i]->database, held[i]->key });
+    std::deque<SharedLock> records;
+    for (const auto& [group, lock] : std::as_const(unlisted)) {
+        if (group->warnedKeys.isEmpty()) {
+            records.emplace_back(tracedRecord(*lock, tracedEvidence(*lock, { now.steadyOf(endMs), endMs })));
+            group->holds.push_back(&*records.back());
+        }
+    }
+    return records;
+}
+
+/// A trace follows a key that the operator named, even if that key never exists.
+bool wasGroupSeen(const GroupCase& group)
+{
+    const GroupSummary& seen = group.summary;
+    const auto wasUsed = [](const TracedLock* lock) { return lock->hasActivity(); };
+    return seen.held > 0 || seen.acquisitions != 0 || seen.releases != 0 || seen.expiries > 0 || seen.refusals > 0
+        || seen.longestEndedMs >= 0 || group.remembered || !group.holds.empty()
+        || std::ranges::any_of(group.tracedLocks, wasUsed);
+}
+
+/// Nothing if the group is not to be listed.
+std::optional<GroupSummary> resultOfCase(
+    const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
+{
+    GroupSummary result = group.summary;
+    if (!group.warnedKeys.isEmpty()) {
+        result.result = GroupResult::Problem;
+        result.keys = group.warnedKeys;
+    } else if (const std::optional<GroupDoubt> doubt = doubtAbout(group, report, errors)) {
+        result.result = GroupResult::Unverified;
+        result.lead = doubt->lead;
+        for (const QByteArray& key : doubt->keys)
+            addResultKey(result.keys, key);
+    } else if (!wasGroupSeen(group)) {
+        return {};
+    } else {
+        result.result = isSeenWorking(group, report.takenAt) ? GroupResult::Working : GroupResult::Expected;
+    }
+    return result;
+}
+
+/// Among leads with one cause, the longest or most frequent comes first. Other groups keep their order.
+auto rankOfResult(const GroupSummary& group)
+{
+    const bool isLead = group.result == GroupResult::Unverified;
+    const Lead& lead = group.lead;
+    const qint64 weight = lead.cause == LeadCause::Expiries ? lead.count * 1000 / std::max<qint64>(lead.total, 1)
+        : lead.cause >= LeadCause::JobMissing               ? lead.durationMs / 1000
+                                                            : lead.count;
+    return std::tuple(std::min(group.result, GroupResult::Working), group.pattern.isEmpty(),
+        isLead ? lead.cause : LeadCause::Remark, isLead ? -weight : 0);
+}
+
+} // namespace
+
+void addGroupResults(
+    ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held, const TraceReport* trace)
+{
+    GroupCases cases(report.groups, finder.account());
+    addProblemsToCases(cases, report);
+    for (const SharedLock& lock : held)
+        cases.ofKey(lock->database, lock->key).holds.push_back(&*lock);
+    const std::deque<SharedLock> unlisted
+        = trace ? addTraceToCases(cases, *trace, held, report) : std::deque<SharedLock>();
+    for (qsizetype i = 0; report.memory && i < report.memory->groups.size(); ++i) {
+        const RememberedGroup& earlier = report.memory->groups.at(i);
+        cases.of(earlier.database, earlier.pattern, earlier.keys.value(0), earlier.family).remembered = &earlier;
+    }
+    for (const PossibleLock& key : finder.possibleLocks())
+        cases.ofKey(key.database, key.key).possible.push_back(&key);
+
+    const ErrorTrend::Failure errors = finder.errors().recentDenials();
+    QList<GroupSummary> groups;
+    for (const GroupCase& group : cases.all()) {
+        if (std::optional<GroupSummary> result = resultOfCase(group, report, errors))
+            groups += std::move(*result);
+    }
+    std::ranges::stable_sort(groups, {}, rankOfResult);
+    report.groups = std::move(groups);
+}
+
+QLatin1StringView answerName(Answer answer)
+{
+    static constexpr std::array names { "problem", "unverified", "working", "nothing_seen" };
+    static_assert(names.size() == size_t(Answer::NothingSeen) + 1);
+    return QLatin1StringView(names[size_t(answer)]);
+}
+
+Answer answerOf(const ProblemReport& report)
+{
+    const ResultCounts counts = countResults(report);
+    return report.hasWarnings() ? Answer::Problem
+        : counts.unverified > 0 ? Answer::Unverified
+        : counts.total() > 0    ? Answer::Working
+                                : Answer::NothingSeen;
+}
+
+ResultCounts countResults(const ProblemReport& report)
+{
+    const auto count
+        = [&report](GroupResult result) { return std::ranges::count(report.groups, result, &GroupSummary::result); };
+    return { count(GroupResult::Problem), count(GroupResult::Unverified), count(GroupResult::Working),
+        count(GroupResult::Expected) };
+}
+
+QList<GroupSummary> leadsOf(const ProblemReport& report, qsizetype most)
+{
+    QList<GroupSummary> leads;
+    for (const GroupSummary& group : report.groups) {
+        if (group.result == GroupResult::Unverified && leads.size() < most)
+            leads += group;
+    }
+    return leads;
+}
+
+const Problem* remarkOf(const ProblemReport& report, const GroupSummary& lead)
+{
+    const auto found = std::ranges::find_if(report.problems, [&lead](const Problem& problem) {
+        const bool isSameSubject = lead.lead.cause == LeadCause::Remark
+            || (isAboutOpenHolds(lead.lead.cause) && (problem.isAboutCurrentHolds() || problem.rule == Rule::RefusingKey));
+        return problem.severity == TraceSeverity::Info && isSameSubject
+            && (problem.database == lead.database || lead.pattern.isEmpty())
+            && problem.keys.contains(lead.keys.value(0));
+    });
+    return found == report.problems.end() ? nullptr : &*found;
+}
+
+} // namespace lockscope

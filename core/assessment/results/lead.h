@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QLatin1StringView>
+
+// The result of a lock group, and the evidence of a lead. Values without text, for any thread.
+
+namespace lockscope {
+
+/// In the order of a report.
+enum class GroupResult : quint8 {
+    Problem, ///< a warning or worse names one of the group's keys
+    Unverified, ///< there is a reason for doubt; the group is a lead
+    Working, ///< its holds ended by release, or its holder renews
+    Expected, ///< its holds are young, or its role explains them
+};
+/// `problem`, `unverified`, `working`, `expected`
+[[nodiscard]] QLatin1StringView groupResultName(GroupResult result);
+
+/// What was seen, the strongest evidence first. Several causes share one reason.
+enum class LeadCause : quint8 {
+    RejectedAttempts,
+    ErrorReplies,
+    WaitedWhileFree,
+    RefusedWhileFree,
+    GaveUp,
+    Expiries,
+    StrayReleases,
+    NeverAcquired,
+    JobMissing,
+    Overdue,
+    RenewalOverdue,
+    RefusingHold,
+    SilentHold,
+    PossibleLock,
+    ManySilentHolds,
+    Remark,
+};
+/// `failing`, `unserved`, `unbalanced`, `job_record`, `stopped`, `open_hold`, `remark`: the JSON field `reason`.
+[[nodiscard]] QLatin1StringView leadReasonName(LeadCause cause);
+/// Whether the lead is about holds that have not ended.
+[[nodiscard]] inline bool isAboutOpenHolds(LeadCause cause)
+{
+    return cause >= LeadCause::RenewalOverdue && cause != LeadCause::Remark;
+}
+
+/// Why a group could not be verified. Each cause sets only the values that its text needs.
+struct Lead {
+    LeadCause cause = LeadCause::Remark;
+    qint64 count = 0; ///< occurrences, or open holds; a lower bound
+    qint64 total = 0; ///< Expiries: the holds that ended. Open holds: the refusals of the first hold.
+    qint64 durationMs = 0; ///< the longest wait, the age of the first hold, or the time without an acquisition
+    qint64 usualMs = 0; ///< the usual hold or period, or the TTL of the expired holds; 0: unknown
+    qint64 ttlMs = -1; ///< what remains for the first hold; -1: no TTL
+    qint64 lastMs = 0; ///< the latest occurrence, by the wall clock; 0: unknown
+    QByteArray errorCode {}; ///< ErrorReplies
+};
+
+} // namespace lockscope

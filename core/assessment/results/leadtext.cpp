@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/results/leadtext.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct LeadWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+QString leadSpan(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
+
+QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
+
+LeadText failingLeadText(const Lead& lead)
+{
+    if (lead.cause == LeadCause::RejectedAttempts) {
+        return { {},
+            LeadWords::tr("The server rejected %n acquisitions, because the TTL was not a positive integer.", nullptr,
+                pluralCount(lead.count)),
+            LeadWords::tr("A client may compute its TTL from a deadline that had just passed."),
+            LeadWords::tr("Search the application's log for \"invalid expire time\".") };
+    }
+    return { {},
+        LeadWords::tr("Clients use this lock, but none has released it, and the server sent %n replies with error %1.",
+            nullptr, pluralCount(lead.count))
+            .arg(displayText(lead.errorCode)),
+        LeadWords::tr("The server does not say which keys caused the errors, so they may concern other commands."),
+        LeadWords::tr("Search the application's log for errors of its lock commands or scripts.") };
+}
+
+LeadText unservedLeadText(const Lead& lead)
+{
+    if (lead.cause == LeadCause::WaitedWhileFree) {
+        return { {},
+            LeadWords::tr("A client kept waiting for at least %1 after the lock had become free.")
+                .arg(leadSpan(lead.durationMs)),
+            LeadWords::tr("The client may have been paused, or may wait for a result rather than for the lock."),
+            LeadWords::tr("Search the application's log for lock timeouts, and check that Pub/Sub messages reach "
+                          "that client.") };
+    }
+    if (lead.cause == LeadCause::RefusedWhileFree) {
+        return { {},
+            LeadWords::tr("%n attempts were refused although nobody held the lock.", nullptr, pluralCount(lead.count)),
+            LeadWords::tr("The script may also test another key, such as a queue of waiters."),
+            LeadWords::tr("Check whether the lock's queue begins with a client that no longer runs.") };
+    }
+    return { {},
+        LeadWords::tr("%n clients tried repeatedly, and then left without the lock.", nullptr, pluralCount(lead.count))
+            + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(durationText(Milliseconds(lead.durationMs))),
+        LeadWords::tr("The application may be designed to skip its work after a timeout."),
+        LeadWords::tr("Check what the application does when it cannot acquire the lock, and compare its wait limit "
+                      "with the length of a hold.") };
+}
+
+LeadText unbalancedLeadText(const Lead& lead)
+{
+    if (lead.cause == LeadCause::StrayReleases) {
+        return { {}, LeadWords::tr("%n releases found the lock already free.", nullptr, pluralCount(lead.count)),
+            LeadWords::tr("Some applications release a lock twice to be safe."),
+            LeadWords::tr("Check whether the lock is released before its work has ended.") };
+    }
+    if (lead.cause == LeadCause::NeverAcquired) {
+        return { {},
+            LeadWords::tr("Clients sent %n releases, but no client was seen to acquire such a lock.", nullptr,
+                pluralCount(lead.count)),
+            LeadWords::tr("The application may delete these keys as a precaution."),
+            LeadWords::tr("Check whether the code that starts the work acquires the lock, and under the same key.") };
+    }
+    QStringList facts { LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr,
+        pluralCount(lead.total))
+                            .arg(lead.count) };
+    if (lead.usualMs > 0)
+        facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
+    if (lead.lastMs > 0)
+        facts += LeadWords::tr("The latest expiry was at %1.").arg(leadTime(lead.lastMs));
+    return { {}, facts.join(u' '),
+        LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
+        LeadWords::tr("Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that "
+                      "returns to its expired lock.") };
+}
+
+QString openHoldFacts(const Lead& lead, const QByteArray& key)
+{
+    const QString age = leadSpan(lead.durationMs);
+    QStringList facts;
+    if (lead.count > 1) {
+        facts += LeadWords::tr("At least %n holds are old, including %1.", nullptr, pluralCount(lead.count))
+                     .arg(displayText(key));
+    }
+    facts += (lead.cause == LeadCause::PossibleLock
+            ? LeadWords::tr("This key may be a lock, and has not changed for at least %1.")
+            : lead.cause == LeadCause::RenewalOverdue
+            ? LeadWords::tr("The lock has not been renewed for at least %1, and a renewal is overdue.")
+            : lead.cause == LeadCause::JobMissing
+            ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
+            : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
+                 .arg(age);
+    if (lead.total > 0)
+        facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
+    if (lead.usualMs > 0)
+        facts += LeadWords::tr("Other holds took up to %1.").arg(durationText(Milliseconds(lead.usualMs)));
+    facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
+                            : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
+    return facts.join(u' ');
+}
+
+LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
+{
+    LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
+        LeadWords::tr("Check whether that job is running.") };
+    if (lead.cause == LeadCause::PossibleLock) {
+        text.innocent = LeadWords::tr("The key may be ordinary data, or its holder may still be working.");
+        text.decision = LeadWords::tr("Check whether the application uses this key as a lock.");
+    } else if (lead.cause == LeadCause::RenewalOverdue) {
+        text.innocent = LeadWords::tr("The holder may be paused, or may use a shorter TTL than its library's default.");
+    } else if (lead.cause == LeadCause::JobMissing) {
+        text.innocent = LeadWords::tr("The job may be stored where Lockscope does not look.");
+    } else if (lead.cause == LeadCause::ManySilentHolds) {
+        text.innocent = LeadWords::tr("The application may keep these keys on purpose. If so, declare their role.");
+    }
+    return text;
+}
+
+LeadText stoppedLeadText(const Lead& lead)
+{
+    return { {},
+        LeadWords::tr("This lock was acquired every %1 until %2, but has not been acquired for at least %3.")
+            .arg(durationText(Milliseconds(lead.usualMs)), leadTime(lead.lastMs), leadSpan(lead.durationMs)),
+        LeadWords::tr("The job may have been paused, or may have no work to do."),
+        LeadWords::tr("Check whether the job's process is running, and whether its threads wait inside that process.") };
+}
+
+LeadText remarkLeadText(const Problem* problem)
+{
+    return { {}, problem ? LeadWords::tr("%1: %2.").arg(problemKindTitle(problem->kind), problemSummary(*problem)) : QString(),
+        LeadWords::tr("This may be normal for the application."),
+        LeadWords::tr("Check whether the application expects this behavior.") };
+}
+
+QString leadCommand(const GroupSummary& group, const CommandTarget& target)
+{
+    const LeadCause cause = group.lead.cause;
+    if (group.keys.isEmpty())
+        return {};
+    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing)
+        return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
+    if (cause != LeadCause::Expiries && cause != LeadCause::StrayReleases)
+        return {};
+    // The next hold of the group may have another key.
+    return SuggestedCommand("diagnose")
+        .key(group.glob.isEmpty() ? group.keys.first() : group.glob)
+        .option("duration", "3m")
+        .database(group.database)
+        .text(target);
+}
+
+} // namespace
+
+LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target)
+{
+    using enum LeadCause;
+    const LeadCause cause = lead.lead.cause;
+    LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
+        : cause <= GaveUp                 ? unservedLeadText(lead.lead)
+        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
+        : cause == Overdue                ? stoppedLeadText(lead.lead)
+        : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
+                                          : openHoldLeadText(lead.lead, lead.keys.value(0));
+    const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());
+    text.subject = displayText(isOneKey ? lead.keys.first() : lead.pattern);
+    if (lead.database != 0)
+        text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
+    text.command = leadCommand(lead, target);
+    return text;
+}
+
+QString answerText(const ProblemReport& report)
+{
+    switch (answerOf(report)) {
+    case Answer::Problem:
+        return LeadWords::tr("%n problems found.", nullptr,
+            pluralCount(std::ranges::count_if(
+                report.problems, [](const Problem& problem) { return problem.severity != TraceSeverity::Info; })));
+    case Answer::Unverified:
+        return unverifiedText(countResults(report));
+    case Answer::NothingSeen:
+        return report.duration.count() > 0
+            ? LeadWords::tr("No lock activity was seen in %1.").arg(evidenceAgeText(report.duration))
+            : LeadWords::tr("No lock activity was seen.");
+    case Answer::Working:
+        break;
+    }
+    return report.coverage.isComplete() ? LeadWords::tr("No problems found.")
+                                        : LeadWords::tr("No problems found so far, but the result is incomplete.");
+}
+
+QString unverifiedText(const ResultCounts& counts)
+{
+    return LeadWords::tr("No problem was proven, but %1 of %n lock groups could not be verified.", nullptr,
+        pluralCount(counts.total()))
+        .arg(counts.unverified);
+}
+
+QString resultCountsText(const ResultCounts& counts)
+{
+    QStringList parts;
+    if (counts.working > 0)
+        parts += LeadWords::tr("%1 seen working", "lock groups").arg(counts.working);
+    if (counts.expected > 0)
+        parts += LeadWords::tr("%1 with young or expected holds", "lock groups").arg(counts.expected);
+    if (counts.unverified > 0)
+        parts += LeadWords::tr("%1 not verified", "lock groups").arg(counts.unverified);
+    return parts.isEmpty() ? QString() : LeadWords::tr("Lock groups: %1.").arg(parts.join(QStringLiteral(", ")));
+}
+
+} // namespace lockscope

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/results/groupresults.h"
+#include "connections/suggestedcommand.h"
+
+// Translated plain text for the results of a report. Keys have their control characters escaped. Any thread.
+
+namespace lockscope {
+
+/// A lead in words. It names no client and no token, and never suggests a release.
+struct LeadText {
+    QString subject; ///< the key, or the group's pattern; never shortened
+    QString facts;
+    QString innocent; ///< how a healthy application would cause the same facts
+    QString decision; ///< what would tell the two apart
+    QString command {}; ///< for `decision`; may be empty
+};
+/// `lead` is an unverified group of `report`.
+[[nodiscard]] LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {});
+
+/// The first sentence of every report. It says "No problems found." only if a group was seen, no group is a lead, and
+/// the coverage is complete.
+[[nodiscard]] QString answerText(const ProblemReport& report);
+/// `No problem was proven, but 2 of 21 lock groups could not be verified.`
+[[nodiscard]] QString unverifiedText(const ResultCounts& counts);
+/// `Lock groups: 17 seen working, 1 not verified.` Empty if all groups have problems.
+[[nodiscard]] QString resultCountsText(const ResultCounts& counts);
+
+} // namespace lockscope

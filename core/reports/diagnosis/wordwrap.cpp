@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/wordwrap.h"
+
+#include "base/text/cellwidth.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace lockscope {
+
+namespace {
+
+/// Chinese has no spaces, and may be broken between any two of its letters.
+bool isWideLetter(QChar c) { return c.isLetter() && cellsOf(c.unicode()) == 2; }
+
+} // namespace
+
+void WordWrap::keepWhole(const QString& text)
+{
+    if (m_cells > 0 && (text.contains(u' ') || std::ranges::any_of(text, isWideLetter)))
+        m_whole += text;
+}
+
+/// Each word includes the spaces before it.
+QStringList WordWrap::words(const QString& text) const
+{
+    std::vector<bool> isInside(size_t(text.size()));
+    for (const QString& whole : m_whole) {
+        for (qsizetype at = text.indexOf(whole); at >= 0; at = text.indexOf(whole, at + 1))
+            std::fill_n(isInside.begin() + at + 1, whole.size() - 1, true);
+    }
+    QStringList words;
+    qsizetype start = 0;
+    for (qsizetype i = 1; i < text.size(); ++i) {
+        const QChar before = text[i - 1];
+        const bool followsWide = cellsOf(before.unicode()) == 2 && before.category() != QChar::Punctuation_Open;
+        if (!isInside[size_t(i)] && before != u' ' && (text[i] == u' ' || (followsWide && isWideLetter(text[i])))) {
+            words += text.sliced(start, i - start);
+            start = i;
+        }
+    }
+    return words << text.sliced(start);
+}
+
+QString WordWrap::line(const QString& start, const QString& text) const
+{
+    const int indent = cellWidth(start);
+    if (m_cells <= 0 || indent + cellWidth(text) <= m_cells)
+        return start + text + u'\n';
+    QString result = start;
+    int column = indent;
+    for (const QStringList all = words(text); QString word : all) {
+        if (column > indent && column + cellWidth(word) > m_cells) {
+            while (word.startsWith(u' '))
+                word.remove(0, 1);
+            // A long key gets the whole width, so that the terminal need not break it.
+            const int width = cellWidth(word);
+            column = indent + width <= m_cells ? indent : std::max(m_cells - width, 0);
+            result += u'\n' + QString(column, u' ');
+        }
+        result += word;
+        column += cellWidth(word);
+    }
+    return result + u'\n';
+}
+
+} // namespace lockscope

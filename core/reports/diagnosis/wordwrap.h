@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+namespace lockscope {
+
+/// Breaks the lines of a report between words. A value; any thread.
+class WordWrap {
+public:
+    /// `cells` is the width of the terminal; 0 leaves every line whole.
+    explicit WordWrap(int cells)
+        : m_cells(cells)
+    {
+    }
+
+    /// This text, such as a key, is never broken, even at its spaces.
+    void keepWhole(const QString& text);
+    /// `start` and `text` with a final line break. Further lines are indented as far as `start` is wide. A word that
+    /// is wider than the terminal has a line of its own.
+    [[nodiscard]] QString line(const QString& start, const QString& text) const;
+
+private:
+    [[nodiscard]] QStringList words(const QString& text) const;
+
+    int m_cells;
+    QStringList m_whole;
+};
+
+} // namespace lockscope
