@@ -106,7 +106,8 @@ void ProblemWatch::update()
     if (std::exchange(m_isUpdating, true))
         return;
     runInPool<DiagnosisJob>(
-        this, { m_finder.snapshot(), m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} }, &runDiagnosisJob,
+        this, { m_finder.snapshot(), m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} },
+        &runDiagnosisJob,
         [this, number = ++m_latestUpdate](DiagnosisJob job) {
             m_isUpdating = false;
             if (number == m_latestUpdate)
@@ -158,7 +159,9 @@ void ProblemWatch::onTraceChanged()
 void ProblemWatch::onReport()
 {
     const std::optional<TraceReport>& report = m_trace.report();
-    if (isDiagnosing() && report && !report->isFinal && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs)) && !needsMoreObservation(*report, m_trace.request().duration))
+    if (isDiagnosing() && report && !report->isFinal
+        && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs))
+        && !needsMoreObservation(*report, m_trace.request().duration))
         m_trace.finishEarly();
     scheduleUpdate();
 }

@@ -136,7 +136,8 @@ QString tallySentence(const ProblemTally& tally)
         sentences += TallyText::tr("No problems found.");
     else if (tally.problems == 0)
         sentences += TallyText::tr("No problems found so far.");
-    if (tally.worthChecking > 0 && tally.problems == 0 && (tally.groups.unverified == 0 || tally.state == State::Checking))
+    if (tally.worthChecking > 0 && tally.problems == 0
+        && (tally.groups.unverified == 0 || tally.state == State::Checking))
         sentences += TallyText::tr("%n findings are worth checking.", nullptr, pluralCount(tally.worthChecking));
     return sentences.join(u' ');
 }

@@ -158,8 +158,7 @@ IncidentSection problemSection(const Incident& incident, const Problem& problem,
 IncidentSection reportedSection(const ReportedProblem& reported, qsizetype index)
 {
     IncidentSection section { IncidentText::tr("%1. %2 (reported by the recorder)")
-                                  .arg(QString::number(index + 1),
-                                      pastIncidentTitle(reported.incident)),
+                                  .arg(QString::number(index + 1), pastIncidentTitle(reported.incident)),
         reported.incident.severity, {}, reported.incident.keys.mid(0, mostUnbrokenKeys) };
     QString label = IncidentText::tr("Next");
     for (const NextStep& step : reported.steps) {
@@ -175,11 +174,13 @@ IncidentSection reportedSection(const ReportedProblem& reported, qsizetype index
 IncidentSection leadSection(const Incident& incident, const GroupSummary& lead, qsizetype index)
 {
     const LeadText text = leadText(lead, incident.diagnosis, incident.target);
-    IncidentSection section { QStringLiteral("%1. %2  %3").arg(QString::number(index + 1), IncidentText::tr("Unverified"), text.subject),
+    IncidentSection section {
+        QStringLiteral("%1. %2  %3").arg(QString::number(index + 1), IncidentText::tr("Unverified"), text.subject),
         TraceSeverity::Info,
         { { IncidentText::tr("Seen"), text.facts }, { IncidentText::tr("However"), text.innocent },
             { IncidentText::tr("To decide"), text.decision } },
-        lead.keys };
+        lead.keys
+    };
     if (!text.command.isEmpty())
         section.lines.append({ {}, text.command, true });
     return section;
@@ -235,8 +236,9 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
     if (const QString counts = resultCountsText(countResults(diagnosis)); !counts.isEmpty())
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty()) {
-        lines += IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
-                                  "expected a lock, observe for longer with --duration, and check the database number.");
+        lines
+            += IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
+                                "expected a lock, observe for longer with --duration, and check the database number.");
     }
     if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
         lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
@@ -251,7 +253,9 @@ QString incidentHeadline(const Incident& incident)
     const QString summary = incident.reported.isEmpty()
         ? answerText(diagnosis)
         : IncidentText::tr("%n problems found, including the recorder's.", nullptr,
-            pluralCount(std::ssize(diagnosis.problems) - std::ranges::count(diagnosis.problems, TraceSeverity::Info, &Problem::severity) + incident.reported.size()));
+            pluralCount(std::ssize(diagnosis.problems)
+                - std::ranges::count(diagnosis.problems, TraceSeverity::Info, &Problem::severity)
+                + incident.reported.size()));
     if (incident.reported.isEmpty() && answerOf(diagnosis) == Answer::NothingSeen)
         return summary;
     const QString observed = diagnosis.wasTraced
@@ -364,8 +368,8 @@ QString incidentToText(const Incident& incident, bool isFull, int cells)
         text += sectionToText(section, cells);
     QStringList closing;
     if (findings.omittedProblems > 0) {
-        closing += IncidentText::tr(
-            "%n more problems are not shown. Use --verbose to show all.", nullptr, pluralCount(findings.omittedProblems));
+        closing += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
+            pluralCount(findings.omittedProblems));
     }
     if (findings.omittedLeads > 0 && !isFull) {
         closing += IncidentText::tr("%n more unverified groups are not shown. Use --verbose to show all.", nullptr,

@@ -101,8 +101,9 @@ void addTracedLocks(
     const auto rank = [&](size_t i) {
         const TracedLock& lock = locks[i].lock;
         return std::tuple<bool, bool, bool, qint64, bool, bool, qint64, const QByteArray&, qint32>(!isDeadlocked[i],
-            lock.waiterCount == 0, isBlocked[i], -lock.waiterCount, locks[i].key->trace.mistakes().isEmpty() && !lock.hasOddities(),
-            !lock.hasActivity(), -lock.heldMs.value_or(-1000) / 1000, lock.key, lock.database);
+            lock.waiterCount == 0, isBlocked[i], -lock.waiterCount,
+            locks[i].key->trace.mistakes().isEmpty() && !lock.hasOddities(), !lock.hasActivity(),
+            -lock.heldMs.value_or(-1000) / 1000, lock.key, lock.database);
     };
     std::ranges::sort(order, {}, rank);
     bool omitsContended = false;

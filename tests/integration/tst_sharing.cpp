@@ -700,11 +700,11 @@ void SharingTest::twoOperatorsRespondOverSsh()
     };
     const QString diagnose = firstLine(u"a"_s, u"alerts"_s)[u"diagnose"].toString();
     QVERIFY2(diagnose.endsWith(recorder), qPrintable(diagnose));
-    const QByteArray text = paste(diagnose, {}).out;
+    const QByteArray text = paste(diagnose, { u"--duration=1s"_s }).out;
     QVERIFY2(
         text.startsWith("Current incident from the recorder. Blocking: lock:billing") && !text.contains("No problems"),
         text.constData());
-    const CliResult diagnosis = paste(diagnose, { u"--json"_s, u"--fail-on-findings"_s });
+    const CliResult diagnosis = paste(diagnose, { u"--duration=1s"_s, u"--json"_s, u"--fail-on-findings"_s });
     QCOMPARE(diagnosis.status, 5);
     QString release;
     for (const QJsonArray all = diagnosis.json().value(u"problems")[0][u"next"].toArray(); const QJsonValue& step : all)

@@ -157,7 +157,8 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
     m_request.duration = std::max<Milliseconds>(run.period().remaining() - 1s, 1s);
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
         early.acceptEnter();
-        const Progress progress(session, Cli::tr("Observing locks with MONITOR"), m_request.duration, [&early] { return early.status(); });
+        const Progress progress(
+            session, Cli::tr("Observing locks with MONITOR"), m_request.duration, [&early] { return early.status(); });
         return runTrace(session, m_request);
     });
     if (report)
@@ -186,7 +187,8 @@ Result<int> DiagnoseCommand::run(Session& session)
     early.resume();
     if (!trace(session, run, early)) {
         early.acceptEnter();
-        const Progress progress(session, Cli::tr("Observing locks"), run.period().remaining(), [&early] { return early.status(); });
+        const Progress progress(
+            session, Cli::tr("Observing locks"), run.period().remaining(), [&early] { return early.status(); });
         observeUntil(
             session, run.period().remaining(), [&run] { return run.period().isSettled(false) || run.failure(); });
     }
@@ -212,8 +214,9 @@ Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run,
         commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
-    session.writeReport(invocation().json ? QByteArray(incidentToJson(incident) + '\n')
-                                          : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
+    session.writeReport(invocation().json
+            ? QByteArray(incidentToJson(incident) + '\n')
+            : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
     // The text abridges the blind spots, but this one names the master, where the diagnosis should run.
     for (const BlindSpot& spot : diagnosis.coverage.blindSpots()) {
         if (spot.kind == BlindSpot::Kind::Replica && !spot.couldChangeAnswer && !invocation().json)

@@ -11,7 +11,8 @@ Progress::Progress(Session& session, const QString& activity, Milliseconds limit
 {
 }
 
-Progress::Progress(Session& session, const QString& activity, Milliseconds limit, const std::function<QString()>& detail)
+Progress::Progress(
+    Session& session, const QString& activity, Milliseconds limit, const std::function<QString()>& detail)
     : m_session(session)
 {
     const SteadyTime begin = SystemClock::instance().now();
@@ -19,8 +20,8 @@ Progress::Progress(Session& session, const QString& activity, Milliseconds limit
         const QString elapsed
             = durationText(std::chrono::round<std::chrono::seconds>(SystemClock::instance().now() - begin));
         const QString status = limit.count() > 0
-                ? QStringLiteral("%1 (%2 / %3)").arg(activity, elapsed, durationText(limit))
-                : QStringLiteral("%1 (%2)").arg(activity, elapsed);
+            ? QStringLiteral("%1 (%2 / %3)").arg(activity, elapsed, durationText(limit))
+            : QStringLiteral("%1 (%2)").arg(activity, elapsed);
         m_session.showStatus(QString(status + u' ' + detail()).trimmed());
     });
     m_timer.start(std::chrono::seconds(1));

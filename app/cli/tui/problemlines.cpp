@@ -41,7 +41,9 @@ QList<LockAnswer> resultLines(const ProblemReport& report, qsizetype most)
         if (remarkOf(report, lead))
             continue;
         const LeadText text = leadText(lead, report);
-        lines += { {}, QStringList { Cli::tr("Unverified"), text.subject, text.facts, text.innocent, text.decision }.join(QStringLiteral("  ")),
+        lines += { {},
+            QStringList { Cli::tr("Unverified"), text.subject, text.facts, text.innocent, text.decision }.join(
+                QStringLiteral("  ")),
             TextStyle::Plain };
     }
     return lines.mid(0, std::max<qsizetype>(most, 0));

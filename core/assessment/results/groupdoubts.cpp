@@ -147,7 +147,8 @@ MaybeDoubt unbalancedDoubt(const GroupCase& group, qint64 nowMs)
     const bool wasHeld = seen.held + seen.acquisitions + seen.releases + seen.expiries != 0
         || (group.remembered && group.remembered->acquisitions > 0);
     if (!wasHeld && group.deletes)
-        return GroupDoubt { { .cause = LeadCause::NeverAcquired, .count = group.deletes->count }, { group.deletes->key } };
+        return GroupDoubt { { .cause = LeadCause::NeverAcquired, .count = group.deletes->count },
+            { group.deletes->key } };
     return doubtOfTrace(
         wasHeld ? LeadCause::StrayReleases : LeadCause::NeverAcquired, group, &TracedLock::strayReleases);
 }
@@ -233,7 +234,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         || (!isFresh.value_or(true) && age >= threshold::longestExpectedRenewal);
     if ((!isOverdue && (age < old || isFresh.value_or(false))) || isHoldExcused(group, lock, lead, now))
         return {};
-    lead.cause = isOverdue ? LeadCause::RenewalOverdue
+    lead.cause = isOverdue  ? LeadCause::RenewalOverdue
         : facts.isContended ? LeadCause::RefusingHold
                             : LeadCause::SilentHold;
     return lead;

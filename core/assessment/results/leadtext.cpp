@@ -78,8 +78,8 @@ LeadText unbalancedLeadText(const Lead& lead)
             LeadWords::tr("The application may delete these keys as a precaution."),
             LeadWords::tr("Check whether the code that starts the work acquires the lock, and under the same key.") };
     }
-    QStringList facts { LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr,
-        pluralCount(lead.total))
+    QStringList facts { LeadWords::tr(
+        "%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
                             .arg(lead.count) };
     if (lead.usualMs > 0)
         facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
@@ -139,12 +139,14 @@ LeadText stoppedLeadText(const Lead& lead)
         LeadWords::tr("This lock was acquired every %1 until %2, but has not been acquired for at least %3.")
             .arg(durationText(Milliseconds(lead.usualMs)), leadTime(lead.lastMs), leadSpan(lead.durationMs)),
         LeadWords::tr("The job may have been paused, or may have no work to do."),
-        LeadWords::tr("Check whether the job's process is running, and whether its threads wait inside that process.") };
+        LeadWords::tr(
+            "Check whether the job's process is running, and whether its threads wait inside that process.") };
 }
 
 LeadText remarkLeadText(const Problem* problem)
 {
-    return { {}, problem ? LeadWords::tr("%1: %2.").arg(problemKindTitle(problem->kind), problemSummary(*problem)) : QString(),
+    return { {},
+        problem ? LeadWords::tr("%1: %2.").arg(problemKindTitle(problem->kind), problemSummary(*problem)) : QString(),
         LeadWords::tr("This may be normal for the application."),
         LeadWords::tr("Check whether the application expects this behavior.") };
 }
@@ -208,8 +210,8 @@ QString answerText(const ProblemReport& report)
 
 QString unverifiedText(const ResultCounts& counts)
 {
-    return LeadWords::tr("No problem was proven, but %1 of %n lock groups could not be verified.", nullptr,
-        pluralCount(counts.total()))
+    return LeadWords::tr(
+        "No problem was proven, but %1 of %n lock groups could not be verified.", nullptr, pluralCount(counts.total()))
         .arg(counts.unverified);
 }
 

@@ -17,7 +17,8 @@ struct LeadText {
     QString command {}; ///< for `decision`; may be empty
 };
 /// `lead` is an unverified group of `report`.
-[[nodiscard]] LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {});
+[[nodiscard]] LeadText leadText(
+    const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {});
 
 /// The first sentence of every report. It says "No problems found." only if a group was seen, no group is a lead, and
 /// the coverage is complete.

@@ -49,16 +49,17 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups)
     };
     QList<GroupSummary> listed = groups.mid(0, mostJsonGroups);
     // The entry `other` is all that shows that the limit of groups was reached.
-    if (const auto other = std::ranges::find_if(groups, isOtherGroup); other - groups.begin() >= listed.size() && other != groups.end())
+    if (const auto other = std::ranges::find_if(groups, isOtherGroup);
+        other - groups.begin() >= listed.size() && other != groups.end())
         listed.last() = *other;
     json.beginArray("groups");
     for (const GroupSummary& group : std::as_const(listed)) {
         json.beginObject();
-        json.field("pattern",
-            isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
+        json.field("pattern", isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
         write("db", group.database);
         json.field("result", groupResultName(group.result));
-        json.fieldOrNull("reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
+        json.fieldOrNull(
+            "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
         json.beginArray("keys");
         for (const QByteArray& key : group.keys)
             json.string(groupJsonText(key));

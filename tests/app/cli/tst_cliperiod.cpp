@@ -34,7 +34,7 @@ private Q_SLOTS:
     void reportsAFlushErrorsAndGroups();
     void aKeyListsItsHolds();
     void aTraceNamesTheClientOfEachHold();
-    void anAllClearMentionsPossibleLocks();
+    void anOldPossibleLockIsALead();
 };
 
 void CliPeriodTest::evidenceDoesNotSurviveARestart()
@@ -143,13 +143,18 @@ void CliPeriodTest::aTraceNamesTheClientOfEachHold()
     QVERIFY2(!tracedEntry(result, "timeline", "client", second.address().toLatin1()).isEmpty(), result.out.constData());
 }
 
-void CliPeriodTest::anAllClearMentionsPossibleLocks()
+void CliPeriodTest::anOldPossibleLockIsALead()
 {
     TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
     fixture.client.run({ "SET", "job:lock", "0" });
     QVERIFY(!runPeriodCommand(fixture, "list").out.contains("job:lock"));
     QVERIFY(runPeriodCommand(fixture, "list --possible").out.contains("job:lock"));
-    QVERIFY(runPeriodCommand(fixture, "diagnose --no-trace --duration 1s").out.contains("list --possible"));
+    // The server keeps no idle time of its own for a key with a small number as its value.
+    fixture.client.run({ "SETRANGE", "job:lock", "0", "0" });
+    fixture.client.run(
+        { "RESTORE", "job:lock", "0", fixture.client.run({ "DUMP", "job:lock" }).text, "REPLACE", "IDLETIME", "7200" });
+    const QByteArray text = runPeriodCommand(fixture, "diagnose --no-trace --duration 1s").out;
+    QVERIFY2(text.contains("1. Unverified  job:lock") && text.contains("may be a lock"), text.constData());
     QCOMPARE(
         runPeriodCommand(fixture, "diagnose --no-trace --duration 1s --json").json()[u"possible_locks"].toInt(), 1);
 }

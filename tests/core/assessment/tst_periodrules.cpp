@@ -762,8 +762,11 @@ void PeriodRulesTest::aLockThatOnlyTheWatchKnowsIsAwaited()
         ObservationPeriod period(45s, locks.clock);
         LockDelta delta;
         delta.status.completeness.complete = true;
+        LockRecord& abandoned = locks.put("lock:old", periodToken(2), -1);
+        abandoned.setIdleSeconds(7200);
+        delta.changed = { abandoned };
         if (isHeld)
-            delta.changed = { locks.put("lock:a", periodToken(1), 30'000) };
+            delta.changed.emplace_back(locks.put("lock:a", periodToken(1), 30'000));
         period.take(delta);
         locks.clock.advance(10s);
         TraceReport trace;
@@ -856,9 +859,9 @@ void PeriodRulesTest::anEmptyObservationSaysSo()
 {
     ProblemReport report;
     report.wasTraced = true;
-    QVERIFY(incidentToText({ report, {}, {} }, false).contains(u"No lock was seen at all."));
+    QVERIFY(incidentToText({ report, {}, {} }, false).contains(u"No lock activity was seen"));
     report.groups = { GroupSummary { "lock:a" } };
-    QVERIFY(!incidentToText({ report, {}, {} }, false).contains(u"No lock was seen at all."));
+    QVERIFY(!incidentToText({ report, {}, {} }, false).contains(u"No lock activity was seen"));
 }
 
 void PeriodRulesTest::eachPermitIsAHoldOfItsOwn()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/nextsteps.h"
+#include "assessment/results/groupresults.h"
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
 #include "locks/names/keypattern.h"
@@ -114,11 +115,16 @@ struct Views {
         alerts = replay.alerts();
     }
 
-    [[nodiscard]] QStringList lines(const QString& mode) const
+    [[nodiscard]] QStringList lines(const QString& mode, bool showsResults) const
     {
         QStringList result;
         for (const QStringList problems = problemLines(diagnosis); const QString& line : problems)
             result += QStringLiteral("%1 diagnosis %2").arg(mode, line);
+        if (showsResults)
+            result += QStringLiteral("%1 result %2").arg(mode, answerName(answerOf(diagnosis)));
+        for (const QList<GroupSummary> leads = leadsOf(diagnosis, showsResults ? mostShownLeads : 0);
+             const GroupSummary& lead : leads)
+            result += QStringLiteral("%1 result %2 %3").arg(mode, leadReasonName(lead.lead.cause), keysText(lead.keys));
         for (auto it = table.begin(); it != table.end(); ++it)
             result += QStringLiteral("%1 table %2 %3").arg(mode, it.key(), keysText(*it));
         for (auto it = metrics.begin(); it != metrics.end(); ++it)
@@ -209,6 +215,9 @@ void ScenariosTest::checkThatViewsAgree(const Scenario& scenario, const Views& v
         QVERIFY(std::ranges::all_of(*it, [&](const QByteArray& key) { return reported.contains(keyPatternOf(key)); }));
     }
     QVERIFY(views.metrics.isEmpty() || views.diagnosis.hasWarnings());
+    QVERIFY(
+        !isSteady(scenario) || views.diagnosis.hasWarnings() || views.diagnosis.duration >= defaultDiagnosisDuration);
+    QCOMPARE(countResults(views.diagnosis).problem > 0, !(reported - QSet { QByteArray() }).isEmpty());
 }
 
 void ScenariosTest::everyViewIsAsExpected()
@@ -217,7 +226,9 @@ void ScenariosTest::everyViewIsAsExpected()
     const Scenario& scenario = m_scenarios.at(index);
     const Views traced(scenario, true);
     const Views passive(scenario, false);
-    const QStringList actual = traced.lines(QStringLiteral("traced")) + passive.lines(QStringLiteral("passive"));
+    const bool showsResults = !scenario.expected.filter(QStringLiteral(" result ")).isEmpty();
+    const QStringList actual
+        = traced.lines(QStringLiteral("traced"), showsResults) + passive.lines(QStringLiteral("passive"), showsResults);
     QVERIFY2(actual == scenario.expected,
         qPrintable(QStringLiteral("the views say:\nexpect ") + actual.join(QStringLiteral("\nexpect "))));
     checkThatViewsAgree(scenario, traced);

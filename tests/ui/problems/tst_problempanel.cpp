@@ -598,8 +598,23 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, incidentPatience);
     QVERIFY(tab->summary().tally.state != ProblemTally::State::Complete);
     tab->findChild<ProblemPanel*>()->diagnoseNow();
+    auto* trace = tab->findChild<TraceFlow*>();
+    QTRY_VERIFY_WITH_TIMEOUT(trace->report() && trace->report()->durationMs > 2000, incidentPatience);
+    QVERIFY(trace->request().duration == std::chrono::seconds(70));
+    trace->finishEarly();
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().tally.state, ProblemTally::State::Complete, incidentPatience);
-    QVERIFY(namesIn(*panel).contains(u"No problems found."));
+    QVERIFY2(namesIn(*panel).contains(u"No problems found."), qPrintable(namesIn(*panel)));
+
+    // An old hold without a sign of its holder takes the all-clear away.
+    const QByteArray dump = m_server->cli.ask({ "DUMP", "lock:orders:1" }).text;
+    m_server->cli.ask({ "RESTORE", "lock:cron:export", "64800000", dump, "IDLETIME", "10800" });
+    const ShellFixture third;
+    const auto* doubting = third.shell->openAddress({ m_server->cli.server().spec() })->findChild<ProblemPanel*>();
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        namesIn(*doubting).contains(u"Unverified: lock:cron:export"), qPrintable(namesIn(*doubting)), incidentPatience);
+    QVERIFY(!namesIn(*doubting).contains(u"No problems found"));
+    keepPicture(*third.shell, u"problems-lead"_s);
+    m_server->cli.ask({ "DEL", "lock:cron:export" });
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()

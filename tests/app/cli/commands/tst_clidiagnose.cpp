@@ -41,12 +41,13 @@ private Q_SLOTS:
     void findsTheSandboxDeadlock();
     void aShortDiagnosisDoesNotClearALockWithWaiters();
     void suggestedReleasesWorkAsPrinted();
-    void aHealthyWorkloadEndsEarlyAndQuietly();
+    void aHealthyWorkloadIsSeenWorking();
     void continuesWithoutMonitor_data();
     void continuesWithoutMonitor();
     void showsAFindingBeforeTheObservationEnds();
     void guessesNoHolderWithoutKnowingTheOtherLocks();
     void asksOnATerminal();
+    void enterFinishesWithAReport();
     void reportsKeepTextAsText();
     void admitsClientsThatWereAlreadyBlocked();
     void evidenceReachesShowInAnotherDatabase();
@@ -101,6 +102,7 @@ void CliDiagnoseTest::aShortDiagnosisDoesNotClearALockWithWaiters()
     TraceFixture fixture(program);
     const ContendedLock lock(fixture.server->port(), "lock:billing", "billing-worker-1", timeToken(0min));
     const CliResult result = fixture.cli.run(words("diagnose --yes --force --duration 8s"));
+    QVERIFY2(result.err.count('\n') == 1 && result.err.contains("MONITOR runs for"), result.err.constData());
     QVERIFY2(result.out.contains("too short") && !result.out.contains("No problems found."), result.out.constData());
 }
 
@@ -131,13 +133,13 @@ void CliDiagnoseTest::suggestedReleasesWorkAsPrinted()
     QCOMPARE(fixture.client.run({ "GET", retaken }).text, ContendedLock::waiterToken);
 }
 
-void CliDiagnoseTest::aHealthyWorkloadEndsEarlyAndQuietly()
+void CliDiagnoseTest::aHealthyWorkloadIsSeenWorking()
 {
     TraceFixture fixture(program);
     TracedApplication one(fixture.server->port());
     TracedApplication other(fixture.server->port());
     int round = 0;
-    const auto process = fixture.cli.start(words("diagnose --yes --force --json --fail-on-findings"));
+    const auto process = fixture.cli.start(words("diagnose --yes --force --duration 4s --json --fail-on-findings"));
     const CliResult result = finishWhile(*process, [&] {
         const QByteArray token = ContendedLock::token + QByteArray::number(++round);
         (round % 2 ? one : other).tryLock("lock:orders", token);
@@ -151,7 +153,8 @@ void CliDiagnoseTest::aHealthyWorkloadEndsEarlyAndQuietly()
     QVERIFY2(result.status == 0 && result.json()[u"problems"].toArray().isEmpty(),
         QByteArray(result.out + result.err).constData());
     QVERIFY(result.json()[u"complete"].toBool());
-    QVERIFY(result.json()[u"duration_ms"].toInteger() < 40'000);
+    QCOMPARE(result.json()[u"result"].toString(), u"working");
+    QCOMPARE(result.json()[u"groups"][0][u"result"].toString(), u"working");
     QVERIFY(fixture.waitUntilMonitored(false));
 }
 
@@ -218,10 +221,31 @@ void CliDiagnoseTest::asksOnATerminal()
             = terminal.start(program, words("diagnose --duration 3s --force"), fixture.cli.environment());
         QVERIFY(terminal.waitFor("[y/N]"));
         terminal.type(agrees ? "y\n" : "\n");
-        QVERIFY(terminal.waitFor(agrees ? "No problems found." : "the result is incomplete"));
+        QVERIFY(terminal.waitFor("No lock activity was seen"));
+        QVERIFY(agrees || terminal.waitFor("MONITOR"));
         QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
         QCOMPARE(process->exitCode(), 0);
         QCOMPARE(fixture.monitorCalls(), agrees ? 1 : 0);
+    }
+}
+
+void CliDiagnoseTest::enterFinishesWithAReport()
+{
+    for (const char* command : { "diagnose --yes --force", "diagnose --no-trace" }) {
+        TraceFixture fixture(program);
+        fixture.client.run({ "SET", "lock:export", ContendedLock::token });
+        const QByteArray dump = fixture.client.run({ "DUMP", "lock:export" }).text;
+        fixture.client.run({ "RESTORE", "lock:export", "64800000", dump, "REPLACE", "IDLETIME", "7200" });
+        PseudoTerminal terminal(200, 40);
+        const auto process = terminal.start(program, words(command), fixture.cli.environment());
+        QVERIFY(terminal.waitFor("unverified so far: lock:export"));
+        QVERIFY(terminal.waitFor(" / 1 m ")); // the time that remains of 70 s
+        QVERIFY(terminal.waitFor("Press Enter to finish."));
+        terminal.type("\n");
+        QVERIFY(terminal.waitFor("No problem was proven"));
+        QVERIFY(terminal.waitFor("1. Unverified  lock:export"));
+        QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
+        QCOMPARE(process->exitCode(), 0);
     }
 }
 

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/observationperiod.h"
+#include "assessment/results/heldgroups.h"
+#include "assessment/results/leadtext.h"
+#include "base/text/cellwidth.h"
+#include "monitor/problemtally.h"
+#include "reports/diagnosis/wordwrap.h"
+#include "reports/diagnosisreport.h"
+#include "support/assessedlocks.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* resultToken = "7f9c2ba4e88f827d616045507605853e";
+
+LockRecord& putIdleLock(
+    AssessedLocks& locks, const QByteArray& key, std::chrono::seconds idle, qint64 ttlMs = 7'200'000)
+{
+    LockRecord& lock = locks.put(key, resultToken, ttlMs);
+    lock.setIdleSeconds(idle.count());
+    return lock;
+}
+
+/// A complete observation of 70 s that has just ended.
+ProblemReport resultsOf(AssessedLocks& locks, const QByteArrayList& keys, const QList<RememberedGroup>& remembered = {})
+{
+    std::vector<SharedLock> held;
+    for (const QByteArray& key : keys)
+        held.emplace_back(locks.shown(key));
+    ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+    report.coverage = Coverage::complete();
+    report.duration = 70s;
+    report.memory = std::make_shared<const Recollection>(Recollection { .groups = remembered });
+    report.groups = locks.finder.account().groups(held, nullptr, report.takenAt);
+    addGroupResults(report, locks.finder, held, nullptr);
+    return report;
+}
+
+/// The reason or else the result of each group, in order.
+QString resultWords(const ProblemReport& report)
+{
+    QStringList words;
+    for (const GroupSummary& group : report.groups)
+        words += group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause)
+                                                         : groupResultName(group.result);
+    return words.join(u' ');
+}
+
+/// A job that ran once a minute until `agoMs` before now.
+RememberedGroup rememberedJob(const AssessedLocks& locks, qint64 agoMs)
+{
+    const qint64 nowMs = locks.now().wallMs;
+    return { .pattern = "lock:job:*",
+        .keys = { "lock:job:9" },
+        .acquisitions = 9,
+        .releases = 9,
+        .longestReleasedMs = 300,
+        .lastAcquiredMs = nowMs - agoMs,
+        .periodMs = 60'000,
+        .watchedUntilMs = nowMs - 70'000 };
+}
+
+} // namespace
+
+/// What the scenarios cannot stage: memory, job records, the order of leads, and their text.
+class GroupResultsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aRegularJobThatStopsIsALead();
+    void aGapInMemoryDoesNotMakeAJobOverdue();
+    void rememberedExpiriesAreALead();
+    void memoryKnowsTheUsualHold();
+    void aMissingJobIsNeverExcused();
+    void anAllClearNeedsAGroup();
+    void theReportBeginsWithItsAnswerAndHasThreeLeads();
+    void keysAndCommandsStayWhole();
+    void chineseIsBrokenBetweenLetters();
+    void onlyAnObservedWarningEndsAPeriod();
+    void aContinuousWatchKeepsTheOldestHolds();
+};
+
+void GroupResultsTest::aRegularJobThatStopsIsALead()
+{
+    AssessedLocks locks;
+    const ProblemReport stopped = resultsOf(locks, {}, { rememberedJob(locks, 200'000) });
+    QCOMPARE(resultWords(stopped), u"stopped");
+    QVERIFY(leadText(stopped.groups.first(), stopped).facts.contains(u"at least 3 m 20 s"));
+    QCOMPARE(resultWords(resultsOf(locks, {}, { rememberedJob(locks, 75'000) })), u"working");
+    locks.acquire("lock:job:10", resultToken, 30'000);
+    QCOMPARE(resultWords(resultsOf(locks, { "lock:job:10" }, { rememberedJob(locks, 200'000) })), u"working");
+}
+
+void GroupResultsTest::aGapInMemoryDoesNotMakeAJobOverdue()
+{
+    AssessedLocks locks;
+    RememberedGroup job = rememberedJob(locks, 600'000);
+    job.watchedUntilMs = job.lastAcquiredMs + 10'000;
+    QCOMPARE(resultWords(resultsOf(locks, {}, { job })), u"working");
+}
+
+void GroupResultsTest::rememberedExpiriesAreALead()
+{
+    AssessedLocks locks;
+    RememberedGroup job = rememberedJob(locks, 75'000);
+    job.expiries = 2;
+    job.expiredKeys = { "lock:job:4" };
+    const ProblemReport report = resultsOf(locks, {}, { job });
+    QCOMPARE(resultWords(report), u"unbalanced");
+    QCOMPARE(report.groups.first().keys, job.expiredKeys);
+    QVERIFY(leadText(report.groups.first(), report).facts.startsWith(u"2 of 11 holds expired"));
+    // A throttle's keys always expire.
+    job.releases = 0;
+    job.expiries = 9;
+    QCOMPARE(resultWords(resultsOf(locks, {}, { job })), u"expected");
+}
+
+void GroupResultsTest::memoryKnowsTheUsualHold()
+{
+    AssessedLocks locks;
+    putIdleLock(locks, "lock:job:10", 40s);
+    QCOMPARE(resultWords(resultsOf(locks, { "lock:job:10" })), u"expected");
+    RememberedGroup job = rememberedJob(locks, 75'000);
+    QCOMPARE(resultWords(resultsOf(locks, { "lock:job:10" }, { job })), u"open_hold");
+    putIdleLock(locks, "lock:job:10", 10min);
+    job.longestReleasedMs = 480'000;
+    QCOMPARE(resultWords(resultsOf(locks, { "lock:job:10" }, { job })), u"working");
+}
+
+void GroupResultsTest::aMissingJobIsNeverExcused()
+{
+    for (const JobState state : { JobState::Missing, JobState::Found }) {
+        AssessedLocks locks;
+        const QByteArray key = "laravel_unique_job:App\\Jobs\\Export";
+        LockDoubts doubts;
+        doubts.job = state;
+        putIdleLock(locks, key, 10min).extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+        QCOMPARE(resultWords(resultsOf(locks, { key })), state == JobState::Missing ? u"job_record" : u"expected");
+    }
+}
+
+void GroupResultsTest::anAllClearNeedsAGroup()
+{
+    AssessedLocks locks;
+    const auto windowText = [&locks](ProblemReport report) {
+        report.wasTraced = true;
+        return tallySentence(ProblemCounter().count(report, Health::Live, false, locks.clock.now()));
+    };
+    QCOMPARE(answerText(resultsOf(locks, {})), u"No lock activity was seen in 1 m 10 s.");
+    QCOMPARE(windowText(resultsOf(locks, {})), u"No lock activity has been seen.");
+    putIdleLock(locks, "lock:young", 1s);
+    QCOMPARE(answerText(resultsOf(locks, { "lock:young" })), u"No problems found.");
+    QCOMPARE(windowText(resultsOf(locks, { "lock:young" })), u"No problems found.");
+    putIdleLock(locks, "lock:old", 1h);
+    const ProblemReport report = resultsOf(locks, { "lock:young", "lock:old" });
+    QCOMPARE(answerText(report), u"No problem was proven, but 1 of 2 lock groups could not be verified.");
+    QCOMPARE(windowText(report), answerText(report));
+}
+
+void GroupResultsTest::theReportBeginsWithItsAnswerAndHasThreeLeads()
+{
+    AssessedLocks locks;
+    const QByteArrayList keys { "lock:a", "lock:b", "lock:c", "lock:habit:1", "lock:habit:2", "lock:habit:3",
+        "lock:habit:4" };
+    for (qsizetype i = 0; i < keys.size(); ++i)
+        putIdleLock(locks, keys[i], std::chrono::minutes(10 + i));
+    const Incident incident { resultsOf(locks, keys, { rememberedJob(locks, 200'000) }), {}, {} };
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.startsWith(u"No problem was proven, but 5 of 5 lock groups"), qPrintable(text));
+    QCOMPARE(text.split(u'\n').filter(QStringLiteral(". Unverified")),
+        QStringLiteral("1. Unverified  lock:job:9;2. Unverified  lock:c;3. Unverified  lock:b").split(u';'));
+    QCOMPARE(text.count(u"   However   "), 3);
+    QCOMPARE(text.count(u"   To decide "), 3);
+    QVERIFY(!incidentToText(incident, true).contains(u"force-release"));
+    for (const char* name : { "a.md", "a.html" })
+        QVERIFY(incidentFileContents(incident, QLatin1StringView(name)).contains("5. Unverified  lock:habit:*"));
+    const QJsonDocument json = QJsonDocument::fromJson(incidentToJson(incident));
+    QCOMPARE(json[u"result"].toString(), u"unverified");
+    QCOMPARE(json[u"unverified_count"].toInt(), 5);
+    QCOMPARE(json[u"groups"][4][u"reason"].toString(), u"open_hold");
+    QCOMPARE(json[u"groups"][4][u"keys"][0].toString(), u"lock:habit:4");
+}
+
+void GroupResultsTest::keysAndCommandsStayWhole()
+{
+    for (const QByteArray& key :
+        { QByteArray("lock:the weekly invoice run"), QByteArray("lock:" + QByteArray(120, 'x')) }) {
+        AssessedLocks locks;
+        putIdleLock(locks, key, 1h);
+        const Incident incident { resultsOf(locks, { key }), {}, {} };
+        const QString whole = incidentToText(incident, false);
+        QCOMPARE(whole.count(QLatin1StringView(key)), 3); // the title, the command and the table
+        for (int cells = 30; cells <= 100; ++cells) {
+            const QString text = incidentToText(incident, false, cells);
+            QCOMPARE(text.count(QLatin1StringView(key)), 3);
+            QCOMPARE(text.simplified(), whole.simplified());
+            for (const QStringList lines = text.left(text.indexOf(u"GROUP")).split(u'\n'); const QString& line : lines)
+                QVERIFY2(cellWidth(line) <= cells || line.contains(QLatin1StringView(key)), qPrintable(line));
+        }
+    }
+}
+
+void GroupResultsTest::chineseIsBrokenBetweenLetters()
+{
+    WordWrap wrap(10);
+    wrap.keepWhole(QStringLiteral("锁:订单"));
+    QCOMPARE(wrap.line({}, QStringLiteral("请检查锁:订单是否过期。")), QStringLiteral("请检查\n锁:订单是\n否过期。\n"));
+}
+
+void GroupResultsTest::onlyAnObservedWarningEndsAPeriod()
+{
+    for (const qint64 ttlMs : { -1, 7'200'000 }) {
+        AssessedLocks locks;
+        ObservationPeriod period(45s, locks.clock);
+        LockDelta delta;
+        delta.status.completeness.complete = true;
+        delta.changed = { putIdleLock(locks, "lock:a", 1h, ttlMs) };
+        period.take(delta);
+        locks.clock.advance(40s);
+        QCOMPARE(period.isSettled(false), ttlMs < 0);
+        period.finish();
+        QVERIFY(period.isSettled(false) && period.remaining() == 0s);
+    }
+    ProblemReport earlier;
+    earlier.problems = { Problem::of(Rule::WorkOutlastsTtl, TraceSeverity::Warning, TraceCertainty::Observed) };
+    QVERIFY(hasObservedWarning(earlier, 20s));
+    earlier.problems.front().verdict.findingAge = 5min;
+    QVERIFY(!hasObservedWarning(earlier, 20s));
+}
+
+void GroupResultsTest::aContinuousWatchKeepsTheOldestHolds()
+{
+    constexpr int count = 1000;
+    AssessedLocks locks;
+    HeldGroups held;
+    LockDelta delta;
+    for (int i = 0; i < count; ++i)
+        delta.changed.emplace_back(putIdleLock(locks, "lock:job:" + QByteArray::number(i), std::chrono::seconds(i)));
+    held.take(delta);
+    held.take(delta);
+    const LockPlace group(0, "lock:job:*");
+    QCOMPARE(held.sample().counts.value(group), count);
+    QCOMPARE(std::ssize(held.sample().oldest), mostResultKeys);
+    QCOMPARE(held.sample().oldest.front()->key, "lock:job:999");
+    delta.removed = { std::exchange(delta.changed, {}).back()->id };
+    held.take(delta);
+    QCOMPARE(held.sample().counts.value(group), count - 1);
+    QCOMPARE(held.sample().oldest.front()->key, "lock:job:998");
+    delta.reset = true;
+    held.take(delta);
+    QVERIFY(held.sample().oldest.empty());
+}
+
+QTEST_GUILESS_MAIN(GroupResultsTest)
+#include "tst_groupresults.moc"
