@@ -4,6 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/alertmemory.h"
 #include "alerts/alertremarks.h"
+#include "alerts/leadervacancy.h"
 #include "alerts/unobservedevidence.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"
@@ -95,6 +96,17 @@ template <typename Predicate> void AlertJudge::end(AlertSubject& subject, const 
             AlertGrouper::leave(subject, finding);
     }
     std::erase_if(subject.findings, [](const AlertFinding& finding) { return !finding.group; });
+}
+
+/// Ends the findings that await a successor, if one has come or their time is over.
+void AlertJudge::endVacancy(AlertSubject& subject, bool hasSuccessor, const AlertMoment& moment)
+{
+    end(subject, [&](const AlertFinding& finding) {
+        const bool isOver = finding.awaitsSuccessor && (hasSuccessor || finding.endsAt <= moment.now);
+        if (isOver)
+            concludeVacancy(subject, finding, hasSuccessor);
+        return isOver;
+    });
 }
 
 /// Whether a more specific rule already reports this lock as stuck.
@@ -239,6 +251,7 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
         if (subject->lock && subject->isCarried)
             lock = withEarlierKnowledge(told, *subject->lock, sameness == Sameness::CannotTell);
         regainSight(*subject, moment);
+        endVacancy(*subject, true, moment);
         subject->lock = lock;
         subject->isLive = true;
     }
@@ -393,8 +406,10 @@ bool AlertJudge::advance(AlertSubject& subject, const AlertMoment& moment)
 {
     if (subject.unknownSince)
         return false;
-    if (subject.isRule() || m_visibility.isSeen(subject.node()))
+    if (subject.isRule() || m_visibility.isSeen(subject.node())) {
+        endVacancy(subject, false, moment);
         end(subject, [&moment](const AlertFinding& finding) { return finding.endsAt <= moment.now; });
+    }
     for (AlertFinding& finding : subject.findings) {
         if (finding.unobservedSince)
             continue;
@@ -471,8 +486,11 @@ void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
     if (AlertSubject* subject
-        = !m_subjects.isEmpty() && holdEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr)
+        = !m_subjects.isEmpty() && holdEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr) {
         subject->endHold(endedHoldMs(event, m_locks, moment));
+        awaitSuccessor(*subject, event, m_rules, moment.now);
+        lookAt(moment.now);
+    }
     if (isLoss(event))
         m_grouper.upheavals().noteLoss(event, m_locks.status().nodeName(event.node), moment);
     for (const LockIncident& incident : m_incidents.take(event, m_locks, moment))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/alertgrouper.h"
+#include "alerts/firingalerts.h"
 #include "alerts/lockincidents.h"
 #include "alerts/visibilityalerts.h"
 
@@ -45,6 +46,7 @@ public:
     [[nodiscard]] const std::optional<Blindness>& blindness() const { return m_visibility.blindness(); }
     /// How many locks fire by each rule, silenced ones included. Rules without any are left out.
     [[nodiscard]] QHash<QString, qint64> firingByRule() const;
+    [[nodiscard]] QList<FiringAlert> firing() const { return firingAlertsOf(m_subjects, m_rules); }
     /// What is judged.
     [[nodiscard]] const LockMirror& locks() const { return m_locks; }
 
@@ -65,6 +67,7 @@ private:
     void judgeUnobserved(const AlertMoment& moment);
     void begin(AlertSubject& subject, AlertFinding finding, const AlertMoment& moment);
     template <typename Predicate> void end(AlertSubject& subject, const Predicate& isEnded);
+    void endVacancy(AlertSubject& subject, bool hasSuccessor, const AlertMoment& moment);
     void noteRemoved(LockId id, const AlertMoment& moment);
     void endLock(AlertSubject& subject, const AlertMoment& moment);
     [[nodiscard]] bool canSettle(const AlertSubject& subject) const;

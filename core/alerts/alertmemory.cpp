@@ -107,6 +107,8 @@ void MemoryWriter::finding(const AlertSubject& subject, const AlertFinding& find
     json.field("evidence", finding.evidence);
     if (finding.endedHoldMs)
         json.field("ended_hold_ms", *finding.endedHoldMs);
+    if (finding.awaitsSuccessor)
+        json.field("awaits_successor", true);
     json.field("group", group);
     if (finding.lock && !hasSameHolder(*finding.lock, *subject.lock))
         lock(*finding.lock);
@@ -192,6 +194,7 @@ AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertG
         finding.evidence = kept.value(QStringLiteral("evidence")).toString();
         if (kept.contains(QStringLiteral("ended_hold_ms")))
             finding.endedHoldMs = numberIn(kept, "ended_hold_ms");
+        finding.awaitsSuccessor = kept.value(QStringLiteral("awaits_successor")).toBool();
         finding.lock = kept.contains(lockName)
             ? lockFromMemory(kept.value(lockName).toObject(), subject.database, subject.key, moment)
             : subject.lock;

@@ -27,6 +27,7 @@ struct AlertFinding {
     std::optional<qint64> endedHoldMs {}; ///< set once the hold of `lock` has ended: its duration, or -1 if unknown
     /// The lock is visible, but the evidence for the condition cannot be observed.
     std::optional<SteadyTime> unobservedSince {};
+    bool awaitsSuccessor = false; ///< the lock of a leader has expired, and nobody has acquired it since
 
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };

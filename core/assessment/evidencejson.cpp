@@ -99,6 +99,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("token_ids", entry.tokenIds);
     field("token_scope", entry.scope);
     field("servers", entry.servers);
+    field("refused", entry.refused);
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
     field("holders", hold.holders);

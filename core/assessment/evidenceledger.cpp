@@ -19,6 +19,7 @@ using namespace std::chrono_literals;
 constexpr Milliseconds ledgerSlack = threshold::slack;
 /// Old locks without waiters may use only this many entries, so that they cannot displace contended ones.
 constexpr qsizetype mostIdleEntries = 2000;
+constexpr qsizetype mostRefusedClients = 32;
 /// A cluster is recognized as long as one of these masters or its successor remains.
 constexpr qsizetype mostStampedServers = 3;
 
@@ -46,6 +47,23 @@ HoldIdentity tracedIdentity(const TracedLock& lock, const HoldEvidence& traced)
 bool isWaitedFor(const LockRecord& record)
 {
     return record.extras->waiters > 0 || (record.extras->doubts && record.extras->doubts->isPolled());
+}
+
+void noteRefusedClients(QList<QByteArray>& refused, const TracedLock& lock)
+{
+    for (qsizetype i = 0; !lock.onlyChecked && i < lock.waiters.size() && refused.size() < mostRefusedClients; ++i) {
+        if (!refused.contains(lock.waiters[i].client.address))
+            refused.append(lock.waiters[i].client.address);
+    }
+}
+
+/// A refused attempt leaves the same traces in CLIENT LIST as an acquisition, from which holders are guessed.
+void dropRefusedHolders(QList<TracedHolder>& holders, const QList<QByteArray>& refused)
+{
+    holders.removeIf([&refused](const TracedHolder& holder) {
+        return holder.lastActiveMs == 0 && holder.lastRenewedMs == 0 && holder.certainty == TraceCertainty::Probable
+            && refused.contains(holder.client.address) && !holder.client.address.startsWith("unix:");
+    });
 }
 
 std::pair<int, qint32> publishedVerdict(const LockRecord& record)
@@ -208,9 +226,13 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         && !isCappedDeadline(traced.deadline, end.steady)
         && tracedDeadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     traced.hasOnlyReaders = !entry->tokenIds.isEmpty() && entry->hold.hasOnlyReaders;
+    if (traced.isStartKnown && entry->tokenIds != lock.tokenIds)
+        entry->refused.clear();
+    noteRefusedClients(entry->refused, lock);
     entry->tokenIds = lock.tokenIds;
     entry->traceStartedMs = m_trace.startedMs;
     entry->hold = entry->beforeTrace ? accumulated(traced, *entry->beforeTrace) : traced;
+    dropRefusedHolders(entry->hold.holders, entry->refused);
     // One reader or permit can stay while the others change hands.
     if (hasHandovers)
         entry->hold.heldSince = traced.heldSince;
@@ -256,6 +278,10 @@ void EvidenceLedger::applyNames(const HostNames& names)
 
 void EvidenceLedger::correct(TraceReport& report) const
 {
+    for (TracedLock& lock : report.locks) {
+        if (const auto entry = m_entries.constFind({ lock.database, lock.key }); entry != m_entries.cend())
+            dropRefusedHolders(lock.holders, entry->refused);
+    }
     for (TraceFinding& finding : report.findings) {
         if (finding.kind != TraceFinding::Kind::SilentHolder)
             continue;
@@ -329,8 +355,8 @@ LedgerEntries EvidenceLedger::entries() const
     for (auto it = m_entries.begin(); it != m_entries.end(); ++it) {
         const HoldEvidence& hold = it->hold;
         const bool isWorthStoring = !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
-            || hold.lastSign != unknownTime || it->mistakesSeenAt != unknownTime
-            || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
+            || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
+            || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }

@@ -22,6 +22,7 @@ struct LedgerEntry {
     TokenScope scope = TokenScope::Shared; ///< of those tokens, if a watch has seen them
     QList<ServerIdentity> servers; ///< some of the masters on which the evidence was collected; empty if unknown
     HoldEvidence hold;
+    QList<QByteArray> refused; ///< the addresses of the connections that were refused during this hold; at most 32
     QList<TraceFinding> mistakes; ///< findings that outlast a hold, such as a lease that is too short
     SteadyTime mistakesSeenAt = unknownTime;
     SteadyTime changedAt = unknownTime; ///< the more recent entry wins when two processes have one for the same key

@@ -169,7 +169,7 @@ bool areEarlierWaitersValid(const LockRecord& record, SteadyTime now)
     if (evidence.waitersSeenAt == unknownTime)
         return false;
     const Milliseconds age = elapsedSince(evidence.waitersSeenAt, now);
-    if (evidence.waiterCount == 0 && !evidence.wasPolled)
+    if (evidence.waiterCount == 0 && !evidence.wasPolled && evidence.refusals == 0)
         return age <= threshold::freshWaiters;
     if (doubts && doubts->isPolled())
         return true;

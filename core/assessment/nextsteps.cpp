@@ -306,6 +306,21 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
         {} };
 }
 
+QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, int batchSize)
+{
+    const bool hasHolds = problem.isAboutCurrentHolds();
+    problem.remembered.reset();
+    // An incident keeps neither the holds that this connection cannot see nor the details of a locking error.
+    if (!hasHolds && (problem.isAboutCurrentHolds() || problem.rule == Rule::Misuse || problem.rule == Rule::LostLock))
+        return {};
+    if (problem.rule == Rule::WorkOutlastsTtl)
+        return { { traceKindFix(TraceFinding::Kind::WorkOutlastsTtl), {} } };
+    QList<NextStep> steps = nextSteps(problem, target, batchSize);
+    // This observation has not seen the waiters and renewals that decide which role could make the lock normal.
+    steps.removeIf([](const NextStep& step) { return !step.declaration.isEmpty(); });
+    return steps;
+}
+
 } // namespace
 
 SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
@@ -349,6 +364,8 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
 QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
 {
     const auto size = size_t(std::max(batchSize, 1));
+    if (problem.remembered)
+        return rememberedSteps(problem, target, batchSize);
     if (!problem.isAboutCurrentHolds())
         return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
     if (problem.finding && problem.finding->cycle.size() == 1) {

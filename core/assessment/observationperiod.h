@@ -21,6 +21,11 @@ public:
     /// Ends the period now, because the operator has seen enough.
     void finish();
 
+    /// As ProblemFinder::remember().
+    void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
+    {
+        m_finder.remember(std::move(memory), std::move(problems));
+    }
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// Each live report of the trace, and then the final one.

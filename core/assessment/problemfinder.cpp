@@ -471,8 +471,15 @@ Coverage traceCoverageOf(const TraceReport* trace)
 
 } // namespace
 
+void ProblemFinder::remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
+{
+    m_memory = std::move(memory);
+    m_remembered.replace(std::move(problems));
+}
+
 void ProblemFinder::take(const LockDelta& delta)
 {
+    m_remembered.take(delta);
     for (const LockEvent& event : delta.events)
         m_account.take(event);
     m_errors.take(delta.status);
@@ -515,6 +522,21 @@ ProblemFinder ProblemFinder::snapshot() const
     return copy;
 }
 
+void ProblemFinder::addOwnLimits(Coverage& coverage) const
+{
+    if (m_hasOmitted) {
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            FinderText::tr("Only the first %1 possibly stuck locks were assessed").arg(mostCandidates) });
+    }
+    if (m_ended && m_ended->isCapped()) {
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            FinderText::tr("Only the first %1 holds that ended with a problem were kept")
+                .arg(EndedProblems::mostHolds) });
+    }
+    for (const QList<BlindSpot> gaps = m_memory ? m_memory->gaps : QList<BlindSpot>(); const BlindSpot& gap : gaps)
+        coverage.add(gap);
+}
+
 ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMoment& now) const
 {
     const qint64 traceEndMs = trace ? trace->startedMs + trace->durationMs : 0;
@@ -552,19 +574,13 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
         m_ended ? m_ended->problems(m_account) : std::vector<Problem>());
     addUnexplained(diagnosis.problems, rules::leaderExpired(m_account, now.wallMs));
     dropSlowHolders(diagnosis.problems);
+    m_remembered.addTo(diagnosis.problems);
     std::ranges::sort(diagnosis.problems, isWorseProblem);
 
     diagnosis.coverage = coverageOf(m_status);
     diagnosis.coverage.merge(traceCoverageOf(trace));
-    if (m_hasOmitted) {
-        diagnosis.coverage.add({ BlindSpot::Kind::NotChecked,
-            FinderText::tr("Only the first %1 possibly stuck locks were assessed").arg(mostCandidates) });
-    }
-    if (m_ended && m_ended->isCapped()) {
-        diagnosis.coverage.add({ BlindSpot::Kind::NotChecked,
-            FinderText::tr("Only the first %1 holds that ended with a problem were kept")
-                .arg(EndedProblems::mostHolds) });
-    }
+    addOwnLimits(diagnosis.coverage);
+    diagnosis.memory = m_memory;
     addExaminedServers(diagnosis, m_status);
     diagnosis.lockCount = std::max(m_status.locks, quint64(locks.size()));
     diagnosis.possibleLocks = m_status.possible;

@@ -3,6 +3,7 @@
 
 #include "assessment/endedproblems.h"
 #include "assessment/errortrend.h"
+#include "assessment/rememberedproblems.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 
@@ -17,6 +18,8 @@ public:
 
     /// From now on, diagnose() also reports problems that have ended.
     void keepEndedProblems() { m_ended.emplace(); }
+    /// What memory knows, in place of what it knew before. `memory` may be null.
+    void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems);
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
@@ -41,10 +44,14 @@ public:
     };
 
 private:
+    void addOwnLimits(Coverage& coverage) const;
+
     QHash<quint32, Candidate> m_candidates; // by slot
     LockAccount m_account;
     ErrorTrend m_errors;
     std::optional<EndedProblems> m_ended;
+    std::shared_ptr<const Recollection> m_memory;
+    RememberedProblems m_remembered;
     bool m_hasOmitted = false;
     WatchStatus m_status;
 };

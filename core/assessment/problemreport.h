@@ -12,6 +12,8 @@
 
 namespace lockscope {
 
+struct RecordedIncident;
+
 /// The measured values of a problem that is not about a current hold. Each rule sets only its own.
 struct PeriodValues {
     ExpiryStreak streak {}; ///< RepeatedExpiry
@@ -29,6 +31,8 @@ struct PeriodValues {
     bool isSemaphoreMissing = false; ///< WaitersOnFreeLock
     bool mayBeData = false; ///< RefusingKey: a diagnosis of that key would treat it as a lock
     qint64 burstMs = 0; ///< RepeatedRun
+    QStringList alerts {}; ///< the names of the alert rules that a recorder saw firing for it
+    qint64 lastSeenMs = 0; ///< of a remembered problem; wall clock
 };
 
 /// One cause, with all the locks that it affects. A value.
@@ -57,6 +61,9 @@ struct Problem {
     qint64 startedAtMs = 0; ///< wall clock; the problem began no later than this. 0: unknown
     qint64 endedAtMs = 0; ///< 0 while the problem lasts
     HoldEnd ending = HoldEnd::StillHeld; ///< of the hold, if the problem ended with it
+    /// Only for a problem that memory knows, and that this observation has not found by itself. `locks` then has the
+    /// holds that continue.
+    std::shared_ptr<const RecordedIncident> remembered;
 
     /// A problem of this rule, with the kind that belongs to it.
     [[nodiscard]] static Problem of(Rule rule, TraceSeverity severity, TraceCertainty certainty)
@@ -72,7 +79,7 @@ struct Problem {
     /// Whether the problem is that the current holds do not end, so that a release could solve it.
     [[nodiscard]] bool isAboutCurrentHolds() const
     {
-        return !hasEnded() && rule != Rule::NoFreePermit
+        return !hasEnded() && rule != Rule::NoFreePermit && (!remembered || !locks.empty())
             && (kind == ProblemKind::Deadlock || kind == ProblemKind::Blocking || kind == ProblemKind::Abandoned);
     }
 

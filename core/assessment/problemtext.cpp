@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/rememberedproblems.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -29,6 +30,8 @@ constexpr qsizetype mostSubjectKeys = 2;
 
 QString phraseOfProblem(const Problem& problem)
 {
+    if (problem.remembered)
+        return rememberedPhrase(problem);
     Assessment verdict = problem.verdict;
     verdict.problem = problem.kind;
     verdict.rule = problem.rule;
@@ -62,6 +65,8 @@ QString phraseOfProblem(const Problem& problem)
 QString periodEvidence(const Problem& problem)
 {
     const PeriodValues& values = problem.values;
+    if (problem.remembered && problem.rule != Rule::DroppedByServer)
+        return {};
     switch (problem.rule) {
     case Rule::RepeatedExpiry:
         return expiryStreakText(values.streak, values.family);
@@ -158,7 +163,7 @@ QString deadlockHeadline(const Problem& problem)
 /// Empty unless one process or one observed client stands for the problem.
 QString holderHeadline(const Problem& problem)
 {
-    if (problem.verdict.isPresumed)
+    if (problem.verdict.isPresumed || problem.remembered)
         return {};
     if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
         return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))

@@ -136,7 +136,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     // Traces that overlap have seen the same attempts.
     if (later.isTraced() && later.quietSince < earlier.tracedUntil)
         later.refusals = std::max(later.refusals, earlier.refusals);
-    else if (later.refusals > 0 || !isConclusive)
+    else
         later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;

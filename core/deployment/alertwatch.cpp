@@ -78,6 +78,7 @@ QList<Notice> alertsByRules(const AlertJudge& live, QList<AlertRule> rules)
 /// The state of the keeper, as a value that crosses threads.
 struct AlertView {
     QList<Notice> notices;
+    QList<FiringAlert> firing;
     bool isBlind = true;
     AlertRemarks remarks;
     QString trouble;
@@ -160,6 +161,7 @@ private:
             if (m_keeper->silencesError())
                 errors += errorMessage(*m_keeper->silencesError());
             view.trouble = errors.join(QLatin1Char('\n'));
+            view.firing = judge.firing();
             view.rules = judge.rules();
             view.silences = m_keeper->silences();
             m_seenChanges = judge.changes();
@@ -279,6 +281,7 @@ QList<AlertRule> AlertWatch::silenceableRules() const
 
 void AlertWatch::show(const AlertView& view)
 {
+    m_firing = view.firing;
     m_notices = view.notices;
     m_isBlind = view.isBlind;
     m_remarks = view.remarks;

@@ -3,6 +3,7 @@
 
 #include "alerts/alertkeeper.h"
 #include "alerts/recorderalerts.h"
+#include "locks/firingalert.h"
 #include "redis/connectionuri.h"
 
 #include <memory>
@@ -34,6 +35,7 @@ public:
     /// The most severe first.
     [[nodiscard]] const QList<Notice>& notices() const { return m_notices; }
     [[nodiscard]] const Notice* find(const QString& id) const; ///< null: there is none any more
+    [[nodiscard]] const QList<FiringAlert>& firing() const { return m_firing; } ///< as AlertJudge::firing()
     /// The rules cannot be evaluated, because the locks are not known. notices() says so only after a minute.
     [[nodiscard]] bool isBlind() const { return m_isBlind; }
     [[nodiscard]] const AlertRemarks& remarks() const { return m_remarks; }
@@ -72,6 +74,7 @@ private:
     quint64 m_generation = 0; // counts setServers(), so that late results of the previous server are dropped
     bool m_isWatching = false;
     QList<Notice> m_notices;
+    QList<FiringAlert> m_firing;
     bool m_isBlind = false;
     AlertRemarks m_remarks;
     QString m_trouble;

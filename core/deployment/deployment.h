@@ -26,6 +26,10 @@
 namespace lockscope {
 
 class HoldHistory;
+struct ProblemReport;
+struct Recall;
+struct RecallQuery;
+struct RecorderCopy;
 
 /// One watched deployment as GUI and CLI see it: a stream of deltas to pull, and operations that answer with futures.
 /// The live form (livedeployment.h) owns an engine thread; tests and replays are other forms. Used from the thread it
@@ -156,6 +160,22 @@ public:
     [[nodiscard]] virtual std::optional<RecorderStatus> recorderStatus() const { return {}; }
     /// Where the watch learns usual hold times, for the WatchSession to restore and save; null if it learns none.
     [[nodiscard]] virtual std::shared_ptr<HoldHistory> holdHistory() const { return {}; }
+    /// All alerts that fire now, so that the recording has an incident for each. By default nothing happens.
+    virtual void recordAlerts(const QList<FiringAlert>& /*alerts*/) { }
+
+    // Memory: stored evidence, the local recording and a shared recorder. Snapshots, deltas and assess() include what
+    // it knows of the current holds.
+
+    /// What is already known about this deployment. The result is null if there is no memory; a source that fails is a
+    /// gap in the result. Errors: Cancelled.
+    [[nodiscard]] virtual QFuture<Result<std::shared_ptr<const Recall>>> recall(const RecallQuery& /*query*/)
+    {
+        return readyFuture(Result<std::shared_ptr<const Recall>>());
+    }
+    /// Makes the copy of a shared recorder's files a source, or updates its state.
+    virtual void useRecorder(const RecorderCopy& /*copy*/) { }
+    /// Stores the events that a diagnosis has found, so that the next one knows them.
+    virtual void memorize(const ProblemReport& /*report*/) { }
 
 Q_SIGNALS:
     void recordingChanged(); ///< recorderStatus() writes again, or no longer

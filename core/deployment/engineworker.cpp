@@ -6,10 +6,10 @@
 #include "base/platform/tuning.h"
 #include "base/text/bytetext.h"
 #include "demo/demoworkload.h"
-#include "deployment/evidencekeeper.h"
 #include "deployment/forcedendings.h"
 #include "deployment/holdlearner.h"
 #include "deployment/markfile.h"
+#include "deployment/memory/lockmemory.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
 #include "redis/commandflags.h"
@@ -70,8 +70,8 @@ void EngineWorker::start()
     startOperations();
     if (m_options.watchLocks)
         startWatch();
-    startEvidence();
-    m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), *m_evidence, m_gate, m_options);
+    startMemory();
+    m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), m_memory->evidence(), m_gate, m_options);
     connect(m_traces.get(), &TraceService::allLocksTraced, this, [this](const TraceReport& report) {
         if (m_recorder)
             m_recorder->take(report);
@@ -226,35 +226,28 @@ void EngineWorker::startWatch()
         m_watch->start();
 }
 
-void EngineWorker::startEvidence()
+void EngineWorker::startMemory()
 {
-    m_evidence = std::make_unique<EvidenceKeeper>(m_watch.get(), evidenceFileOf(m_options.specs));
-    m_evidence->setMaySave(!m_options.hasWindow || m_recorder);
-    connect(m_evidence.get(), &EvidenceKeeper::newsAvailable, this, &EngineWorker::scheduleDelta);
+    m_memory = std::make_unique<LockMemory>(m_watch.get(), m_options);
+    connect(&m_memory->evidence(), &EvidenceKeeper::newsAvailable, this, &EngineWorker::scheduleDelta);
     // A key that clients use as a lock is listed as one until the watch ends, unless the operator has marked it.
-    connect(m_evidence.get(), &EvidenceKeeper::lockDiscovered, this, [this](qint32 database, const QByteArray& key) {
-        if (!m_options.watch.marks.entryOf(database, key).mark)
-            say(database, key, KeyMark::Lock);
-    });
+    connect(
+        &m_memory->evidence(), &EvidenceKeeper::lockDiscovered, this, [this](qint32 database, const QByteArray& key) {
+            if (!m_options.watch.marks.entryOf(database, key).mark)
+                say(database, key, KeyMark::Lock);
+        });
     connect(m_operations.get(), &OperationService::lockReleased, this,
         [this](const QByteArray& key, const LockLocation& place) {
-            m_evidence->forget({ place.database < 0 ? m_specs.first().database : place.database, key });
+            m_memory->evidence().forget({ place.database < 0 ? m_specs.first().database : place.database, key });
         });
-    m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_evidence->apply(impact); });
+    m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_memory->apply(impact); });
 }
 
 bool EngineWorker::hasDelta() const
 {
     if (m_announcements && m_announcements->inbox().hasNews())
         return true;
-    return m_watch && (m_watch->hasDelta() || (m_evidence && m_evidence->hasNews()));
-}
-
-LockSnapshot EngineWorker::snapshot()
-{
-    LockSnapshot all = m_watch->snapshot();
-    m_evidence->apply(all);
-    return all;
+    return m_watch && (m_watch->hasDelta() || (m_memory && m_memory->evidence().hasNews()));
 }
 
 void EngineWorker::scheduleTrim()
@@ -286,7 +279,7 @@ void EngineWorker::publishDelta()
     if (!hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
     m_taken = m_watch->takeDelta();
-    m_evidence->apply(*m_taken);
+    m_memory->evidence().apply(*m_taken);
     if (m_forced->prepare(*m_taken))
         publishTaken();
 }
@@ -332,8 +325,8 @@ void EngineWorker::tellAll()
     }
     m_taken = m_watch ? m_watch->takeDelta() : LockDelta();
     if (m_watch)
-        m_evidence->apply(*m_taken);
-    m_allTaken = m_watch ? snapshot().locks : std::vector<SharedLock>();
+        m_memory->evidence().apply(*m_taken);
+    m_allTaken = m_watch ? m_memory->snapshot().locks : std::vector<SharedLock>();
     if (!m_forced || m_forced->prepare(*m_taken))
         publishTaken();
 }
@@ -342,13 +335,13 @@ void EngineWorker::recordTo(std::shared_ptr<LockRecorder> recorder)
 {
     publishTaken();
     m_recorder = std::move(recorder);
-    if (m_evidence)
-        m_evidence->setMaySave(!m_options.hasWindow || m_recorder);
+    if (m_memory)
+        m_memory->setRecorder(m_recorder);
     if (!m_recorder || !m_watch)
         return;
     LockDelta all;
     all.reset = true;
-    all.changed = snapshot().locks;
+    all.changed = m_memory->snapshot().locks;
     all.status = m_watch->status();
     m_recorder->take(all);
 }
@@ -401,10 +394,12 @@ void EngineWorker::completeSnapshot(Completion<LockSnapshot> completion)
 
 void EngineWorker::settleSnapshots()
 {
-    if (!m_watch || !m_watch->isSettled())
+    if (!m_watch || !m_watch->isSettled() || m_snapshots.empty())
         return;
-    for (Completion<LockSnapshot>& completion : std::exchange(m_snapshots, {}))
-        completion.finish(snapshot());
+    m_memory->whenLoaded([this] {
+        for (Completion<LockSnapshot>& completion : std::exchange(m_snapshots, {}))
+            completion.finish(m_memory->snapshot());
+    });
 }
 
 void EngineWorker::failSnapshots(const Error& error)

@@ -22,7 +22,7 @@ class DiscoveryRound;
 class DoctorRound;
 class TraceService;
 class ForcedEndings;
-class EvidenceKeeper;
+class LockMemory;
 class HoldLearner;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
@@ -51,7 +51,7 @@ public:
     /// From now on this one gets all that the consumer gets, and first what is there; null: nobody.
     void recordTo(std::shared_ptr<LockRecorder> recorder);
     [[nodiscard]] WatchEngine* watch() const { return m_watch.get(); } ///< null where nothing is watched
-    [[nodiscard]] EvidenceKeeper* evidence() const { return m_evidence.get(); } ///< null if the start failed
+    [[nodiscard]] LockMemory* memory() const { return m_memory.get(); } ///< null if the start failed
     void completeSnapshot(Completion<LockSnapshot> completion);
     void discover(const DiscoveryOptions& options, Completion<DiscoveryReport> completion);
     void cancelDiscovery();
@@ -78,9 +78,8 @@ private:
     void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
-    void startEvidence();
+    void startMemory();
     [[nodiscard]] bool hasDelta() const;
-    [[nodiscard]] LockSnapshot snapshot();
     void scheduleTrim();
     void scheduleDelta();
     void publishDelta();
@@ -103,7 +102,7 @@ private:
     std::unique_ptr<ServerTopology> m_topology;
     std::unique_ptr<WatchEngine> m_watch;
     std::unique_ptr<AnnouncementListener> m_announcements; // if the watch asks for them
-    std::unique_ptr<EvidenceKeeper> m_evidence;
+    std::unique_ptr<LockMemory> m_memory;
     std::unique_ptr<OperationService> m_operations;
     std::unique_ptr<TraceService> m_traces;
     std::unique_ptr<CommandFlagsReader> m_flags; // while it asks

@@ -2,12 +2,8 @@
 #include "deployment/evidencekeeper.h"
 
 #include "base/async/workerpool.h"
-#include "deployment/recordingplace.h"
-#include "operations/inspect/inspectionrecord.h"
 #include "recording/evidencefile.h"
 #include "watch/watchengine.h"
-
-#include <QFileInfo>
 
 namespace lockscope {
 
@@ -22,19 +18,6 @@ constexpr qsizetype mostDiscoveredLocks = 200;
 constexpr qint64 shortestDiscoveredHoldMs = 3000;
 
 } // namespace
-
-QString evidenceFileOf(const QList<ConnectionSpec>& specs)
-{
-    if (specs.first().topology == Topology::Sandbox)
-        return {};
-    // One file serves all databases, however the command selects them.
-    QList<ConnectionSpec> server = specs;
-    server.first().database = 0;
-    const QFileInfo recording(standardRecording(server));
-    return recording.path() + u'/' + recording.completeBaseName() + u".evidence.json";
-}
-
-LedgerEntries storedEvidence(const QString& file) { return EvidenceFile(file).takeChanges(); }
 
 EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file)
     : m_watch(watch)
@@ -141,18 +124,18 @@ void EvidenceKeeper::apply(LockSnapshot& snapshot)
     onChanged();
 }
 
-void EvidenceKeeper::apply(ReleaseImpact& impact)
+SharedLock EvidenceKeeper::annotated(const SharedLock& lock, const ServerIdentity& server)
 {
-    const LockInspection& seen = impact.seen;
-    if (!seen.exists || !seen.held)
-        return;
     load();
     if (!m_watch)
-        m_ledger.setServers({ impact.server });
-    SharedLock lock = finder()({ seen.database, seen.key });
-    if (!lock || lock->token != seen.token || lock->state == LockState::Stale)
-        lock = recordOf(seen);
-    impact.known = m_ledger.annotated(lock);
+        m_ledger.setServers({ server });
+    return m_ledger.annotated(lock);
+}
+
+std::optional<Error> EvidenceKeeper::readError()
+{
+    load();
+    return m_file ? m_file->readError() : std::nullopt;
 }
 
 } // namespace lockscope

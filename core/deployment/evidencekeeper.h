@@ -2,7 +2,7 @@
 #pragma once
 
 #include "assessment/evidenceledger.h"
-#include "redis/connectionuri.h"
+#include "base/result.h"
 
 #include <QTimer>
 
@@ -10,13 +10,6 @@ namespace lockscope {
 
 class EvidenceFile;
 class WatchEngine;
-struct ReleaseImpact;
-
-/// The file in which the evidence about a deployment's locks is kept: `NAME.evidence.json` beside its recording. Empty
-/// for a sandbox.
-[[nodiscard]] QString evidenceFileOf(const QList<ConnectionSpec>& specs);
-/// The entries in that file; none if it is missing or cannot be read. Blocks.
-[[nodiscard]] LedgerEntries storedEvidence(const QString& file);
 
 /// Connects the EvidenceLedger of a deployment to its watch, and shares the ledger with other Lockscope processes
 /// through a file. Engine thread.
@@ -39,8 +32,10 @@ public:
     /// Call this as soon as the delta is taken from the watch.
     void apply(LockDelta& delta);
     void apply(LockSnapshot& snapshot);
-    /// Sets ReleaseImpact::known.
-    void apply(ReleaseImpact& impact);
+    /// Attaches evidence to one record. `server` is where it was read, if there is no watch.
+    [[nodiscard]] SharedLock annotated(const SharedLock& lock, const ServerIdentity& server);
+    /// Why the stored evidence could not be read; empty if it could, or if there is none.
+    [[nodiscard]] std::optional<Error> readError();
 
 Q_SIGNALS:
     void newsAvailable();

@@ -8,8 +8,8 @@
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
-#include "deployment/evidencekeeper.h"
 #include "deployment/markfile.h"
+#include "deployment/memory/lockmemory.h"
 #include "deployment/recordingplace.h"
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
@@ -87,6 +87,13 @@ public:
                 task(*worker.watch());
         });
     }
+    template <typename Task> void tellMemory(Task task)
+    {
+        thread.post([task = std::move(task)](EngineWorker& worker) mutable {
+            if (worker.memory())
+                task(*worker.memory());
+        });
+    }
 
     DeploymentOptions options;
     std::shared_ptr<CommandGate> gate;
@@ -111,6 +118,7 @@ Result<std::unique_ptr<LiveDeployment>> LiveDeployment::create(const DeploymentO
         return fail(possible.error());
     std::unique_ptr<LiveDeployment> deployment(new LiveDeployment);
     DeploymentOptions used = options;
+    used.createdMs = QDateTime::currentMSecsSinceEpoch() - 1;
     if (const Result<KeyMarks> marks = MarkFile().marksOf(MarkFile::serverName(options.specs)))
         used.watch.marks = *marks;
     else
@@ -277,8 +285,8 @@ void LiveDeployment::stopTrace(TraceStop reason)
 void LiveDeployment::useHostNames(const HostNames& names)
 {
     d->thread.post([names](EngineWorker& worker) {
-        if (worker.evidence())
-            worker.evidence()->applyNames(names);
+        if (worker.memory())
+            worker.memory()->evidence().applyNames(names);
     });
 }
 
@@ -406,7 +414,17 @@ QFuture<Result<QList<ForceReleaseResult>>> LiveDeployment::forceRelease(const Fo
 
 QFuture<Result<ReleaseImpact>> LiveDeployment::assess(const InspectRequest& request)
 {
-    return d->ask<ReleaseImpact>(&OperationService::assess, request);
+    Completion<ReleaseImpact> completion(d->answers, AwaitedWork::begin(d->awaited));
+    QFuture<Result<ReleaseImpact>> future = completion.future();
+    d->thread.post([request, completion = std::move(completion)](EngineWorker& worker) mutable {
+        const Result<OperationService*> operations = worker.operations();
+        if (!operations)
+            return completion.finish(fail(operations.error()));
+        worker.memory()->whenLoaded([service = *operations, request, completion = std::move(completion)]() mutable {
+            service->assess(request, std::move(completion));
+        });
+    });
+    return future;
 }
 
 QFuture<Result<QList<NextHolder>>> LiveDeployment::follow(const FollowRequest& request)
@@ -469,6 +487,31 @@ std::optional<RecorderStatus> LiveDeployment::recorderStatus() const
 }
 
 std::shared_ptr<HoldHistory> LiveDeployment::holdHistory() const { return d->options.watch.holds; }
+
+void LiveDeployment::recordAlerts(const QList<FiringAlert>& alerts)
+{
+    if (d->recorder)
+        d->recorder->take(alerts);
+}
+
+QFuture<Result<std::shared_ptr<const Recall>>> LiveDeployment::recall(const RecallQuery& query)
+{
+    Completion<std::shared_ptr<const Recall>> completion(d->answers);
+    QFuture<Result<std::shared_ptr<const Recall>>> future = completion.future();
+    d->tellMemory([query, completion = std::move(completion)](
+                      LockMemory& memory) mutable { memory.recall(query, std::move(completion)); });
+    return future;
+}
+
+void LiveDeployment::useRecorder(const RecorderCopy& copy)
+{
+    d->tellMemory([copy](LockMemory& memory) { memory.useRecorder(copy); });
+}
+
+void LiveDeployment::memorize(const ProblemReport& report)
+{
+    d->tellMemory([report](LockMemory& memory) { memory.memorize(report); });
+}
 
 void LiveDeployment::disarm()
 {

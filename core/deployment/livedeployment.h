@@ -18,6 +18,9 @@ struct DeploymentOptions {
     QString auditFile; ///< empty: the standard place
     /// Somebody is there to act: links for the operations stand before the first of them.
     bool hasWindow = false;
+    /// Snapshots also give the remembered age of a hold that has probably continued. Not for selecting locks.
+    bool presumesAges = false;
+    qint64 createdMs = 0; ///< wall clock; set by LiveDeployment::create(), before it can record anything
 };
 
 /// A Deployment on real servers: owns the engine thread, in it the WatchEngine and the connections, and the sandbox
@@ -75,6 +78,10 @@ public:
     [[nodiscard]] Status record(const std::optional<RecordingOptions>& options) override;
     [[nodiscard]] std::optional<RecorderStatus> recorderStatus() const override;
     [[nodiscard]] std::shared_ptr<HoldHistory> holdHistory() const override;
+    void recordAlerts(const QList<FiringAlert>& alerts) override;
+    [[nodiscard]] QFuture<Result<std::shared_ptr<const Recall>>> recall(const RecallQuery& query) override;
+    void useRecorder(const RecorderCopy& copy) override;
+    void memorize(const ProblemReport& report) override;
 
 private:
     LiveDeployment();

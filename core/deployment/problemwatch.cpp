@@ -44,6 +44,7 @@ void runDiagnosisJob(DiagnosisJob& job)
 ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
     : QObject(parent)
     , m_trace(trace)
+    , m_memory([this](const Recall& recall) { remember(recall); })
     , m_update(this)
 {
     m_update.setSingleShot(true);
@@ -57,8 +58,22 @@ void ProblemWatch::take(const LockDelta& delta)
     m_finder.take(delta);
     m_held.take(delta);
     // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
-    if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true))
+    if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true)) {
         m_update.start(0);
+        m_memory.follow(m_trace.deployment());
+    }
+    scheduleUpdate();
+}
+
+void ProblemWatch::remember(const Recall& recall)
+{
+    // The Incidents page has the problems that a release has solved.
+    std::vector<Problem> problems = recall.problems;
+    std::erase_if(problems, [](const Problem& problem) {
+        return problem.hasEnded() && problem.ending != HoldEnd::Expired && problem.kind != ProblemKind::Lost
+            && problem.kind != ProblemKind::LeaseTooShort;
+    });
+    m_finder.remember(recall.memory, std::move(problems));
     scheduleUpdate();
 }
 
@@ -66,6 +81,7 @@ void ProblemWatch::clear()
 {
     m_finder = {};
     m_held = {};
+    m_memory.follow(nullptr);
     m_wasScanned = false;
     m_diagnosis = {};
     m_update.stop();
@@ -141,6 +157,7 @@ void ProblemWatch::diagnose(const QList<qint32>& databases)
     const Milliseconds previous = m_previousDuration.value_or(m_trace.request().duration);
     m_trace.setDuration(interactiveDiagnosisDuration);
     m_trace.prepare({}, databases);
+    m_memory.includeRecentEvents();
     m_previousDuration = previous;
     onTraceChanged();
     Q_EMIT changed();

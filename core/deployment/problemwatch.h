@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/heldgroups.h"
+#include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
 
 namespace lockscope {
@@ -36,6 +37,7 @@ Q_SIGNALS:
     void changed();
 
 private:
+    void remember(const Recall& recall);
     void scheduleUpdate();
     void update();
     void updateNow();
@@ -47,6 +49,7 @@ private:
     TraceFlow& m_trace;
     ProblemFinder m_finder;
     HeldGroups m_held;
+    MemoryFollower m_memory;
     ProblemReport m_diagnosis;
     QTimer m_update;
     quint64 m_latestUpdate = 0; // the result of an earlier one is outdated

@@ -39,6 +39,7 @@ public:
     /// Stops a running trace. `next` runs once MONITOR is disconnected; immediately if no trace is running.
     void suspend(std::function<void()> next);
 
+    [[nodiscard]] Deployment* deployment() const { return m_deployment; } ///< may be null
     [[nodiscard]] Step step() const { return m_step; }
     [[nodiscard]] const TraceRequest& request() const { return m_request; }
     [[nodiscard]] const TracePreflight& preflight() const { return m_preflight; } ///< valid in AwaitingConsent

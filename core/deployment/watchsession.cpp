@@ -10,11 +10,8 @@
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
 #include "locks/changes/lockprefetch.h"
-#include "recording/recording.h"
 #include "watch/holds/holdhistory.h"
 #include "watch/watchoptions.h"
-
-#include <QDeadlineTimer>
 
 namespace lockscope {
 
@@ -27,33 +24,12 @@ constexpr size_t mostSessionEvents = 100'000;
 /// The first holds teach the most, so saves start frequent and slow down.
 constexpr Milliseconds firstHoldsSave = 2s;
 constexpr Milliseconds longestHoldsSave = 1min;
+/// An alert is sent 3 s after its rule applies, and its incident should be saved by then.
+constexpr Milliseconds alertsRecordInterval = 1s;
 
 bool isSandboxSession(const WatchSession::Options& options)
 {
     return options.masters.first().topology == Topology::Sandbox;
-}
-
-/// Passes on the locks that the recording knew last before `openedMs`. Blocks.
-void readEarlierHolds(const QString& file, qint64 openedMs, EarlierHolds& earlier)
-{
-    // The state of a very large recording is not worth its memory.
-    constexpr Milliseconds longestRead = 1s;
-    Result<Recording> recording = Recording::open(file);
-    if (!recording)
-        return;
-    const std::optional<RecordedGap> gap = recording->unrecordedAt(openedMs);
-    recording->readWhile([limit = QDeadlineTimer(longestRead)] { return !limit.hasExpired(); });
-    const PastLocks past = recording->at(gap ? gap->sinceMs : openedMs);
-    const auto shift = steadyNow() - pastTime(QDateTime::currentMSecsSinceEpoch());
-    for (LockRecord lock : past.snapshot.locks) {
-        if (!lock.hasDeadline())
-            continue;
-        lock.deadline += shift;
-        lock.firstSeen += shift;
-        if (lock.acquiredAt != unknownTime)
-            lock.acquiredAt += shift;
-        earlier.add(std::move(lock));
-    }
 }
 
 /// Each consumer would otherwise wait for the records one by one. A larger delta does not fit the CPU cache.
@@ -88,6 +64,7 @@ WatchSession::WatchSession(Deployment& deployment, Options options)
         if (!m_pull.isActive())
             m_pull.start();
     });
+    connect(&m_alertsRecord, &QTimer::timeout, this, &WatchSession::recordAlerts);
     connect(&m_holdsSave, &QTimer::timeout, this, [this] { saveHolds(true); });
 }
 
@@ -100,7 +77,6 @@ WatchSession::~WatchSession()
 
 Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment, Options options)
 {
-    const qint64 openedMs = QDateTime::currentMSecsSinceEpoch() - 1;
     if (const Status begun = options.recording ? deployment.record(options.recording) : Status(); !begun)
         return fail(begun.error());
     std::unique_ptr<WatchSession> session(new WatchSession(deployment, std::move(options)));
@@ -110,14 +86,12 @@ Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment,
     // An operator who has switched the window's recording off wants no key names on disk.
     const Options& used = session->m_options;
     const bool mayWrite = session->m_alerts || (used.windowAlerts && deployment.recorderStatus());
-    if (session->m_holds) {
-        const QString file = used.recording ? used.recording->file : standardRecording(used.masters);
-        runInPool([holds = session->m_holds, file, openedMs] { readEarlierHolds(file, openedMs, holds->earlier()); });
-    }
     if (used.windowAlerts)
         used.windowAlerts->setServers(used.masters, used.target, mayWrite);
     if (maySaveHolds && mayWrite)
         session->m_holdsSave.start(firstHoldsSave);
+    if (session->m_alerts || used.windowAlerts)
+        session->m_alertsRecord.start(alertsRecordInterval);
     // deltaReady is not repeated, and may have been emitted before this session existed.
     session->m_pull.start();
     return session;
@@ -168,6 +142,12 @@ void WatchSession::saveHolds(bool inBackground)
         runInPool(save);
     else
         save();
+}
+
+void WatchSession::recordAlerts()
+{
+    if (m_deployment)
+        m_deployment->recordAlerts(m_alerts ? m_alerts->judge().firing() : m_options.windowAlerts->firing());
 }
 
 void WatchSession::pull()

@@ -54,6 +54,7 @@ private:
     /// False if the file is from a later version and must not be overwritten.
     [[nodiscard]] bool loadHolds();
     void saveHolds(bool inBackground);
+    void recordAlerts();
     void pull();
 
     const QPointer<Deployment> m_deployment;
@@ -64,6 +65,7 @@ private:
     LockMeter m_meter;
     QTimer m_pull;
     QTimer m_holdsSave;
+    QTimer m_alertsRecord;
     quint64 m_savedHolds = 0; // HoldHistory::changes()
 };
 

@@ -16,6 +16,8 @@ public:
 
     /// The stored entries, unless this object has already returned or written them, or is writing now. Empty on errors.
     [[nodiscard]] LedgerEntries takeChanges();
+    /// The latest error of takeChanges(), even if the file has been replaced since. Same thread as takeChanges().
+    [[nodiscard]] const std::optional<Error>& readError() const { return m_readError; }
     /// Keeps the entries of other processes where they are more recent. Errors are logged.
     void save(LedgerEntries entries);
 
@@ -27,6 +29,7 @@ private:
     [[nodiscard]] Status merge(LedgerEntries entries);
 
     const QString m_path;
+    std::optional<Error> m_readError;
     std::mutex m_mutex;
     Version m_known {}; // a version that contains nothing new for the caller
 };

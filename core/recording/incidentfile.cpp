@@ -66,6 +66,8 @@ template <typename Field> void eachIncidentField(IncidentHold& hold, Field& fiel
     field("ending", storedName(hold.ending));
     field("ended_ms", hold.endedMs);
     field("forced_by", hold.forcedBy);
+    field("seen_ms", hold.seenMs);
+    field("deadline_ms", hold.deadlineMs);
 }
 
 template <typename Field> void eachIncidentField(RecordedIncident& incident, Field& field)
@@ -86,6 +88,8 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("contended", incident.wasContended);
     field("unconfirmed", incident.isUnconfirmed);
     field("waiter_clients", incident.waiterClients);
+    field("loss", storedName(incident.loss, lossCauseName, int(LossCause::Flush) + 1));
+    field("alerts", incident.alerts);
     field("held_ms", incident.heldMs);
     field("started_ms", incident.startedMs);
     field("alive_ms", incident.aliveMs);

@@ -9,6 +9,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "families/lockrole.h"
+#include "recording/incidenthold.h"
 
 #include <algorithm>
 
@@ -43,9 +44,9 @@ QByteArray groupOfKeys(const QByteArrayList& keys)
 }
 
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
-std::pair<TraceSeverity, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
+std::tuple<TraceSeverity, qsizetype, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
 {
-    return { incident.severity,
+    return { incident.severity, incident.alerts.size(),
         std::ranges::count_if(incident.holds, [](const IncidentHold& hold) { return hold.client.has_value(); }) };
 }
 
@@ -60,6 +61,12 @@ std::optional<qint64> cycleBrokenMs(const RecordedIncident& incident)
     return first;
 }
 
+void addIncidentAlerts(RecordedIncident& incident, const Problem& problem)
+{
+    incident.alerts += problem.values.alerts;
+    incident.alerts.removeDuplicates();
+}
+
 RecordedIncident withNamedHolds(RecordedIncident incident)
 {
     incident.holds = incident.holds.mid(0, RecordedIncident::mostNamed);
@@ -68,47 +75,166 @@ RecordedIncident withNamedHolds(RecordedIncident incident)
 
 } // namespace
 
+RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers)
+{
+    RecordedIncident incident;
+    incident.kind = problem.kind;
+    incident.rule = ruleName(problem.rule);
+    incident.severity = problem.severity;
+    incident.certainty = problem.certainty;
+    incident.servers = servers;
+    incident.database = problem.database;
+    incident.keys = problem.keys.mid(0, RecordedIncident::mostNamed);
+    incident.keyCount = std::max<qint64>(problem.keys.size(), problem.keyCount);
+    incident.waiters = problem.waiters;
+    incident.waiting = problem.waiting;
+    incident.isWaiterCountExact = problem.isWaiterCountExact;
+    incident.wasContended = problem.isContended;
+    incident.loss = problem.values.loss;
+    incident.alerts = problem.values.alerts;
+    incident.lastSeenMs = incident.endedMs = problem.endedAtMs;
+    incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, problem.endedAtMs) : problem.endedAtMs;
+    incident.ending = problem.ending == HoldEnd::StillHeld ? HoldEnd::Unknown : problem.ending;
+    for (size_t i = 0; problem.ending != HoldEnd::StillHeld && i < problem.locks.size(); ++i) {
+        const LockRecord& lock = *problem.locks[i];
+        incident.holds.append({ .key = lock.key,
+            .fingerprint = fingerprintOfHold(lock),
+            .ending = problem.ending,
+            .endedMs = problem.endedAtMs });
+        describeIncidentHolder(incident.holds.last(), lock);
+    }
+    return withNamedHolds(incident);
+}
+
 void IncidentTracker::resume(const QList<RecordedIncident>& stored)
 {
     m_open.clear();
     m_byKey.clear();
     m_ended.clear();
+    m_unconfirmed.clear();
+    m_scannedMs = 0;
     for (const RecordedIncident& incident : stored) {
         if (incident.endedMs != 0) {
             m_ended.append(incident);
             continue;
         }
-        Open& open = m_open.emplace_back(Open { .incident = incident, .isResumed = true });
+        Open& open = m_open.emplace_back(Open { .incident = incident });
         for (qsizetype i = 0; i < incident.holds.size(); ++i) {
             if (incident.holds[i].ending != HoldEnd::StillHeld)
                 continue;
             open.heldKeys.insert(incident.holds[i].key, i);
             m_byKey.insert({ incident.database, incident.holds[i].key }, &open);
+            m_unconfirmed.insert({ incident.database, incident.holds[i].key });
         }
     }
+    // After the first scan, only the problems can confirm a hold.
+    m_doubted = m_hasTakenDelta ? m_unconfirmed : QSet<LockPlace>();
+}
+
+void IncidentTracker::endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs)
+{
+    IncidentHold& hold = open.incident.holds[open.heldKeys.take(key)];
+    hold.ending = ending;
+    hold.endedMs = atMs;
+    m_byKey.remove({ open.incident.database, key });
+    m_unconfirmed.remove({ open.incident.database, key });
+    m_hasNews = true;
+}
+
+/// Nobody watched the locks during the interruption, so each hold must be recognized again.
+void IncidentTracker::confirmResumedHolds(const LockDelta& delta)
+{
+    for (const SharedLock& lock : delta.changed) {
+        Open* open = m_unconfirmed.contains({ lock->database, lock->key })
+            ? m_byKey.value({ lock->database, lock->key })
+            : nullptr;
+        if (!open || lock->state == LockState::Stale)
+            continue;
+        const IncidentHold& hold = open->incident.holds[open->heldKeys.value(lock->key)];
+        const Sameness sameness = compareIncidentHold(open->incident, hold, *lock, m_now);
+        // The age of a hold whose token recurs may still be restored from the recording.
+        if (sameness == Sameness::Different)
+            endHold(*open, lock->key, HoldEnd::Unknown, 0);
+        else if (sameness == Sameness::Same || identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family)))
+            m_unconfirmed.remove({ lock->database, lock->key });
+        else
+            m_doubted.insert({ lock->database, lock->key });
+    }
+}
+
+/// A hold ends at once if a complete scan lacks its key, and otherwise if nothing confirms it in time.
+void IncidentTracker::endUnconfirmedHolds()
+{
+    if (!m_seesLocks)
+        return;
+    m_scannedMs = m_scannedMs == 0 ? m_now.wallMs : m_scannedMs;
+    const bool isOverdue = m_now.wallMs - m_scannedMs >= graceMs;
+    for (const QSet<LockPlace> places = m_unconfirmed; const LockPlace& place : places) {
+        if (Open* open = m_byKey.value(place); open && (isOverdue || !m_doubted.contains(place)))
+            endHold(*open, place.second, HoldEnd::Unknown, 0);
+    }
+}
+
+/// The locks that one server event drops are one incident, which ends as it begins.
+void IncidentTracker::addLoss(const LockEvent& event, const WatchStatus& status)
+{
+    const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
+    auto incident = std::find_if(m_ended.rbegin(), m_ended.rend(), [&](const RecordedIncident& known) {
+        return known.rule == ruleName(Rule::DroppedByServer) && known.loss == cause && known.database == event.database
+            && event.atMs - known.endedMs < graceMs;
+    });
+    if (incident == m_ended.rend()) {
+        Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
+        problem.database = event.database;
+        problem.values.loss = cause;
+        problem.startedAtMs = problem.endedAtMs = event.atMs;
+        problem.ending = holdEndOf(event).value_or(HoldEnd::Lost);
+        m_ended.append(endedIncidentOf(problem, addressedServers(status)));
+        incident = m_ended.rbegin();
+        m_hasNews = true;
+    }
+    incident->lastSeenMs = incident->endedMs = std::max(incident->endedMs, event.atMs);
+    m_hasNews = m_hasNews || incident->keys.size() < RecordedIncident::mostNamed;
+    if (incident->keys.contains(event.key))
+        return;
+    ++incident->keyCount;
+    if (incident->keys.size() >= RecordedIncident::mostNamed)
+        return;
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    incident->keys.append(event.key);
+    incident->holds.append({ .key = event.key,
+        .family = registry.name(event.family),
+        .fingerprint = event.hasToken ? tokenFingerprint(event.token) : QString(),
+        .owner = event.hasToken ? registry.ownerHints(event.family, event.token) : QList<OwnerHint>(),
+        .ending = incident->ending,
+        .endedMs = event.atMs });
 }
 
 void IncidentTracker::take(const LockDelta& delta)
 {
+    m_hasTakenDelta = true;
     m_seesLocks = delta.status.link == LinkState::Ready && !delta.status.gapOpen && delta.status.completeness.complete;
-    if (m_byKey.isEmpty())
-        return;
     for (const LockEvent& event : delta.events) {
-        const std::optional<HoldEnd> ending = holdEndOf(event);
+        if (isLoss(event) && knownRoleOf(event.key, event.family).role != LockRole::Throttle)
+            addLoss(event, delta.status);
+        const std::optional<HoldEnd> ending = m_byKey.isEmpty() ? std::nullopt : holdEndOf(event);
         Open* open = ending ? m_byKey.value({ event.database, event.key }) : nullptr;
-        if (!open || open->isResumed)
+        if (!open)
             continue;
+        if (m_unconfirmed.contains({ event.database, event.key })) {
+            endHold(*open, event.key, HoldEnd::Unknown, 0);
+            continue;
+        }
         IncidentHold& hold = open->incident.holds[open->heldKeys.value(event.key)];
         const bool isHandover = event.kind == LockEventKind::HolderChanged;
         if ((isHandover ? event.hasPreviousToken : event.hasToken) && !hold.fingerprint.isEmpty()
             && tokenFingerprint(isHandover ? event.previousToken : event.token) != hold.fingerprint)
             continue; // another holder of the same lock
-        hold.ending = event.inGap && !isLoss(event) ? HoldEnd::Unknown : *ending;
-        hold.endedMs = event.atMs;
         hold.forcedBy = event.forcedBy;
-        open->heldKeys.remove(event.key);
-        m_byKey.remove({ event.database, event.key });
+        endHold(*open, event.key, event.inGap && !isLoss(event) ? HoldEnd::Unknown : *ending, event.atMs);
     }
+    if (!m_unconfirmed.isEmpty())
+        confirmResumedHolds(delta);
 }
 
 IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowMs)
@@ -132,9 +258,13 @@ IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowM
         if (open->incident.kind == ProblemKind::Deadlock && (problem.kind == ProblemKind::Abandoned || isKept)
             && open->heldKeys.size() < open->incident.holds.size())
             continue;
+        if (!m_unconfirmed.contains({ lock->database, lock->key }))
+            return open;
         // Nobody watched the lock meanwhile, so a token that recurs needs an age that spans the interruption.
-        if (!open->isResumed || identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family))
-            || nowMs - problem.verdict.heldFor.count() <= open->incident.lastSeenMs)
+        const IncidentHold& hold = open->incident.holds[open->heldKeys.value(lock->key)];
+        if (compareIncidentHold(open->incident, hold, *lock, m_now) != Sameness::Different
+            && (identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family))
+                || nowMs - problem.verdict.heldFor.count() <= open->incident.lastSeenMs))
             return open;
     }
     return nullptr;
@@ -217,6 +347,10 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
         m_byKey.insert(place, &open);
         incident.holds.append({ .key = lock.key, .fingerprint = fingerprint });
     }
+    m_unconfirmed.remove(place);
+    IncidentHold& current = incident.holds[open.heldKeys.value(lock.key)];
+    current.seenMs = m_now.wallMs;
+    current.deadlineMs = lock.hasDeadline() ? m_now.wallOf(lock.deadline) : -1;
     if (const qsizetype index = open.heldKeys.value(lock.key); index < RecordedIncident::mostNamed)
         describeIncidentHolder(incident.holds[index], lock);
     const HoldEvidence* evidence = lock.extras->evidence.get();
@@ -269,7 +403,7 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
         }
     }
     open.isSeen = true;
-    open.isResumed = false;
+    addIncidentAlerts(incident, problem);
     open.absentSinceMs = 0;
 }
 
@@ -299,6 +433,7 @@ void IncidentTracker::close(Open& open)
         incident.ending = HoldEnd::Forced;
     for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
         m_byKey.remove({ incident.database, held.key() });
+        m_unconfirmed.remove({ incident.database, held.key() });
         incident.holds[held.value()].ending = HoldEnd::Unknown;
     }
     const bool wasMerged = incident.keys.isEmpty() && !incident.holds.isEmpty();
@@ -309,11 +444,12 @@ void IncidentTracker::close(Open& open)
 bool IncidentTracker::update(const ProblemReport& report)
 {
     const qint64 nowMs = report.takenAtMs;
+    m_now = { report.takenAt, nowMs };
     bool isChanged = false;
     for (Open& open : m_open)
         open.isSeen = false;
     for (const Problem& problem : report.problems) {
-        if (problem.severity == TraceSeverity::Info || problem.hasEnded())
+        if ((problem.severity == TraceSeverity::Info && problem.values.alerts.isEmpty()) || problem.hasEnded())
             continue;
         Open* open = find(problem, nowMs);
         if (!open) {
@@ -333,6 +469,8 @@ bool IncidentTracker::update(const ProblemReport& report)
         add(*open, problem, nowMs);
         isChanged = isChanged || essentialsOfIncident(open->incident) != before;
     }
+    if (!m_unconfirmed.isEmpty())
+        endUnconfirmedHolds();
     for (auto open = m_open.begin(); open != m_open.end();) {
         if (!isOver(*open, nowMs)) {
             ++open;
@@ -342,7 +480,31 @@ bool IncidentTracker::update(const ProblemReport& report)
         open = m_open.erase(open);
         isChanged = true;
     }
-    return isChanged;
+    return std::exchange(m_hasNews, false) || isChanged;
+}
+
+bool IncidentTracker::addEnded(const Problem& problem, const QList<ServerIdentity>& servers)
+{
+    const auto covers = [&problem](const RecordedIncident& incident) {
+        const auto isNamed = [&incident](const QByteArray& key) { return incident.keys.contains(key); };
+        if (incident.database != problem.database
+            || std::max(incident.lastSeenMs, incident.endedMs) < problem.startedAtMs - graceMs)
+            return false;
+        if (problem.rule == Rule::DroppedByServer)
+            return incident.rule == ruleName(problem.rule);
+        return std::ranges::any_of(problem.keys, isNamed)
+            || (incident.kind == problem.kind && groupOfKeys(incident.keys) == groupOfKeys(problem.keys));
+    };
+    const auto open = std::ranges::find_if(m_open, covers, &Open::incident);
+    const auto ended = std::ranges::find_if(m_ended, covers);
+    if (open == m_open.end() && ended == m_ended.end()) {
+        m_ended.append(endedIncidentOf(problem, servers));
+        return true;
+    }
+    RecordedIncident& known = open != m_open.end() ? open->incident : *ended;
+    const qsizetype before = known.alerts.size();
+    addIncidentAlerts(known, problem);
+    return known.alerts.size() != before;
 }
 
 void IncidentTracker::shiftOpenIncidents(qint64 byMs)
@@ -353,8 +515,11 @@ void IncidentTracker::shiftOpenIncidents(qint64 byMs)
         for (qint64* ms :
             { &incident.startedMs, &incident.aliveMs, &incident.lastSeenMs, &open.reportedMs, &open.absentSinceMs })
             shift(*ms);
-        for (IncidentHold& hold : incident.holds)
+        for (IncidentHold& hold : incident.holds) {
             shift(hold.endedMs);
+            shift(hold.seenMs);
+            hold.deadlineMs += hold.deadlineMs > 0 ? byMs : 0;
+        }
         incident.clockSetByMs += byMs;
     }
 }

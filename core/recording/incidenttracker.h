@@ -2,12 +2,18 @@
 #pragma once
 
 #include "assessment/problemreport.h"
+#include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 #include "recording/recordedincident.h"
+
+#include <QSet>
 
 #include <list>
 
 namespace lockscope {
+
+/// The incident of a problem with an end time. Pure function.
+[[nodiscard]] RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers);
 
 /// Follows the warnings in successive problem reports, and turns them into incidents with a start and an end. Takes all
 /// times from its inputs. No I/O; one thread.
@@ -25,6 +31,9 @@ public:
     bool update(const ProblemReport& report);
     /// The wall clock was set by this much. Open incidents keep their durations, and take the times of the new clock.
     void shiftOpenIncidents(qint64 byMs);
+    /// Records a problem that has already ended, unless an incident of that time covers it. That incident then gets the
+    /// problem's alerts. Returns whether anything has changed.
+    bool addEnded(const Problem& problem, const QList<ServerIdentity>& servers);
     /// Forgets the incidents that ended before `ms`, and the oldest ended ones beyond `most`. Returns whether it did.
     bool prune(qint64 ms, qsizetype most);
 
@@ -39,9 +48,12 @@ private:
         qint64 reportedMs = 0; ///< of the first report with the problem; 0 if that was before an interruption
         qint64 absentSinceMs = 0; ///< of the first complete report without the problem
         bool isSeen = false; ///< in the current report
-        bool isResumed = false; ///< the holds have not been seen since an interruption
     };
 
+    void endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs);
+    void confirmResumedHolds(const LockDelta& delta);
+    void endUnconfirmedHolds();
+    void addLoss(const LockEvent& event, const WatchStatus& status);
     [[nodiscard]] Open* find(const Problem& problem, qint64 nowMs);
     [[nodiscard]] Open* findCommonStop(const Problem& problem);
     [[nodiscard]] Open* findInterrupted(const Problem& problem);
@@ -54,7 +66,13 @@ private:
     std::list<Open> m_open; // m_byKey points into it
     QHash<LockPlace, Open*> m_byKey;
     QList<RecordedIncident> m_ended;
+    QSet<LockPlace> m_unconfirmed; // resumed holds that have not been seen since the interruption
+    QSet<LockPlace> m_doubted; // of these, those whose keys may still be held
+    EvidenceMoment m_now; // of the latest report
+    qint64 m_scannedMs = 0; // of the first report with all locks after resume()
+    bool m_hasTakenDelta = false;
     bool m_seesLocks = false;
+    bool m_hasNews = false; // for the next update()
 };
 
 } // namespace lockscope

@@ -30,6 +30,7 @@ IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& 
 void IncidentWriter::take(const LockDelta& delta)
 {
     m_finder.take(delta);
+    m_alerted.take(delta);
     m_tracker.take(delta);
 }
 
@@ -72,7 +73,10 @@ void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool is
         return problem.isAboutCurrentHolds()
             && std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); });
     });
-    const bool isChanged = m_tracker.update(report);
+    m_alerted.addTo(report);
+    bool isChanged = m_tracker.update(report);
+    for (const Problem& problem : m_alerted.ended(report))
+        isChanged = m_tracker.addEnded(problem, report.servers) || isChanged;
     const bool isPruned
         = m_tracker.prune(m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0, mostEndedIncidents);
     m_isUnsaved = m_isUnsaved || isChanged || isPruned || m_tracker.hasOpenIncidents();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/problemfinder.h"
+#include "recording/alertedproblems.h"
 #include "recording/incidenttracker.h"
 #include "recording/segmentfile.h"
 
@@ -16,6 +17,8 @@ public:
     void take(const LockDelta& delta);
     /// The final report of a trace of all locks, which replaces the previous one.
     void take(TraceReport trace) { m_trace = std::move(trace); }
+    /// All alerts that fire now. Each gets an incident.
+    void take(QList<FiringAlert> alerts) { m_alerted.replace(std::move(alerts)); }
     /// Call it about once a second. Only the process that writes the recording may write its incidents, which
     /// `ownsRecording` says. With `isLast`, everything is saved now.
     void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
@@ -31,6 +34,7 @@ private:
     const RecordingLimits m_limits;
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;
+    AlertedProblems m_alerted;
     IncidentTracker m_tracker;
     EvidenceMoment m_clockSeen; // the latest
     qint64 m_savedMs = 0; // of the last attempt

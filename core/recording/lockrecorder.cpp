@@ -121,6 +121,12 @@ void LockRecorder::take(const TraceReport& trace)
     m_trace = trace;
 }
 
+void LockRecorder::take(const QList<FiringAlert>& alerts)
+{
+    const std::lock_guard guard(m_mutex);
+    m_alerts = alerts;
+}
+
 void LockRecorder::run()
 {
     SteadyTime nextTick = steadyNow();
@@ -133,6 +139,8 @@ void LockRecorder::run()
         announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
         noteTroubles(incidents.isBehind() || announcements.isBehind(), announcements.droppedAtMs());
     };
+    // The stored incidents must be known before the first scan, which confirms their holds.
+    incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting());
     while (true) {
         std::vector<Taken> queue;
         bool isEnding = false;
@@ -144,6 +152,8 @@ void LockRecorder::run()
             isEnding = m_isEnding;
             if (m_trace)
                 incidents.take(*std::exchange(m_trace, std::nullopt));
+            if (m_alerts)
+                incidents.take(*std::exchange(m_alerts, std::nullopt));
         }
         for (const Taken& taken : queue) {
             pauses.noteRunning(taken.now, taken.wallMs);

@@ -3,6 +3,7 @@
 
 #include "base/async/plainthread.h"
 #include "locks/evidence/tracereport.h"
+#include "locks/firingalert.h"
 #include "recording/deltawriter.h"
 
 #include <condition_variable>
@@ -47,6 +48,8 @@ public:
     void take(const LockDelta& delta);
     /// The final report of a trace of all locks, whose warnings become incidents. Any thread.
     void take(const TraceReport& trace);
+    /// All alerts that fire now, each of which gets an incident. Any thread.
+    void take(const QList<FiringAlert>& alerts);
     [[nodiscard]] RecorderStatus status() const; ///< any thread
     /// Writes what is queued and unlocks the file before it returns. Later deltas are not recorded. Owner's thread.
     void finish();
@@ -74,6 +77,7 @@ private:
     std::condition_variable m_wake;
     std::vector<Taken> m_queue; // under m_mutex, as what follows
     std::optional<TraceReport> m_trace;
+    std::optional<QList<FiringAlert>> m_alerts;
     size_t m_queuedEvents = 0;
     bool m_isEnding = false;
     RecorderStatus m_status;

@@ -20,6 +20,8 @@ struct IncidentHold {
     HoldEnd ending = HoldEnd::StillHeld;
     qint64 endedMs = 0; ///< wall clock; 0 if no end was observed
     QString forcedBy {}; ///< `user@host` of a force-release
+    qint64 seenMs = 0; ///< wall clock; when the hold was last part of the problem. 0: as the incident
+    qint64 deadlineMs = 0; ///< as of `seenMs`; -1 without a TTL, 0 if unknown
 };
 
 /// A problem from its start to its end. A value without tokens or translated text. Times are wall clock.
@@ -45,6 +47,8 @@ struct RecordedIncident {
     bool wasContended = false; ///< clients waited, even if their number is unknown
     bool isUnconfirmed = false; ///< isBlockingUnconfirmed() was true whenever clients waited
     QList<TracedClient> waiterClients;
+    LossCause loss = LossCause::None; ///< if the server dropped the locks
+    QStringList alerts; ///< the names of the alert rules that fired for it
     qint64 heldMs = -1; ///< without a handover; a lower bound. -1: does not apply
 
     qint64 startedMs = 0; ///< the problem began no later than this

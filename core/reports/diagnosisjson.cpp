@@ -12,6 +12,7 @@
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
+#include <array>
 
 namespace lockscope {
 
@@ -86,6 +87,8 @@ void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 
 void writeProblem(JsonWriter& json, const Problem& problem, const Incident& incident)
 {
+    if (problem.remembered)
+        return writeRememberedProblem(json, problem, nextSteps(problem, incident.target, incident.batchSize));
     const SteadyTime now = incident.diagnosis.takenAt;
     const LockRecord* lock = problem.representative();
     json.beginObject();
@@ -119,6 +122,21 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     writeProblemTime(json, "started_at", problem.startedAtMs);
     writeProblemTime(json, "ended_at", problem.endedAtMs);
     writeNextSteps(json, nextSteps(problem, incident.target, incident.batchSize));
+    json.endObject();
+}
+
+void writeMemory(JsonWriter& json, const Recollection* memory)
+{
+    static constexpr std::array sourceNames { "evidence", "recording", "recorder" };
+    json.name("memory");
+    if (!memory || memory->sources.isEmpty())
+        return json.null();
+    json.beginObject();
+    json.beginArray("sources");
+    for (const MemorySource source : memory->sources)
+        json.string(QString::fromLatin1(sourceNames[size_t(source)]));
+    json.endArray();
+    json.timeField("since", memory->sinceMs);
     json.endObject();
 }
 
@@ -161,11 +179,10 @@ QByteArray incidentToJson(const Incident& incident)
     writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));
     writeProblemCount(json, "possibly_stuck", qint64(diagnosis.otherSuspects));
     writeProblemCount(json, "possible_locks", qint64(diagnosis.possibleLocks));
+    writeMemory(json, diagnosis.memory.get());
     json.beginArray("problems");
     for (const Problem& problem : diagnosis.problems)
         writeProblem(json, problem, incident);
-    for (const ReportedProblem& reported : incident.reported)
-        writePastIncident(json, reported.incident, reported.steps);
     json.endArray();
     writeGroups(json, diagnosis.groups);
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())

@@ -103,8 +103,34 @@ QString latestActionsText(const Incident& incident, bool isFull)
     return text;
 }
 
+IncidentSection rememberedSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
+{
+    constexpr qsizetype mostBriefLines = 4;
+    const QList<MemorySource> sources
+        = incident.diagnosis.memory ? incident.diagnosis.memory->sources : QList<MemorySource>();
+    const QString title = sources == QList { MemorySource::Evidence }
+        ? IncidentText::tr("%1. %2 (seen by an earlier diagnosis)")
+        : IncidentText::tr("%1. %2 (reported by the recorder)");
+    IncidentSection section { title.arg(QString::number(index + 1), pastIncidentTitle(*problem.remembered)),
+        problem.severity, {}, problem.keys.mid(0, mostUnbrokenKeys) };
+    section.lines.append({ IncidentText::tr("State"), capitalized(problemSummary(problem)) });
+    const auto lines = pastIncidentLines(*problem.remembered);
+    // The state replaces the first line, which has the period.
+    for (const auto& [label, text] : isFull ? lines : lines.mid(1, mostBriefLines))
+        section.lines.append({ label, text });
+    QString label = IncidentText::tr("Next");
+    for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
+        section.lines.append({ std::exchange(label, {}), step.text });
+        if (!step.command.isEmpty())
+            section.lines.append({ {}, step.command, true });
+    }
+    return section;
+}
+
 IncidentSection problemSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
 {
+    if (problem.remembered)
+        return rememberedSection(incident, problem, index, isFull);
     const SteadyTime now = incident.diagnosis.takenAt;
     // Output that is piped has no colors to tell a remark from a warning.
     const QString summary = problem.severity == TraceSeverity::Info
@@ -155,22 +181,6 @@ IncidentSection problemSection(const Incident& incident, const Problem& problem,
     return section;
 }
 
-IncidentSection reportedSection(const ReportedProblem& reported, qsizetype index)
-{
-    IncidentSection section { IncidentText::tr("%1. %2 (reported by the recorder)")
-                                  .arg(QString::number(index + 1), pastIncidentTitle(reported.incident)),
-        reported.incident.severity, {}, reported.incident.keys.mid(0, mostUnbrokenKeys) };
-    QString label = IncidentText::tr("Next");
-    for (const NextStep& step : reported.steps) {
-        section.lines.append({ std::exchange(label, {}), step.text });
-        for (const QString& command : { step.declaration, step.command }) {
-            if (!command.isEmpty())
-                section.lines.append({ {}, command, true });
-        }
-    }
-    return section;
-}
-
 IncidentSection leadSection(const Incident& incident, const GroupSummary& lead, qsizetype index)
 {
     const LeadText text = leadText(lead, incident.diagnosis, incident.target);
@@ -208,12 +218,6 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
         if (problem.severity != TraceSeverity::Info && hasRoom())
             addProblem(problem);
     }
-    for (const ReportedProblem& reported : incident.reported) {
-        if (hasRoom())
-            sections += reportedSection(reported, sections.size());
-        else
-            ++findings.omittedProblems;
-    }
     const QList<GroupSummary> leads = leadsOf(diagnosis, isFull ? mostFullGroups : mostShownLeads);
     for (const GroupSummary& lead : leads) {
         if (const Problem* remark = remarkOf(diagnosis, lead); !remark)
@@ -250,13 +254,8 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 QString incidentHeadline(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    const QString summary = incident.reported.isEmpty()
-        ? answerText(diagnosis)
-        : IncidentText::tr("%n problems found, including the recorder's.", nullptr,
-            pluralCount(std::ssize(diagnosis.problems)
-                - std::ranges::count(diagnosis.problems, TraceSeverity::Info, &Problem::severity)
-                + incident.reported.size()));
-    if (incident.reported.isEmpty() && answerOf(diagnosis) == Answer::NothingSeen)
+    const QString summary = answerText(diagnosis);
+    if (answerOf(diagnosis) == Answer::NothingSeen)
         return summary;
     const QString observed = diagnosis.wasTraced
         ? IncidentText::tr("Locks held: %1. The observation lasted %2 and included a MONITOR trace.")

@@ -11,12 +11,6 @@
 
 namespace lockscope {
 
-/// A current problem that a shared recorder knows, and that the diagnosis has not found by itself.
-struct ReportedProblem {
-    RecordedIncident incident;
-    QList<NextStep> steps; ///< built locally
-};
-
 /// A diagnosis with its context. A value.
 struct Incident {
     ProblemReport diagnosis;
@@ -26,7 +20,6 @@ struct Incident {
     QList<std::pair<QByteArray, NotedHold>> timeline {}; ///< recorded holds of the problems' keys, oldest first
     QList<AuditEntry> actions {}; ///< on those keys, oldest first
     QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
-    QList<ReportedProblem> reported {};
 };
 
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

@@ -12,6 +12,7 @@
 #include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "reports/tracetext.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -31,7 +32,6 @@ constexpr int mostReadActs = 1000; // on all servers
 constexpr qsizetype mostNotedHolders = 10;
 constexpr int longestNotedText = 400;
 constexpr size_t mostNotedHolds = 10;
-constexpr qint64 noteHours = 24LL * 3600 * 1000;
 
 struct NoteText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::IncidentNote)
@@ -133,10 +133,9 @@ QString nextLine(const AuditAftermath& next)
 
 QString actLine(const AuditEntry& entry)
 {
-    QString line
-        = NoteText::tr("At %1, user %2 performed this action: %3 (%4).")
-              .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
-                  markdownText(auditActionTitle(entry.action)), markdownText(auditOutcomeTitle(entry.outcome)));
+    QString line = NoteText::tr("At %1, user %2 performed this action: %3 (%4).")
+                       .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
+                           markdownText(auditActionTitle(entry.action)), markdownText(incidentOutcomeText(entry)));
     if (!entry.tokenFingerprint.isEmpty())
         line += QLatin1Char(' ')
             + NoteText::tr("The holder's token at the time was %1.").arg(fingerprintText(entry.tokenFingerprint));
@@ -160,6 +159,7 @@ QString actLines(const IncidentFacts& facts)
     QList<AuditEntry> acts = facts.acts;
     const qsizetype others = acts.removeIf(
         [&](const AuditEntry& entry) { return entry.database != seen.database || !wasSentTo(entry, servers); });
+    addAnnouncedActions(acts, facts.announced);
     QString lines;
     if (acts.isEmpty())
         lines += NoteText::tr("This machine's audit log has no entries for this lock.") + u'\n';
@@ -204,7 +204,7 @@ QList<NotedHold> recordedHolds(
     HistoryQuery query;
     query.key = key;
     query.database = database;
-    query.sinceMs = nowMs - noteHours;
+    query.sinceMs = nowMs - notedPeriod.count();
     LockHistory history = historyOf(*read, query);
     noteForcedEnds(history, audited);
     noteAnnouncedEnds(history, announcementsBeside(recording));
@@ -223,6 +223,15 @@ QList<NotedHold> recordedHolds(
         holds.prepend({ print, holder.owner, held.fromMs, held.untilMs, held.ended, held.isFromKnown });
     }
     return holds;
+}
+
+void addRecordedFacts(IncidentFacts& facts, const QString& recording)
+{
+    const LockInspection& seen = facts.impact.seen;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    facts.holds = recordedHolds(recording, seen.key, seen.database, nowMs);
+    facts.announced = announcedActionsOn(announcementsBeside(recording), seen.database, seen.key);
+    facts.announced.removeIf([nowMs](const AuditEntry& entry) { return entry.atMs < nowMs - notedPeriod.count(); });
 }
 
 QString incidentNote(const IncidentFacts& facts)

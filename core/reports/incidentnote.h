@@ -30,12 +30,18 @@ struct IncidentFacts {
     QList<NotedHold> holds {}; ///< who had it last, the newest last; none where nothing was recorded
     QString connectionName {}; ///< of the saved connection; may be empty
     Environment environment = Environment::Unspecified;
+    QList<AuditEntry> announced {}; ///< actions on this lock that a recorder received, oldest first
 };
 
 /// The latest, the force-released and the longest holds of the last day, oldest first. No recording: none. Blocks while
 /// it reads. Force-releases are recognized from `audited` and from the announcements beside the recording.
 [[nodiscard]] QList<NotedHold> recordedHolds(
     const QString& recording, const QByteArray& key, int database, qint64 nowMs, const QList<AuditEntry>& audited = {});
+
+/// How far back a note goes.
+inline constexpr Milliseconds notedPeriod = std::chrono::hours(24);
+/// Sets the holds of the note's lock, and adds the actions that other operators announced to the recorder. Blocks.
+void addRecordedFacts(IncidentFacts& facts, const QString& recording);
 
 /// The newest actions on this key, on any server and in any database.
 [[nodiscard]] AuditQuery incidentActs(const QByteArray& key);

@@ -273,8 +273,8 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     json.timeField("acquired_at", bound == HeldBound::AtLeast ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
     json.field("held_ms", std::max<qint64>(seen.heldMs, 0));
     json.field("held_bound", heldBoundName(bound));
-    // A single read cannot prove an age that comes from the idle time.
-    json.field("held_proven", seen.idleSeconds <= 1 || bound != HeldBound::AtLeast);
+    // A single read cannot prove an age that comes from the idle time or from memory.
+    json.field("held_proven", (seen.idleSeconds <= 1 && seen.heldMs < 2000) || bound != HeldBound::AtLeast);
     json.field("renewals", 0);
     writeRhythm(json, nullptr, {});
     writeQueue(json, countOrNull(seen.waiters), seen.fence);

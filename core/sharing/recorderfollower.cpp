@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "deployment/deployment.h"
+#include "deployment/memory/recall.h"
 #include "sharing/recorderclient.h"
 #include "sharing/sharingtext.h"
 
@@ -103,6 +104,8 @@ void RecorderFollower::update()
             if (!check(fetched))
                 return;
             m_update.start(recorderUpdateInterval);
+            if (m_deployment)
+                m_deployment->useRecorder({ m_client->recording(), m_client->clockOffset(), m_client->troubles() });
             if (!m_failure.isEmpty())
                 Q_EMIT recovered(std::exchange(m_failure, {}));
         });
@@ -137,6 +140,9 @@ void RecorderFollower::reportTroubles()
 
 void RecorderFollower::reportFailure(const QString& sentence)
 {
+    if (m_deployment)
+        m_deployment->useRecorder(
+            { .recording = {}, .troubles = { SharingText::tr("The shared recorder is unavailable") } });
     Q_EMIT alertsFetched({ .remark = SharingText::tr("The alerts of the shared recorder are unavailable.") });
     const QString failure = SharingText::tr("%1. The window shows only its own history.").arg(capitalized(sentence));
     if (std::exchange(m_failure, failure) != failure)

@@ -298,6 +298,11 @@ void WatchedDatabases::useMarks(const KeyMarks& marks, const QByteArray& key)
     forEach([&](WatchedDatabase& place) { place.tracker.useMarks(marks, key); });
 }
 
+void WatchedDatabases::reviewHolds()
+{
+    forEach([](WatchedDatabase& place) { place.tracker.reviewAllHolds(); });
+}
+
 void WatchedDatabases::showPossible(bool show)
 {
     if (std::exchange(m_options.possible, show) == show)

@@ -40,6 +40,7 @@ public:
     /// Other families from now on; outlives this object.
     void useFamilies(const FamilyRegistry& registry);
     void showPossible(bool show);
+    void reviewHolds();
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     /// Everything but what is measured over all.
     void fillStatus(WatchStatus& status) const;

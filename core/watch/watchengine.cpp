@@ -416,6 +416,8 @@ void WatchEngine::useMarks(const KeyMarks& marks, const QByteArray& key)
     verifyKeys({ key });
 }
 
+void WatchEngine::reviewHolds() { d->places.reviewHolds(); }
+
 void WatchEngine::showPossible(bool show)
 {
     d->options.possible = show;

@@ -56,6 +56,8 @@ public:
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     /// Sets WatchOptions::possible, from now on.
     void showPossible(bool show);
+    /// Compares all holds with the earlier ones and the usual hold times now, instead of in the background.
+    void reviewHolds();
     /// The operator's answer to the question whether to switch notifications on.
     void answerNotificationQuestion(bool enable);
     /// Sets WatchOptions::verifyRate, from now on.

@@ -7,7 +7,6 @@
 #include "redis/connectionuri.h"
 #include "reports/incidentnote.h"
 #include "sharing/recorderclient.h"
-#include "sharing/reportedproblems.h"
 #include "sharing/shareserver.h"
 #include "support/blockingclient.h"
 #include "support/clifixture.h"
@@ -149,7 +148,6 @@ private Q_SLOTS:
     void aFaultyRecorderIsNamed_data();
     void aFaultyRecorderIsNamed();
     void aRecorderOfAnotherServerIsNotUsed();
-    void aReportedIncidentReleasesNoConstantToken();
     void theDiagnosisSaysWhoTookOver_data();
     void theDiagnosisSaysWhoTookOver();
     void anAlertLeadsToItsRecorder_data();
@@ -309,30 +307,6 @@ void SharingTest::aRecorderOfAnotherServerIsNotUsed()
     admin.flush();
     QTRY_VERIFY_WITH_TIMEOUT(team.ask(u"a"_s, u"history --timeout 1s"_s).err.contains("cannot confirm"), 30'000);
     VERIFY_CONTAINS(team.ask(u"a"_s, history).err, "it watches another server or database");
-}
-
-void SharingTest::aReportedIncidentReleasesNoConstantToken()
-{
-    for (const QByteArray& token : { QByteArray("1"), QByteArray("f47ac10b-58cc-4372-a567-0e02b2c3d479") }) {
-        LockRecord record;
-        record.key = "lock:job";
-        record.token = token;
-        record.hasToken = true;
-        record.firstSeen = record.verifiedAt = steadyNow();
-        LockSnapshot snapshot;
-        snapshot.locks.emplace_back(record);
-        RecordedIncident recorded;
-        recorded.kind = ProblemKind::Abandoned;
-        recorded.severity = TraceSeverity::Warning;
-        recorded.keys = { record.key };
-        recorded.holds.emplace_back().key = record.key;
-        Incident incident;
-        incident.diagnosis.takenAt = record.verifiedAt;
-        addRecorderIncidents(incident, { recorded }, &snapshot, 0);
-        QCOMPARE(incident.reported.size(), 1);
-        QCOMPARE(incident.reported.first().steps.value(0).command.contains(u"force-release"), token != "1");
-        QVERIFY(std::ranges::all_of(incident.reported.first().steps, &QString::isEmpty, &NextStep::declaration));
-    }
 }
 
 void SharingTest::theDiagnosisSaysWhoTookOver_data()

@@ -40,11 +40,9 @@ struct NoteJob {
 
 void readHolds(NoteJob& job)
 {
-    const LockInspection& seen = job.facts.impact.seen;
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     if (job.facts.unansweredMs == 0)
-        job.facts.nowMs = nowMs;
-    job.facts.holds = recordedHolds(job.recording, seen.key, seen.database, nowMs);
+        job.facts.nowMs = QDateTime::currentMSecsSinceEpoch();
+    addRecordedFacts(job.facts, job.recording);
 }
 
 } // namespace

@@ -3,7 +3,7 @@
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "cli/commands/commands.h"
-#include "cli/commands/recorderbriefing.h"
+#include "cli/commands/memorybriefing.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/terminalstyle.h"
 #include "cli/session/earlyfindings.h"
@@ -53,12 +53,12 @@ private:
     [[nodiscard]] Status scan(Session& session, const DiagnosisFeed& run) const;
     /// Whether the trace ran to its end. If not, the reason has been reported.
     [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, EarlyFindings& early);
-    [[nodiscard]] Result<int> present(
-        Session& session, const DiagnosisFeed& run, const RecorderBriefing& briefing) const;
+    [[nodiscard]] Result<int> present(Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing) const;
 
     TraceRequest m_request;
     Milliseconds m_limit { 0 }; // 0 until check() has chosen the default
     std::optional<QString> m_names;
+    std::optional<qint64> m_sinceMs;
     QString m_output;
     std::optional<QByteArray> m_pattern; // the argument, unless a lock turns out to have exactly this key
     bool m_isPassive = false;
@@ -75,6 +75,8 @@ DiagnoseCommand::DiagnoseCommand()
 {
     add({ "duration", "DURATION", Cli::tr("observation time (default: 70s on a terminal, otherwise 45s; at most 5m)"),
         duration(m_limit, { 1000ms, 1000ms, longestTraceDuration }) });
+    add({ "since", "WHEN", Cli::tr("also report what was recorded since then, such as 03:12 or 2h (default: 15m)"),
+        moment(m_sinceMs) });
     add({ "yes", "", Cli::tr("run MONITOR without asking for confirmation"), flag(invocation().yes) });
     add({ "no-trace", "", Cli::tr("do not run MONITOR"), flag(m_isPassive) });
     add({ "force", "", Cli::tr("start even if high traffic, CPU usage or memory usage makes MONITOR risky"),
@@ -177,7 +179,8 @@ Result<int> DiagnoseCommand::run(Session& session)
     if (const Status opened = open(session); !opened)
         return fail(opened.error());
     DiagnosisFeed run(session.deployment(), m_limit, m_request.scope.key);
-    const RecorderBriefing briefing(session, m_request.scope);
+    MemoryBriefing briefing(session, run.period(), m_sinceMs);
+    briefing.brief();
     EarlyFindings early(session, run.period());
     early.resume();
     if (const Status scanned = scan(session, run); !scanned)
@@ -197,6 +200,7 @@ Result<int> DiagnoseCommand::run(Session& session)
     HostNames names = m_request.scope.names;
     names.complete(session.await(session.deployment().hostNames(), 5s).value_or(HostNames()));
     session.deployment().useHostNames(names);
+    briefing.update();
     // Without a snapshot, the deltas still give a result, and its coverage says what is missing.
     if (const Result<LockSnapshot> last = session.await(session.deployment().completeSnapshot(), 1s, false))
         run.period().take(*last);
@@ -206,7 +210,7 @@ Result<int> DiagnoseCommand::run(Session& session)
     return present(session, run, briefing);
 }
 
-Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run, const RecorderBriefing& briefing) const
+Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing) const
 {
     const ProblemReport diagnosis = run.period().report();
     const DeploymentOptions& deployment = invocation().deployment;
@@ -214,6 +218,7 @@ Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run,
         commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
+    session.deployment().memorize(diagnosis);
     session.writeReport(invocation().json
             ? QByteArray(incidentToJson(incident) + '\n')
             : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
@@ -233,10 +238,10 @@ Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run,
         if (const Status saved = saveFile(m_output, incidentFileContents(incident, m_output)); !saved)
             return fail(saved.error());
     }
-    if (diagnosis.problems.empty() && incident.reported.isEmpty() && !run.isReachable())
+    const auto isRememberedPast = [](const Problem& problem) { return problem.remembered && problem.hasEnded(); };
+    if (std::ranges::all_of(diagnosis.problems, isRememberedPast) && !run.isReachable())
         return session.exitStatus(diagnoseUnreachableStatus);
-    const bool hasWarnings = diagnosis.hasWarnings() || !incident.reported.isEmpty();
-    return session.exitStatus(m_failsOnFindings && hasWarnings ? diagnoseFindingsStatus : 0);
+    return session.exitStatus(m_failsOnFindings && briefing.hasFindings(diagnosis) ? diagnoseFindingsStatus : 0);
 }
 
 } // namespace

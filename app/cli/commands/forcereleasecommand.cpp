@@ -391,6 +391,7 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
         return fail(opened.error());
     if (const Status found = findTypedKeys(session); !found)
         return fail(found.error());
+    session.noteCoverage(session.consultMemory());
     QList<NamedHold> holds;
     const QStringList& keys = invocation().arguments;
     for (qsizetype i = 0; i < keys.size(); ++i) {

@@ -244,6 +244,7 @@ Result<int> ListCommand::run(Session& session)
 {
     if (m_at)
         return tellPast(session);
+    invocation().deployment.presumesAges = true;
     Result<LockSnapshot> snapshot = isWatched() ? session.listAfter(m_duration) : session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());

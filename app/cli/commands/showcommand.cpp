@@ -12,7 +12,7 @@
 #include "connections/locklink.h"
 #include "deployment/auditbook.h"
 #include "deployment/markfile.h"
-#include "deployment/recordingplace.h"
+#include "deployment/memory/recall.h"
 #include "families/familyregistry.h"
 #include "locks/lockage.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -196,8 +196,7 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
         QDateTime::currentMSecsSinceEpoch() };
     facts.connectionName = commandTarget(invocation()).savedName;
     facts.environment = deployment.environment;
-    facts.holds
-        = recordedHolds(existingRecording(deployment.specs), impact.seen.key, impact.seen.database, facts.nowMs);
+    addRecordedFacts(facts, session.recall({}, notedPeriod)->recording);
     session.write(incidentNote(facts).toUtf8());
     return 0;
 }
@@ -209,6 +208,7 @@ Result<int> ShowCommand::run(Session& session)
         return fail(opened.error());
     if (const Status found = findTypedKey(session); !found)
         return fail(found.error());
+    session.noteCoverage(session.consultMemory());
     const Result<ReleaseImpact> impact = session.await(session.deployment().assess({ invocation().key() }));
     if (!impact)
         return fail(impact.error());

@@ -5,6 +5,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/clitext.h"
 #include "cli/session/progress.h"
+#include "deployment/memory/recall.h"
 
 namespace lockscope::cli {
 
@@ -97,6 +98,37 @@ QString RemoteRecorder::incidents()
     const bool isFetched
         = m_client && check(await<void>([this](auto done) { m_client->fetchIncidents(std::move(done)); }));
     return isFetched ? m_client->recording() : QString();
+}
+
+RecorderCopy RemoteRecorder::copyFor(const RecallQuery& query, std::optional<Milliseconds> period)
+{
+    // Over a slow link, more would delay every command.
+    constexpr qint64 mostRecalledBytes = 16 * mebibyte;
+    RecorderCopy copy;
+    // If this fails, so does the next request, which reports it.
+    if (m_client && !std::exchange(m_hasHoldTimes, true))
+        m_client->fetchHoldTimes(m_session.deployment().holdHistory(), [](const Status&) {});
+    if (query.extent != RecallQuery::Extent::Holds) {
+        std::ignore = incidents();
+        if (const auto fetched = alerts(); fetched && fetched->state.isCurrent(QDateTime::currentMSecsSinceEpoch()))
+            copy.alerts = fetched->state.notices;
+    } else if (period > Milliseconds(0)) {
+        std::ignore = actions();
+    }
+    if (m_client && period) {
+        const qint64 sinceMs = QDateTime::currentMSecsSinceEpoch() + (m_client->clockOffset() - *period).count();
+        // The newest segment ends a moment before now.
+        std::ignore = recording({ .sinceMs = sinceMs - 5000, .mostBytes = mostRecalledBytes });
+    }
+    if (!m_client) {
+        if (query.extent != RecallQuery::Extent::Holds)
+            copy.troubles = { Cli::tr("The shared recorder is unavailable") };
+        return copy;
+    }
+    copy.recording = m_client->recording();
+    copy.troubles = m_client->troubles();
+    copy.clockOffset = m_client->clockOffset();
+    return copy;
 }
 
 std::optional<RecorderClient::Alerts> RemoteRecorder::alerts()

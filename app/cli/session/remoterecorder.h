@@ -24,6 +24,8 @@ public:
     [[nodiscard]] QString actions();
     /// The path beside which the incidents and announcements have been copied; empty without a recorder.
     [[nodiscard]] QString incidents();
+    /// Fetches what this query needs, and the last `period` of the recording if there is one.
+    [[nodiscard]] RecorderCopy copyFor(const RecallQuery& query, std::optional<Milliseconds> period);
     /// No value without a recorder.
     [[nodiscard]] std::optional<RecorderClient::Alerts> alerts();
     /// Whether the recorder has saved the silence. Errors: it has refused the silence, or its reply was lost.
@@ -47,6 +49,7 @@ private:
 
     Session& m_session;
     std::unique_ptr<RecorderClient> m_client;
+    bool m_hasHoldTimes = false;
 };
 
 } // namespace lockscope::cli

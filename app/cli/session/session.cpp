@@ -15,6 +15,7 @@
 #include "cli/session/progress.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/followedaddress.h"
+#include "deployment/memory/recall.h"
 #include "reports/lockjson.h"
 
 #include <QFileDevice>
@@ -110,6 +111,27 @@ RemoteRecorder& Session::recorder()
     return *m_recorder;
 }
 
+std::shared_ptr<const Recall> Session::recall(const RecallQuery& query, std::optional<Milliseconds> period)
+{
+    if (m_invocation.typed.recorder)
+        m_deployment->useRecorder(recorder().copyFor(query, period));
+    // After a signal, a diagnosis still ends with a report.
+    const std::shared_ptr<const Recall> known
+        = await(m_deployment->recall(query), interrupted() ? signalPatience : Milliseconds(0), !interrupted())
+              .value_or(nullptr);
+    return known ? known : std::make_shared<const Recall>(Recall { std::make_shared<const Recollection>() });
+}
+
+Coverage Session::consultMemory()
+{
+    Coverage coverage = Coverage::complete();
+    for (const std::shared_ptr<const Recall> known = recall({}, Milliseconds(0)); BlindSpot gap : known->memory->gaps) {
+        gap.couldChangeAnswer = false;
+        coverage.add(gap);
+    }
+    return coverage;
+}
+
 Status Session::armIfAsked()
 {
     // Elsewhere --arm has nothing to do, so that one script fits all environments.
@@ -147,6 +169,7 @@ Result<LockSnapshot> Session::listOnce()
     m_invocation.deployment.watch.keepEvents = false;
     if (const Status opened = open(); !opened)
         return fail(opened.error());
+    noteCoverage(consultMemory());
     const Progress progress(*this, Cli::tr("Scanning keys"));
     return await(m_deployment->completeSnapshot());
 }
@@ -164,6 +187,7 @@ Result<LockSnapshot> Session::listAfter(Milliseconds watching)
     runLoop(loop, watching, true, [] { return false; });
     if (failure)
         return fail(*failure);
+    noteCoverage(consultMemory());
     return await(m_deployment->completeSnapshot());
 }
 

@@ -37,6 +37,11 @@ public:
     [[nodiscard]] bool isOpen() const { return m_deployment != nullptr; }
     /// The recorder of `--recorder`. The first call connects to it.
     [[nodiscard]] RemoteRecorder& recorder();
+    /// What memory knows; never null. The deployment must be open. Of a shared recorder's recording, it fetches the
+    /// last `period` first; without a period, none of it.
+    [[nodiscard]] std::shared_ptr<const Recall> recall(const RecallQuery& query, std::optional<Milliseconds> period);
+    /// Makes all sources of memory count for the current holds, and returns their gaps, which change no listing.
+    [[nodiscard]] Coverage consultMemory();
     /// `PRODUCTION: ` before a question that a production connection asks.
     [[nodiscard]] QString environmentPrefix() const;
     /// Opens, and waits for one complete pass.

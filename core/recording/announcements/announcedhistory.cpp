@@ -125,6 +125,27 @@ void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>&
         [](const AuditEntry& one, const AuditEntry& other) { return one.atMs < other.atMs; });
 }
 
+QList<AuditEntry> announcedActionsOn(const QList<Announcement>& announcements, qint32 database, const QByteArray& key)
+{
+    QList<AuditEntry> entries;
+    for (const Announcement& announcement : announcements) {
+        for (const AnnouncedLock& lock : announcement.locks) {
+            if (announcement.database == database && lock.key == key)
+                entries.append(announcedEntry(announcement, lock));
+        }
+    }
+    return entries;
+}
+
+void addAnnouncedActions(QList<AuditEntry>& actions, const QList<AuditEntry>& announced)
+{
+    for (const AuditEntry& entry : announced) {
+        if (!isAlreadyAudited(entry, actions))
+            actions.append(entry);
+    }
+    std::stable_sort(actions.begin(), actions.end(), [](const auto& a, const auto& b) { return a.atMs < b.atMs; });
+}
+
 QList<AuditEntry> announcedTakeOvers(const QList<Announcement>& announcements)
 {
     QList<AuditEntry> takeOvers;

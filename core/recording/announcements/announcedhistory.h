@@ -14,6 +14,11 @@ namespace lockscope {
 void noteAnnouncedEnds(LockHistory& history, const QList<Announcement>& announcements);
 /// Adds the announcements about the incident's holds to its actions, unless these already have them from the audit log.
 void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>& announcements);
+/// The announcements about one lock as entries, oldest first.
+[[nodiscard]] QList<AuditEntry> announcedActionsOn(
+    const QList<Announcement>& announcements, qint32 database, const QByteArray& key);
+/// Adds those of `announced` that `actions` does not have from the audit log, and sorts all by time.
+void addAnnouncedActions(QList<AuditEntry>& actions, const QList<AuditEntry>& announced);
 /// The take-overs that the recorder saw, except those that a later release, take-over or hand-back has superseded.
 /// Oldest first.
 [[nodiscard]] QList<AuditEntry> announcedTakeOvers(const QList<Announcement>& announcements);

@@ -178,6 +178,10 @@ QString incidentActionText(const AuditEntry& entry)
 QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident)
 {
     QList<std::pair<QString, QString>> lines { { PastIncidentText::tr("Period"), pastPeriodText(incident) } };
+    if (incident.loss != LossCause::None)
+        lines.append({ PastIncidentText::tr("Cause"), lossText(incident.loss) });
+    if (!incident.alerts.isEmpty())
+        lines.append({ PastIncidentText::tr("Alerts"), displayText(incident.alerts.join(u", ").toUtf8()) });
     for (const IncidentHold& hold : incident.holds.mid(0, mostPastHolders))
         lines.append({ PastIncidentText::tr("Holder"), pastHolderText(incident, hold) });
     if (const QString waiters = pastWaitersText(incident); !waiters.isEmpty())
@@ -222,9 +226,10 @@ void writeNextSteps(JsonWriter& json, const QList<NextStep>& steps)
     json.endArray();
 }
 
-void writePastIncident(JsonWriter& json, const RecordedIncident& incident, const QList<NextStep>& steps)
+namespace {
+
+void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident, const QList<NextStep>& steps)
 {
-    json.beginObject();
     json.fieldOrNull("kind", problemKindName(incident.kind));
     json.fieldOrNull("rule", incident.rule);
     json.fieldOrNull("severity", traceSeverityName(incident.severity));
@@ -257,7 +262,35 @@ void writePastIncident(JsonWriter& json, const RecordedIncident& incident, const
     json.timeField("ended_at", incident.endedMs == 0 ? std::nullopt : std::optional(incident.endedMs));
     json.fieldOrNull("ending", incident.endedMs == 0 ? QLatin1StringView() : holdEndName(incident.ending));
     writeIncidentActions(json, incident.actions);
+    json.beginArray("alerts");
+    for (const QString& rule : incident.alerts)
+        json.string(rule);
+    json.endArray();
     writeNextSteps(json, steps);
+}
+
+} // namespace
+
+void writePastIncident(JsonWriter& json, const RecordedIncident& incident)
+{
+    json.beginObject();
+    writePastIncidentFields(json, incident, {});
+    json.endObject();
+}
+
+void writeRememberedProblem(JsonWriter& json, const Problem& problem, const QList<NextStep>& steps)
+{
+    RecordedIncident incident = *problem.remembered;
+    incident.endedMs = problem.endedAtMs;
+    incident.ending = problem.ending;
+    incident.liveness = problem.locks.empty() ? incident.liveness : problem.verdict.liveness;
+    json.beginObject();
+    writePastIncidentFields(json, incident, steps);
+    json.fieldOrNull("finding", {});
+    json.field("key_count_bound", heldBoundName(HeldBound::AtLeast));
+    json.field("held_proven", problem.verdict.isAgeProven);
+    json.field("presumed", problem.verdict.isPresumed);
+    json.field("remembered", true);
     json.endObject();
 }
 

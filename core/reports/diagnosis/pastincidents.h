@@ -14,7 +14,9 @@ namespace lockscope {
 /// Labels and texts: the period, the holders, the waiters and the operators' actions.
 [[nodiscard]] QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident);
 /// One object with the fields of a problem, and `ending`, `last_seen_at`, `waiter_clients` and `actions`.
-void writePastIncident(JsonWriter& json, const RecordedIncident& incident, const QList<NextStep>& steps = {});
+void writePastIncident(JsonWriter& json, const RecordedIncident& incident);
+/// The same for a problem with Problem::remembered, with its present state and its next steps.
+void writeRememberedProblem(JsonWriter& json, const Problem& problem, const QList<NextStep>& steps);
 /// The array `next`.
 void writeNextSteps(JsonWriter& json, const QList<NextStep>& steps);
 /// The array `actions`.

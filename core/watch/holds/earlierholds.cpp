@@ -2,42 +2,158 @@
 #include "watch/holds/earlierholds.h"
 
 #include "assessment/holdidentity.h"
+#include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
 
 namespace lockscope {
 
-void EarlierHolds::add(LockRecord lock)
+namespace {
+
+/// Whether the earlier record knows a greater age, or the exact start of the hold.
+bool knowsMoreOfAge(const LockRecord& earlier, const LockRecord& lock)
 {
-    constexpr qsizetype mostLocks = 100'000;
-    const std::lock_guard guard(m_mutex);
-    if (!lock.hasDeadline() || !lock.hasToken || m_locks.size() >= mostLocks)
-        return;
-    lock.extras = {};
-    m_locks.insert({ lock.database, lock.key }, lock);
-    m_isEmpty = false;
+    if (lock.heldBound(lock.verifiedAt) == HeldBound::Exact)
+        return false;
+    const bool isExact = earlier.acquiredAt != unknownTime && !earlier.isAcquiredAtEarliest;
+    return earlier.surelyHeldSince() + (isExact ? -threshold::slack : threshold::slack) < lock.surelyHeldSince();
 }
 
-std::optional<LockRecord> EarlierHolds::take(const LockRecord& lock)
+HoldIdentity earlierIdentityOf(const LockRecord& earlier, const HoldIdentity& current)
 {
-    if (m_isEmpty || !lock.hasDeadline())
-        return {};
-    const std::lock_guard guard(m_mutex);
-    const auto found = m_locks.constFind({ lock.database, lock.key });
-    if (found == m_locks.constEnd())
-        return {};
-    LockRecord earlier = *found;
-    m_locks.erase(found);
-    m_isEmpty = m_locks.isEmpty();
-    if (!lock.hasToken || !hasFingerprint(lock.token, earlier.token))
-        return {};
-    // A recording keeps neither the token nor the time of the last confirmation.
+    // The idle time cannot rule out a release and an acquisition right after the earlier read, so it proves nothing.
+    return { .database = current.database,
+        .key = current.key,
+        .tokenIds = current.tokenIds,
+        .observedAt = earlier.verifiedAt,
+        .deadline = earlier.deadline,
+        .wasContended = true,
+        .isRenewed = earlier.renewals > 0 };
+}
+
+bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& current)
+{
+    if (isUntouchedSince(earlier, current))
+        return true;
+    const auto gap = current.observedAt - earlier.observedAt;
+    if (identifiesHold(current.scope))
+        return gap <= threshold::longestPresumedGap;
+    // Only a running recorder leaves so short a gap.
+    return gap <= threshold::currentEvidence && mayContinue(earlier, current)
+        && (current.deadline == noDeadline || earlier.isRenewed);
+}
+
+/// Without its renewals, an old hold would seem to have been silent from its start.
+void takeEarlierRenewals(LockRecord& lock, const LockRecord& earlier)
+{
+    const bool hasMoved = lock.hasDeadline() && earlier.hasDeadline()
+        && !isCappedDeadline(lock.deadline, lock.verifiedAt) && lock.deadline > earlier.deadline + holdTolerance;
+    lock.renewals = std::max<quint32>(lock.renewals, earlier.renewals + (hasMoved ? 1 : 0));
+    if (lock.extras->rhythm)
+        return;
+    if (!hasMoved)
+        return lock.extras.set(&LockExtras::rhythm, earlier.extras->rhythm);
+    RenewalRhythm rhythm = earlier.extras->rhythm ? *earlier.extras->rhythm : RenewalRhythm();
+    rhythm.lastBeat = std::min(std::max(lock.deadline - Milliseconds(lock.lease), earlier.verifiedAt), lock.verifiedAt);
+    rhythm.overdue = 0;
+    lock.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(std::move(rhythm)));
+}
+
+void takeEarlierAge(LockRecord& lock, const LockRecord& earlier, TokenScope scope)
+{
+    // A recording does not say whether an idle time was reliable, but the server is the same.
+    if (earlier.ageDoubt != AgeDoubt::Unchecked || lock.idleSeconds() <= 1)
+        lock.ageDoubt = earlier.ageDoubt;
+    // Without a TTL, a watch can miss that a recurring token was released and written again.
+    if (!lock.hasDeadline() && !identifiesHold(scope) && lock.ageDoubt == AgeDoubt::None
+        && earlier.surelyHeldSince() + threshold::slack < lock.surelyHeldSince())
+        lock.ageDoubt = AgeDoubt::Unchecked;
+    lock.firstSeen = earlier.firstSeen;
+    lock.packedIdle = earlier.packedIdle;
+    if (earlier.acquiredAt != unknownTime) {
+        lock.acquiredAt = earlier.acquiredAt;
+        lock.isAcquiredAtEarliest = earlier.isAcquiredAtEarliest;
+    }
+    lock.lease = std::max<Milliseconds>(lock.lease, earlier.lease);
+    takeEarlierRenewals(lock, earlier);
+}
+
+/// `mayPresume`: also for a hold that has probably continued.
+bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, bool mayPresume)
+{
+    if (!lock.hasToken || !knowsMoreOfAge(earlier, lock) || !hasFingerprint(lock.token, earlier.token))
+        return false;
     const HoldIdentity current = holdIdentityOf(lock);
-    const HoldIdentity recorded {
-        .database = lock.database, .key = lock.key, .tokenIds = current.tokenIds, .deadline = earlier.deadline
-    };
-    if (compareHolds(recorded, current) != Sameness::Same || earlier.surelyHeldSince() >= lock.surelyHeldSince())
-        return {};
-    return earlier;
+    const HoldIdentity before = earlierIdentityOf(earlier, current);
+    Sameness sameness = compareHolds(before, current);
+    if (sameness == Sameness::Different || (sameness == Sameness::CannotTell && !hasProbablyContinued(before, current)))
+        return false;
+    // An age that was presumed once stays presumed.
+    if (earlier.ageDoubt == AgeDoubt::Rewritten)
+        sameness = Sameness::CannotTell;
+    if (sameness == Sameness::CannotTell && !mayPresume)
+        return false;
+    takeEarlierAge(lock, earlier, current.scope);
+    if (sameness == Sameness::CannotTell) {
+        lock.firstSeen = lock.surelyHeldSince();
+        lock.setIdleSeconds(-1);
+        lock.acquiredAt = unknownTime;
+        lock.ageDoubt = AgeDoubt::Rewritten;
+    }
+    return true;
+}
+
+} // namespace
+
+void EarlierHolds::replace(std::vector<LockRecord> holds)
+{
+    decltype(m_holds) table;
+    for (size_t i = 0; i < holds.size() && table.size() < mostHolds; ++i) {
+        const std::pair place(holds[i].database, holds[i].key);
+        if (holds[i].hasToken)
+            table.insert(place, { std::move(holds[i]) });
+    }
+    const std::lock_guard guard(m_mutex);
+    m_holds.swap(table);
+    m_isEmpty = m_holds.isEmpty();
+    m_pending = m_holds.size();
+}
+
+bool EarlierHolds::isPending(const LockRecord& lock) const
+{
+    if (m_pending == 0)
+        return false;
+    const std::lock_guard guard(m_mutex);
+    const auto found = m_holds.constFind({ lock.database, lock.key });
+    return found != m_holds.cend() && !found->wasCompared;
+}
+
+bool EarlierHolds::restore(LockRecord& lock)
+{
+    const std::lock_guard guard(m_mutex);
+    bool hasChanged = false;
+    for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
+        if (std::exchange(earlier->wasCompared, true))
+            continue;
+        --m_pending;
+        hasChanged = takeEarlierHold(lock, earlier->lock, false) || hasChanged;
+    }
+    return hasChanged;
+}
+
+bool EarlierHolds::recognize(LockRecord& lock, bool mayPresume) const
+{
+    const std::lock_guard guard(m_mutex);
+    // A presumed age must not help to identify the hold for the next source.
+    const LockRecord own = lock;
+    bool hasChanged = false;
+    for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
+        LockRecord aged = own;
+        if (takeEarlierHold(aged, earlier->lock, mayPresume) && (!hasChanged || knowsMoreOfAge(aged, lock))) {
+            lock = std::move(aged);
+            hasChanged = true;
+        }
+    }
+    return hasChanged;
 }
 
 } // namespace lockscope

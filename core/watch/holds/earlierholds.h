@@ -7,23 +7,38 @@
 
 #include <atomic>
 #include <mutex>
-#include <optional>
 
 namespace lockscope {
 
-/// The locks that an earlier watch knew when it ended, so that a restart does not reset their ages. Thread-safe.
+/// The holds that earlier commands and recorders have seen, so that a new watch does not reset their ages.
+/// compareHolds() decides which hold an earlier record belongs to. Thread-safe.
 class EarlierHolds {
 public:
-    /// `lock` has the token's fingerprint in place of the token, and times of the steady clock. Locks without a TTL are
-    /// ignored, and so are all beyond the first 100,000.
-    void add(LockRecord lock);
-    /// The earlier record of the same hold, if that knows a greater age. Each key is answered once.
-    [[nodiscard]] std::optional<LockRecord> take(const LockRecord& lock);
+    static constexpr qsizetype mostHolds = 100'000;
+
+    /// Each record has the token's fingerprint in place of the token, and times of the steady clock. Its `verifiedAt`
+    /// is the last time at which the hold is known to have lasted. A key may occur once for each source.
+    void replace(std::vector<LockRecord> holds);
+    /// Gives `lock` the age and renewals of its hold, and returns whether that changed it. Only the first call for a
+    /// key after replace() compares the holds.
+    [[nodiscard]] bool restore(LockRecord& lock);
+    /// Like restore(), but compares every time. With `mayPresume`, it also accepts a hold that has probably continued.
+    /// Such an age has AgeDoubt::Rewritten. It is meant for display, and never for a selection.
+    [[nodiscard]] bool recognize(LockRecord& lock, bool mayPresume) const;
+    [[nodiscard]] bool isEmpty() const { return m_isEmpty; }
+    /// Whether restore() would compare this lock with an earlier hold.
+    [[nodiscard]] bool isPending(const LockRecord& lock) const;
 
 private:
-    std::mutex m_mutex;
-    QHash<std::pair<qint32, QByteArray>, LockRecord> m_locks; // by database and key
+    struct Earlier {
+        LockRecord lock;
+        bool wasCompared = false;
+    };
+
+    mutable std::mutex m_mutex;
+    QMultiHash<std::pair<qint32, QByteArray>, Earlier> m_holds; // by database and key
     std::atomic<bool> m_isEmpty = true;
+    std::atomic<qsizetype> m_pending = 0;
 };
 
 } // namespace lockscope

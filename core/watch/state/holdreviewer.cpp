@@ -50,17 +50,12 @@ void HoldReviewer::noteEnding(const LockRecord& record, const HoldEnding& ending
 
 bool HoldReviewer::restoreAge(LockStore::Slot& slot)
 {
-    const std::optional<LockRecord> earlier = m_shared ? m_shared->earlier().take(slot.record()) : std::nullopt;
-    if (!earlier)
+    if (!m_shared || !m_shared->earlier().isPending(slot.record()))
         return false;
-    LockRecord& record = m_store.edit(slot);
-    record.firstSeen = earlier->firstSeen;
-    record.packedIdle = earlier->packedIdle;
-    record.acquiredAt = earlier->acquiredAt;
-    record.isAcquiredAtEarliest = earlier->isAcquiredAtEarliest;
-    record.ageDoubt = earlier->idleSeconds() > 1 ? AgeDoubt::Unchecked : earlier->ageDoubt;
-    record.renewals = earlier->renewals;
-    record.lease = std::max<Milliseconds>(record.lease, earlier->lease);
+    LockRecord aged = slot.record();
+    if (!m_shared->earlier().restore(aged))
+        return false;
+    m_store.edit(slot) = std::move(aged);
     m_store.touch(slot);
     return true;
 }

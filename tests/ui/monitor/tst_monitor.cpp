@@ -12,6 +12,7 @@
 #include "operations/forcereleasecontroller.h"
 #include "problems/problempanel.h"
 #include "problems/problemrow.h"
+#include "shell/deploymenttabbar.h"
 #include "support/contendedlock.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/memorybriefing.h"
+
+#include "assessment/observationperiod.h"
+#include "cli/output/clitext.h"
+#include "cli/output/locktext.h"
+#include "cli/session/session.h"
+#include "reports/diagnosis/pastincidents.h"
+
+#include <algorithm>
+
+namespace lockscope::cli {
+
+namespace {
+
+constexpr size_t mostBriefedItems = 4;
+
+QStringList briefedLines(const Recall& recall)
+{
+    constexpr int labelWidth = 9;
+    const bool isRecorded = recall.has(MemorySource::Recorder) || recall.has(MemorySource::Recording);
+    QStringList lines;
+    for (size_t i = 0; i < std::min(recall.problems.size(), mostBriefedItems); ++i) {
+        const Problem& problem = recall.problems[i];
+        lines += (!isRecorded        ? Cli::tr("Seen by an earlier diagnosis. %1")
+                : problem.hasEnded() ? Cli::tr("Earlier incident from the recorder. %1")
+                                     : Cli::tr("Current incident from the recorder. %1"))
+                     .arg(pastIncidentTitle(*problem.remembered));
+        for (const auto& [label, text] : pastIncidentLines(*problem.remembered))
+            lines += u"   " + fitted(label, labelWidth) + u' ' + text;
+    }
+    if (recall.problems.size() > mostBriefedItems && isRecorded)
+        lines += Cli::tr("The recorder has more incidents. Run history --incidents to list them.");
+    for (qsizetype i = 0; i < std::min<qsizetype>(recall.alerts.size(), mostBriefedItems); ++i)
+        lines += Cli::tr("The recorder's alert %1 is firing: %2").arg(recall.alerts[i].rule, recall.alerts[i].cause);
+    return lines;
+}
+
+} // namespace
+
+MemoryBriefing::MemoryBriefing(Session& session, ObservationPeriod& period, std::optional<qint64> sinceMs)
+    : m_session(session)
+    , m_period(period)
+    , m_query { RecallQuery::Extent::Everything, sinceMs, QDateTime::currentMSecsSinceEpoch() }
+{
+}
+
+void MemoryBriefing::brief()
+{
+    // A shared recorder's recording may take long to fetch, so it follows the incidents.
+    m_recall = m_session.recall(m_query, {});
+    const bool isShared = m_recall->has(MemorySource::Recorder);
+    const QString text = briefedLines(*m_recall).join(u'\n');
+    // Scripts read the incidents of `--recorder` from standard output.
+    if (!text.isEmpty() && isShared && !m_session.invocation().json)
+        m_session.writeLine(text + u'\n');
+    else if (!text.isEmpty())
+        m_session.note(text);
+    if (isShared)
+        update();
+    else
+        m_period.remember(m_recall->memory, m_recall->problems);
+}
+
+void MemoryBriefing::update()
+{
+    const qint64 sinceMs = m_query.sinceMs.value_or(m_query.observedSinceMs - defaultRecallPeriod.count());
+    m_recall = m_session.recall(m_query, Milliseconds(QDateTime::currentMSecsSinceEpoch() - sinceMs));
+    m_period.remember(m_recall->memory, m_recall->problems);
+}
+
+void MemoryBriefing::addTo(Incident& incident) const
+{
+    for (const Problem& problem : m_recall->problems)
+        incident.past.append(*problem.remembered);
+    incident.actions += m_recall->takeOvers;
+}
+
+bool MemoryBriefing::hasFindings(const ProblemReport& report) const
+{
+    return std::ranges::any_of(report.problems, [this](const Problem& problem) {
+        return problem.severity != TraceSeverity::Info
+            && (!problem.remembered || !problem.hasEnded() || m_query.sinceMs);
+    });
+}
+
+QString MemoryBriefing::recording() { return m_session.recall({}, std::chrono::hours(1))->recording; }
+
+} // namespace lockscope::cli

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/memory/recall.h"
+#include "reports/diagnosisreport.h"
+
+namespace lockscope {
+class ObservationPeriod;
+}
+
+namespace lockscope::cli {
+
+class Session;
+
+/// What memory adds to `diagnose`.
+class MemoryBriefing {
+public:
+    /// `session`, whose deployment must be open, and `period` outlive this object. `sinceMs`: `--since`.
+    MemoryBriefing(Session& session, ObservationPeriod& period, std::optional<qint64> sinceMs);
+
+    /// Prints the incidents and alerts that memory knows, before anything has been observed.
+    void brief();
+    /// Gives the period what memory knows now. Call it again before the last snapshot.
+    void update();
+    /// Adds the recorded incidents, and who has taken locks over.
+    void addTo(Incident& incident) const;
+    /// Whether a warning counts for the exit code. One that had ended before the diagnosis counts only with `--since`.
+    [[nodiscard]] bool hasFindings(const ProblemReport& report) const;
+    /// The most complete recording, for an exported report.
+    [[nodiscard]] QString recording();
+
+private:
+    Session& m_session;
+    ObservationPeriod& m_period;
+    const RecallQuery m_query;
+    std::shared_ptr<const Recall> m_recall; // the latest
+};
+
+} // namespace lockscope::cli

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/rememberedproblems.h"
+
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "families/lockrole.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <span>
+
+namespace lockscope {
+
+namespace {
+
+struct RememberedText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+bool concernSameLocks(const Problem& one, const Problem& other)
+{
+    if (one.keys.isEmpty() || other.keys.isEmpty())
+        return one.kind == other.kind;
+    const bool areOfOneGroup = one.kind == ProblemKind::LeaseTooShort && other.kind == one.kind
+        && groupPatternOf(one.keys.first()) == groupPatternOf(other.keys.first());
+    return one.database == other.database
+        && (areOfOneGroup
+            || std::ranges::any_of(one.keys, [&other](const QByteArray& key) { return other.keys.contains(key); }));
+}
+
+/// A short observation may see only one part of a deadlock, or rate a problem too low.
+bool coversRemembered(const Problem& observed, const Problem& remembered)
+{
+    if (observed.severity == TraceSeverity::Info && remembered.severity != TraceSeverity::Info)
+        return false;
+    const bool isStuckHold = remembered.kind == ProblemKind::Blocking || remembered.kind == ProblemKind::Abandoned;
+    const bool isOfSameHold = isStuckHold
+        && (remembered.hasEnded() ? observed.startedAtMs <= remembered.endedAtMs
+                                  : observed.isAboutCurrentHolds() || observed.hasEnded());
+    return (observed.kind == remembered.kind || isOfSameHold) && concernSameLocks(observed, remembered);
+}
+
+QString rememberedEndingText(HoldEnd ending)
+{
+    switch (ending) {
+    case HoldEnd::Expired:
+        return RememberedText::tr("ended at %1, when the lock expired");
+    case HoldEnd::Forced:
+        return RememberedText::tr("ended at %1 by a force-release");
+    case HoldEnd::Released:
+        return RememberedText::tr("ended at %1, when the lock was released");
+    default:
+        return RememberedText::tr("last seen at %1");
+    }
+}
+
+} // namespace
+
+void RememberedProblems::take(const LockDelta& delta)
+{
+    for (Problem& problem : m_problems) {
+        for (size_t i = 0; !problem.hasEnded() && i < delta.events.size(); ++i) {
+            const LockEvent& event = delta.events[i];
+            const bool isSucceeded = problem.rule == Rule::LeaderExpired && event.kind == LockEventKind::Acquired
+                && event.database == problem.database && problem.keys.contains(event.key);
+            const std::optional<HoldEnd> ending = problem.locks.empty() ? std::nullopt : holdEndOf(event);
+            const auto isEnded = [&event](const SharedLock& lock) { return lock->id == event.id; };
+            if (isSucceeded || (ending && std::erase_if(problem.locks, isEnded) > 0 && problem.locks.empty())) {
+                problem.endedAtMs = event.atMs;
+                problem.ending = ending.value_or(HoldEnd::Unknown);
+            }
+        }
+    }
+}
+
+void RememberedProblems::addTo(std::vector<Problem>& problems) const
+{
+    const size_t observed = problems.size();
+    for (const Problem& remembered : m_problems) {
+        if (std::ranges::none_of(std::span(problems).first(observed),
+                [&remembered](const Problem& own) { return coversRemembered(own, remembered); }))
+            problems.push_back(remembered);
+    }
+    if (problems.size() == observed)
+        return;
+    const std::vector<Problem> added(problems.begin() + ptrdiff_t(observed), problems.end());
+    std::erase_if(problems, [&added](const Problem& own) {
+        return !own.remembered && own.severity == TraceSeverity::Info && own.keys.size() == 1
+            && std::ranges::any_of(
+                added, [&own](const Problem& one) { return !one.hasEnded() && concernSameLocks(own, one); });
+    });
+}
+
+QString rememberedPhrase(const Problem& problem)
+{
+    const auto timeOf = [](qint64 ms) { return wallTimeText(ms).section(u'.', 0, -2); };
+    QStringList parts;
+    if (problem.rule == Rule::DroppedByServer)
+        parts += RememberedText::tr("%1 at %2").arg(lossText(problem.values.loss), timeOf(problem.startedAtMs));
+    else if (problem.rule == Rule::LeaderExpired && !problem.hasEnded())
+        parts += RememberedText::tr("the leader's lock expired at %1; no successor seen")
+                     .arg(timeOf(problem.startedAtMs));
+    else if (problem.hasEnded())
+        parts += rememberedEndingText(problem.ending).arg(timeOf(problem.endedAtMs));
+    else
+        parts += RememberedText::tr("since %1, last confirmed at %2")
+                     .arg(timeOf(problem.startedAtMs), timeOf(problem.values.lastSeenMs));
+    if (!problem.values.alerts.isEmpty())
+        parts += RememberedText::tr("alert: %1").arg(displayText(problem.values.alerts.join(u", ").toUtf8()));
+    if (problem.verdict.isPresumed && !problem.hasEnded())
+        parts += RememberedText::tr("this may be a new hold with the same token");
+    return parts.join(u"; ");
+}
+
+} // namespace lockscope

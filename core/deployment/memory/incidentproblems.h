@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/evidenceledger.h"
+#include "assessment/problemreport.h"
+#include "recording/recordedincident.h"
+
+// Between the problems of a diagnosis and the incidents of memory. No I/O; any thread.
+
+namespace lockscope {
+
+/// What the operator's own connection knows of the present.
+struct PresentLocks {
+    EvidenceLedger::Finder find; ///< the record of a key, with its evidence
+    bool isComplete = false; ///< a key that is not found is free
+    QList<ServerIdentity> servers {};
+    EvidenceMoment now {}; ///< with the wall clock that dated the incidents
+};
+
+/// The problem that an incident stands for now. It has ended if the present contradicts the incident. Only holds that
+/// compareHolds() accepts are in Problem::locks, and they are presumed unless it is certain.
+[[nodiscard]] Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present);
+/// Orders the problems, the current and worst first, and keeps only the latest of those that recur in one group.
+void rankRememberedProblems(std::vector<Problem>& problems);
+/// The events of a diagnosis that a later one could not observe again: lost locks, expiries and vacant leaders.
+[[nodiscard]] QList<RecordedIncident> memorableIncidents(const ProblemReport& report);
+
+} // namespace lockscope

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/async/completion.h"
+#include "base/uniquefunction.h"
+#include "deployment/evidencekeeper.h"
+#include "deployment/memory/memoryfiles.h"
+
+#include <deque>
+
+namespace lockscope {
+
+class HoldHistory;
+class LockRecorder;
+struct DeploymentOptions;
+
+/// What is already known about one deployment: the evidence of earlier commands, the local recording and a shared
+/// recorder. It is the only reader of these sources for a live deployment. Files are read in the background. Engine
+/// thread.
+class LockMemory final : public QObject {
+public:
+    /// `watch` may be null, and outlives this object.
+    LockMemory(WatchEngine* watch, const DeploymentOptions& options);
+    ~LockMemory() override; ///< saves the ages that a short command has seen
+    Q_DISABLE_COPY_MOVE(LockMemory)
+
+    /// The source that traces and deltas also add to.
+    [[nodiscard]] EvidenceKeeper& evidence() { return m_evidence; }
+    /// The recorder of this process; null for none. A window stores evidence only while it has one.
+    void setRecorder(std::shared_ptr<const LockRecorder> recorder);
+    void useRecorder(const RecorderCopy& copy);
+
+    /// Runs `task` once the holds of all sources are known; at once if they are.
+    void whenLoaded(UniqueFunction<void()> task);
+    /// The watch's locks, with all that is known of their holds. Requires a watch.
+    [[nodiscard]] LockSnapshot snapshot();
+    /// Sets ReleaseImpact::known, and raises the age in ReleaseImpact::seen.
+    void apply(ReleaseImpact& impact);
+    void recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion);
+    void memorize(const ProblemReport& report);
+
+private:
+    struct Reading {
+        MemoryPlaces places;
+        RecallQuery query;
+        MemoryContents contents {};
+    };
+    struct Request {
+        RecallQuery query;
+        UniqueFunction<void()> done;
+    };
+
+    void read(const RecallQuery& query, UniqueFunction<void()> done);
+    void readNext();
+    void useEarlierHolds(const QList<ServerIdentity>& servers);
+    [[nodiscard]] QList<ServerIdentity> watchedServers() const;
+    [[nodiscard]] bool isWatchedDatabase(qint32 database) const;
+    [[nodiscard]] std::shared_ptr<const Recall> recalled(const RecallQuery& query);
+    void addProblems(Recall& recall, const RecallQuery& query);
+
+    WatchEngine* const m_watch;
+    const std::shared_ptr<HoldHistory> m_holds; // shared with the watch
+    const EvidenceFiles m_files;
+    const DatabaseChoice m_databases;
+    const bool m_hasWindow;
+    const bool m_isShort; // a command that ends after one look
+    const bool m_presumesAges;
+    EvidenceKeeper m_evidence;
+    std::shared_ptr<const LockRecorder> m_recorder;
+    MemoryPlaces m_places;
+    MemoryContents m_contents; // of the latest read, without its holds once the watch has them
+    std::deque<Request> m_requests; // the first one is being read
+    std::vector<UniqueFunction<void()>> m_waiting; // for the requests
+    std::vector<SharedLock> m_aged; // to be saved
+    QList<ServerIdentity> m_agedServers;
+    bool m_isStale = true; // a source has appeared since the latest request
+    bool m_hasNewHolds = false; // in m_contents
+};
+
+} // namespace lockscope

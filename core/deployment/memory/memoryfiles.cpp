@@ -1,0 +1,321 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/memory/memoryfiles.h"
+
+#include "alerts/alertstate.h"
+#include "assessment/thresholds.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/files/savefile.h"
+#include "deployment/incidenthistory.h"
+#include "deployment/memory/recordedgroups.h"
+#include "deployment/recordingplace.h"
+#include "recording/agefile.h"
+#include "recording/announcements/announcedhistory.h"
+#include "recording/announcements/announcementfile.h"
+#include "recording/incidentfile.h"
+
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <QFileInfo>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+using RecallExtent = RecallQuery::Extent;
+
+struct MemoryText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Memory)
+};
+
+/// The state of a very large recording is not worth its time and memory.
+constexpr Milliseconds longestHoldsRead = 1s;
+constexpr Milliseconds longestGroupsRead = 1500ms;
+/// An operator who has named a period expects all of it.
+constexpr Milliseconds longestRequestedRead = 30s;
+constexpr qint64 storedEventLifetimeMs = 24LL * 3600 * 1000;
+constexpr qint64 largestEventFile = 1024LL * 1024;
+
+/// Times of the recording become times of the steady clock.
+LockRecord liveHoldOf(LockRecord lock, SteadyTime::duration shift, SteadyTime watchedUntil)
+{
+    lock.deadline += lock.hasDeadline() ? shift : 0ms;
+    lock.acquiredAt += lock.acquiredAt == unknownTime ? 0ms : shift;
+    lock.firstSeen += shift;
+    lock.verifiedAt = std::max(lock.verifiedAt + shift, lock.state == LockState::Stale ? unknownTime : watchedUntil);
+    const std::shared_ptr<const RenewalRhythm> recorded = std::exchange(lock.extras, {})->rhythm;
+    if (recorded) {
+        auto rhythm = std::make_shared<RenewalRhythm>(*recorded);
+        rhythm->lastBeat += shift;
+        lock.extras.set(&LockExtras::rhythm, std::move(rhythm));
+    }
+    return lock;
+}
+
+/// One pass over all sources.
+class MemoryReader {
+public:
+    MemoryReader(const MemoryPlaces& places, const RecallQuery& query)
+        : m_places(places)
+        , m_query(query)
+        , m_now(EvidenceMoment::of(SystemClock::instance()))
+        , m_untilMs(query.observedSinceMs == 0 ? m_now.wallMs : query.observedSinceMs)
+        , m_sinceMs(query.sinceMs.value_or(m_untilMs - defaultRecallPeriod.count()))
+    {
+    }
+
+    [[nodiscard]] MemoryContents read()
+    {
+        m_contents.memory.sinceMs = m_sinceMs;
+        readEvidence();
+        const QString local = localRecording();
+        m_contents.recording = local;
+        // The recorder is the more complete source, so its groups are those that count.
+        if (m_places.recorder)
+            readRecorder(*m_places.recorder);
+        readLocalRecording(local);
+        std::ranges::sort(m_contents.memory.sources);
+        return std::move(m_contents);
+    }
+
+private:
+    struct Source {
+        MemorySource kind = MemorySource::Recording;
+        QString file;
+        qint64 offsetMs = 0; ///< its clock minus ours
+    };
+
+    void addGap(const QString& message, bool couldChangeAnswer = true)
+    {
+        m_contents.memory.gaps.append({ BlindSpot::Kind::NotRecorded, message, couldChangeAnswer });
+    }
+    void addSource(MemorySource source)
+    {
+        if (!m_contents.memory.sources.contains(source))
+            m_contents.memory.sources.append(source);
+    }
+    [[nodiscard]] QString localRecording() const;
+    void readEvidence();
+    void readRecorder(const RecorderCopy& copy);
+    void readLocalRecording(const QString& file);
+    /// Returns whether the recording is being written.
+    bool readRecording(const Source& source);
+    void readHolds(Recording& recording, const Source& source);
+    void readGroups(const Source& source);
+    void readIncidentsOf(const Source& source, bool isLive);
+    void addAlerts(const QList<Notice>& notices);
+
+    const MemoryPlaces& m_places;
+    const RecallQuery& m_query;
+    const EvidenceMoment m_now;
+    const qint64 m_untilMs;
+    const qint64 m_sinceMs;
+    MemoryContents m_contents;
+    bool m_hasGroups = false;
+};
+
+/// A recorder of several databases writes the recording of database 0.
+QString MemoryReader::localRecording() const
+{
+    if (!m_places.ownRecording.isEmpty())
+        return m_places.ownRecording;
+    QList<ConnectionSpec> server = m_places.specs;
+    server.first().database = 0;
+    const QString own = existingRecording(m_places.specs);
+    const QString ofServer = QFileInfo::exists(own) ? own : existingRecording(server);
+    return QFileInfo::exists(ofServer) ? ofServer : own;
+}
+
+void MemoryReader::readEvidence()
+{
+    const EvidenceFiles files = EvidenceFiles::of(m_places.specs);
+    if (std::ranges::any_of(QStringList { files.evidence, files.ages, files.events },
+            [](const QString& file) { return QFileInfo::exists(file); }))
+        addSource(MemorySource::Evidence);
+    if (Result<StoredAges> ages = readAges(files.ages, m_now)) {
+        m_contents.storedHolds = std::move(ages->holds);
+        m_contents.storedServers = ages->servers;
+    } else {
+        m_contents.memory.gaps.append(unreadableMemorySpot(ages.error()));
+    }
+    if (m_query.extent != RecallExtent::Everything)
+        return;
+    const Result<QList<RecordedIncident>> events = readIncidents(files.events);
+    if (!events)
+        return m_contents.memory.gaps.append(unreadableMemorySpot(events.error()));
+    for (const RecordedIncident& event : *events) {
+        const auto isWatched = [&](const QByteArray& key) {
+            return m_places.selection.accepts(key, event.database, event.holds.value(0).family.toUtf8());
+        };
+        if (event.lastSeenMs >= m_sinceMs && std::ranges::any_of(event.keys, isWatched))
+            m_contents.incidents.append({ event });
+    }
+}
+
+void MemoryReader::readRecorder(const RecorderCopy& copy)
+{
+    for (const QString& trouble : copy.troubles)
+        addGap(trouble.endsWith(u'.') ? trouble.chopped(1) : trouble);
+    if (copy.recording.isEmpty())
+        return;
+    addSource(MemorySource::Recorder);
+    const Source source { MemorySource::Recorder, copy.recording, copy.clockOffset.count() };
+    m_contents.recording = copy.recording;
+    readRecording(source);
+    readIncidentsOf(source, true);
+    addAlerts(copy.alerts);
+}
+
+void MemoryReader::readLocalRecording(const QString& file)
+{
+    const Source source { MemorySource::Recording, file };
+    readIncidentsOf(source, readRecording(source));
+    if (m_query.extent == RecallExtent::Holds || file == m_places.ownRecording)
+        return;
+    const AlertState state
+        = readAlertState(AlertFiles::beside(standardRecording(m_places.specs))).value_or(AlertState());
+    if (state.isWatched && state.hasFailedSave)
+        addGap(MemoryText::tr("The recorder on this computer cannot save what it sees. Check its disk space"));
+    if (state.isCurrent(m_now.wallMs))
+        addAlerts(state.notices);
+}
+
+bool MemoryReader::readRecording(const Source& source)
+{
+    if (!QFileInfo::exists(source.file))
+        return false;
+    Result<Recording> recording = Recording::open(source.file);
+    // A recorder that has just started has not written the file's header yet.
+    if (!recording && QFileInfo(source.file).size() > 0)
+        m_contents.memory.gaps.append(unreadableMemorySpot(recording.error()));
+    if (!recording)
+        return false;
+    const RecordedSpan span = recording->span();
+    readHolds(*recording, source);
+    if (span.lastMs - source.offsetMs < m_sinceMs)
+        return false;
+    addSource(source.kind);
+    if (m_query.extent == RecallExtent::Everything && !std::exchange(m_hasGroups, true))
+        readGroups(source);
+    return span.isLive;
+}
+
+void MemoryReader::readHolds(Recording& recording, const Source& source)
+{
+    qint64 atMs = source.file == m_places.ownRecording ? m_places.startedMs : m_now.wallMs + source.offsetMs;
+    if (const std::optional<RecordedGap> gap = recording.unrecordedAt(atMs))
+        atMs = gap->sinceMs;
+    if (atMs == 0)
+        return;
+    const qint64 recordedMs = std::min(atMs, recording.span().lastMs);
+    recording.readWhile([limit = QDeadlineTimer(longestHoldsRead)] { return !limit.hasExpired(); });
+    const PastLocks past = recording.at(atMs);
+    if (recording.wasEnded())
+        return addGap(MemoryText::tr("The recording has too many locks to look up their ages"), false);
+    if (past.gap && past.gap->reason == GapReason::Damaged)
+        return addGap(MemoryText::tr("The end of the recording is damaged"), recordedMs >= m_sinceMs);
+    const SteadyTime::duration shift = m_now.steady - pastTime(m_now.wallMs + source.offsetMs);
+    // A watch that polls, or has lost its connection, notices the end of a hold late.
+    const ListenMode mode = past.snapshot.status.listening;
+    const bool isPrompt = !past.gap && (mode == ListenMode::Notifications || mode == ListenMode::Tracking);
+    const SteadyTime watchedUntil = isPrompt ? pastTime(recordedMs) + shift - threshold::slack : unknownTime;
+    for (const SharedLock& lock : past.snapshot.locks)
+        m_contents.recordedHolds.push_back(liveHoldOf(*lock, shift, watchedUntil));
+}
+
+void MemoryReader::readGroups(const Source& source)
+{
+    Result<Recording> recording = Recording::open(source.file);
+    if (!recording)
+        return;
+    const Milliseconds longest = m_query.sinceMs ? longestRequestedRead : longestGroupsRead;
+    recording->readWhile([limit = QDeadlineTimer(longest)] { return !limit.hasExpired(); });
+    HistoryQuery query;
+    static_cast<LockSelection&>(query) = m_places.selection;
+    query.sinceMs = m_sinceMs + source.offsetMs;
+    query.untilMs = m_untilMs + source.offsetMs;
+    const LockHistory history = historyOf(*recording, query);
+    if (recording->wasEnded())
+        return addGap(MemoryText::tr("The recording is too large to read the activity of the lock groups"), false);
+    m_contents.memory.groups = recordedGroups(history, query.sinceMs, query.untilMs, -source.offsetMs);
+    for (const RecordedGap& gap : history.gaps) {
+        const QString time = wallTimeText(std::max(gap.sinceMs - source.offsetMs, m_sinceMs)).section(u'.', 0, -2);
+        if (gap.reason == GapReason::Damaged)
+            addGap(MemoryText::tr("A part of the recording is damaged, from %1").arg(time));
+        else if (gap.reason == GapReason::Storage)
+            addGap(MemoryText::tr("The recorder could not write its recording, from %1").arg(time));
+        else if (gap.reason == GapReason::NotRecorded && gap.untilMs == 0)
+            addGap(
+                MemoryText::tr("Nothing has been recorded since %1").arg(time), source.kind == MemorySource::Recorder);
+    }
+}
+
+void MemoryReader::readIncidentsOf(const Source& source, bool isLive)
+{
+    if (m_query.extent == RecallExtent::Holds)
+        return;
+    HistoryQuery query;
+    static_cast<LockSelection&>(query) = m_places.selection;
+    query.sinceMs = m_sinceMs + source.offsetMs;
+    const Result<QList<RecordedIncident>> incidents = recordedIncidents(source.file, query, m_places.auditFile);
+    if (!incidents)
+        return m_contents.memory.gaps.append(unreadableMemorySpot(incidents.error()));
+    // This process finds the current problems of its own recording by itself.
+    for (const RecordedIncident& incident : *incidents) {
+        if (incident.endedMs != 0 ? m_query.extent == RecallExtent::Everything : source.file != m_places.ownRecording)
+            m_contents.incidents.append({ incident, Milliseconds(source.offsetMs), isLive });
+    }
+    m_contents.takeOvers += announcedTakeOvers(announcementsBeside(source.file));
+}
+
+void MemoryReader::addAlerts(const QList<Notice>& notices)
+{
+    const auto isWatched
+        = [this](const NoticedLock& lock) { return m_places.selection.accepts(lock.key, lock.database, {}); };
+    for (const Notice& notice : notices) {
+        const bool isKnown = std::ranges::count(std::as_const(m_contents.alerts), notice.id, &Notice::id) > 0;
+        if (notice.state == NoticeState::Firing && !isKnown && std::ranges::any_of(notice.locks, isWatched))
+            m_contents.alerts.append(notice);
+    }
+}
+
+} // namespace
+
+EvidenceFiles EvidenceFiles::of(const QList<ConnectionSpec>& specs)
+{
+    if (specs.first().topology == Topology::Sandbox)
+        return {};
+    QList<ConnectionSpec> server = specs;
+    server.first().database = 0;
+    const QFileInfo recording(standardRecording(server));
+    const QString base = recording.path() + u'/' + recording.completeBaseName();
+    return { base + u".evidence.json", base + u".ages.json", base + u".events.json" };
+}
+
+MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query)
+{
+    return MemoryReader(places, query).read();
+}
+
+Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs)
+{
+    FileLock lock(file);
+    if (Status ready = makeFolderOf(file).and_then([&lock] { return lock.take(1s); }); !ready)
+        return ready;
+    const Result<QList<RecordedIncident>> stored = readIncidents(file);
+    if (!stored && stored.error().kind == ErrorKind::NotSupported)
+        return fail(stored.error());
+    QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
+    all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
+    return saveIncidents(file, all + incidents, largestEventFile);
+}
+
+BlindSpot unreadableMemorySpot(const Error& error)
+{
+    return { BlindSpot::Kind::NotRecorded,
+        MemoryText::tr("Earlier observations cannot be read: %1")
+            .arg(error.detail.isEmpty() ? errorMessage(error) : error.detail) };
+}
+
+} // namespace lockscope

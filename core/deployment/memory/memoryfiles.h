@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/memory/recall.h"
+#include "recording/recordedincident.h"
+#include "recording/recordedscope.h"
+#include "redis/connectionuri.h"
+
+// Reads and writes the sources of memory. Every function blocks on I/O; any thread.
+
+namespace lockscope {
+
+/// The files in which commands leave what they saw, beside the recording. They serve all databases of a deployment.
+struct EvidenceFiles {
+    QString evidence; ///< `NAME.evidence.json`
+    QString ages; ///< `NAME.ages.json`
+    QString events; ///< `NAME.events.json`, in the format of the incidents
+
+    /// All empty for a sandbox.
+    [[nodiscard]] static EvidenceFiles of(const QList<ConnectionSpec>& specs);
+};
+
+/// Where the sources of a deployment are. A value.
+struct MemoryPlaces {
+    QList<ConnectionSpec> specs;
+    QString auditFile {};
+    QString ownRecording {}; ///< that this process writes; else empty
+    std::optional<RecorderCopy> recorder {};
+    LockSelection selection {}; ///< the watched locks
+    qint64 startedMs = 0; ///< wall clock; this process has recorded nothing before then
+};
+
+struct SourceIncident {
+    RecordedIncident incident;
+    Milliseconds clockOffset { 0 }; ///< of the clock that dated it
+    bool isOfLiveSource = false; ///< its recorder watches this deployment now, whatever the server's identity
+};
+
+/// The contents of the sources, not yet compared with the present. A value.
+struct MemoryContents {
+    Recollection memory;
+    std::vector<LockRecord> recordedHolds; ///< as for EarlierHolds
+    std::vector<LockRecord> storedHolds;
+    QList<ServerIdentity> storedServers; ///< on which `storedHolds` were seen
+    QList<SourceIncident> incidents;
+    QList<Notice> alerts;
+    QList<AuditEntry> takeOvers;
+    QString recording;
+};
+
+/// A source that is damaged, full, behind or too large to read in time becomes a gap.
+[[nodiscard]] MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query);
+/// Adds incidents to EvidenceFiles::events. Errors: Storage, NotSupported.
+[[nodiscard]] Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs);
+/// The blind spot of a source that cannot be read.
+[[nodiscard]] BlindSpot unreadableMemorySpot(const Error& error);
+
+} // namespace lockscope

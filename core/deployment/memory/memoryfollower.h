@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/memory/recall.h"
+
+#include <QPointer>
+#include <QTimer>
+
+#include <functional>
+
+namespace lockscope {
+
+class Deployment;
+
+/// Keeps the recall of a watch without an end current, for the window and the terminal UI. The deployment's thread.
+class MemoryFollower final : public QObject {
+public:
+    /// `receiver` gets each new recall, from the event loop.
+    explicit MemoryFollower(std::function<void(const Recall&)> receiver);
+
+    /// Starts over with a deployment whose first scan is complete; null stops.
+    void follow(Deployment* deployment);
+    /// A diagnosis begins now. For the next 15 minutes, recalls also have recent events and the groups' activity.
+    void includeRecentEvents();
+
+private:
+    void recall();
+
+    const std::function<void(const Recall&)> m_receiver;
+    QPointer<Deployment> m_deployment;
+    QTimer m_timer;
+    qint64 m_diagnosedMs = 0; // wall clock
+    quint64 m_latestRequest = 0; // the reply to an earlier one is outdated
+};
+
+} // namespace lockscope

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/memory/recordedgroups.h"
+
+#include "assessment/lockaccount.h"
+#include "families/familyregistry.h"
+
+#include <deque>
+
+namespace lockscope {
+
+namespace {
+
+struct GroupRecord {
+    RememberedGroup group;
+    qint64 longestPauseMs = 0; ///< between two acquisitions
+    qint64 nextLongestPauseMs = 0;
+};
+
+void putKeyFirst(QList<QByteArray>& keys, const QByteArray& key)
+{
+    if (!keys.isEmpty() && keys.first() == key)
+        return;
+    keys.removeOne(key);
+    keys.prepend(key);
+    keys.resize(std::min(keys.size(), RememberedGroup::mostKeys));
+}
+
+/// The start of the first gap that lasts beyond `ms`; `otherwiseMs` if that is earlier or there is none.
+qint64 watchedUntil(const LockHistory& history, qint64 ms, qint64 otherwiseMs)
+{
+    for (const RecordedGap& gap : history.gaps) {
+        if (gap.untilMs == 0 || gap.untilMs > ms)
+            otherwiseMs = std::min(otherwiseMs, std::max(gap.sinceMs, ms));
+    }
+    return otherwiseMs;
+}
+
+void addRecordedAcquisition(GroupRecord& record, const LockHistory& history, qint64 atMs)
+{
+    const qint64 beforeMs = std::exchange(record.group.lastAcquiredMs, std::max(record.group.lastAcquiredMs, atMs));
+    ++record.group.acquisitions;
+    qint64 pauseMs = atMs - beforeMs;
+    if (beforeMs == 0 || pauseMs <= record.nextLongestPauseMs || watchedUntil(history, beforeMs, atMs) < atMs)
+        return;
+    if (pauseMs > record.longestPauseMs)
+        std::swap(pauseMs, record.longestPauseMs);
+    record.nextLongestPauseMs = pauseMs;
+}
+
+void addRecordedEnding(RememberedGroup& group, const HeldInterval& held, const QByteArray& key)
+{
+    if (held.ended == HoldEnd::Released || held.ended == HoldEnd::HandedOver) {
+        ++group.releases;
+        group.lastReleasedMs = std::max(group.lastReleasedMs, held.untilMs);
+        group.longestReleasedMs = std::max(group.longestReleasedMs, held.untilMs - held.fromMs);
+    } else if (held.ended == HoldEnd::Expired) {
+        ++group.expiries;
+        group.lastExpiredMs = std::max(group.lastExpiredMs, held.untilMs);
+        putKeyFirst(group.expiredKeys, key);
+    }
+}
+
+RememberedGroup finishedGroup(GroupRecord record, const LockHistory& history, qint64 untilMs, qint64 shiftMs)
+{
+    RememberedGroup& group = record.group;
+    // A group is regular if its longest pause recurs. That covers timers, bursts and steady traffic alike.
+    if (record.nextLongestPauseMs > 0 && 3 * record.nextLongestPauseMs >= 2 * record.longestPauseMs)
+        group.periodMs = record.longestPauseMs;
+    if (group.lastAcquiredMs != 0)
+        group.watchedUntilMs = watchedUntil(history, group.lastAcquiredMs, std::min(history.lastMs, untilMs));
+    for (qint64* ms : { &group.lastAcquiredMs, &group.lastReleasedMs, &group.lastExpiredMs, &group.watchedUntilMs })
+        *ms += *ms == 0 ? 0 : shiftMs;
+    return group;
+}
+
+} // namespace
+
+QList<RememberedGroup> recordedGroups(const LockHistory& history, qint64 sinceMs, qint64 untilMs, qint64 shiftMs)
+{
+    std::deque<GroupRecord> records;
+    QHash<LockPlace, GroupRecord*> byPattern;
+    std::vector<GroupRecord*> byLock(history.locks.size());
+    for (const HeldInterval& held : history.intervals) {
+        if (held.fromMs > untilMs || held.untilMs < sinceMs)
+            continue;
+        const RecordedName& name = history.locks[held.lock];
+        GroupRecord*& record = byLock[held.lock];
+        if (!record) {
+            const LockPlace place(name.database, groupPatternOf(name.key));
+            if (!byPattern.contains(place) && byPattern.size() < LockAccount::mostGroups) {
+                records.push_back({ { place.first, place.second, FamilyRegistry::instance().byName(name.family) } });
+                byPattern.insert(place, &records.back());
+            }
+            record = byPattern.value(place);
+        }
+        if (!record)
+            continue;
+        putKeyFirst(record->group.keys, name.key);
+        if (held.isFromKnown && held.fromMs >= sinceMs)
+            addRecordedAcquisition(*record, history, held.fromMs);
+        if (held.untilMs < untilMs && !held.isPartlyUnobserved())
+            addRecordedEnding(record->group, held, name.key);
+    }
+    QList<RememberedGroup> groups;
+    for (GroupRecord& record : records)
+        groups.append(finishedGroup(std::move(record), history, untilMs, shiftMs));
+    return groups;
+}
+
+} // namespace lockscope
