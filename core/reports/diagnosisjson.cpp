@@ -171,7 +171,7 @@ QByteArray incidentToJson(const Incident& incident)
     json.beginObject();
     json.fieldOrNull("server", incident.server);
     json.timeField("taken_at", diagnosis.takenAtMs);
-    json.field("result", answerName(incident.reported.isEmpty() ? answerOf(diagnosis) : Answer::Problem));
+    json.field("result", answerName(answerOf(diagnosis)));
     writeProblemCount(json, "unverified_count", countResults(diagnosis).unverified);
     json.field("traced", diagnosis.wasTraced);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
