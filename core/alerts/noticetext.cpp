@@ -358,15 +358,16 @@ void NoticeWriter::writeCommands()
     const bool isTraced = evidence && evidence->isTraced();
     if (!isTraced && (needsTrace(condition) || condition == AlertCondition::LeaseExpired))
         m_notice.trace = command(SuggestedCommand("trace").key(worst.key).database(worst.database));
-    if (!isTraced && needsTrace(condition))
+    const QString instead = adviceInsteadOfRelease(*finding.lock, assess(*finding.lock, m_moment.now));
+    if (!instead.isEmpty() && !finding.isOver()) {
+        m_notice.evidence += u' ' + instead;
+        return;
+    }
+    if (!isTraced && needsTrace(condition) && instead.isEmpty())
         m_notice.evidence += QLatin1Char(' ')
             + AlertText::tr("Without a trace, Lockscope cannot determine whether the holder is stuck or just busy. Run "
                             "a trace before you release the lock.");
     if (finding.isOver())
-        return;
-    // As in a diagnosis, the lock of a live holder is released only to break a deadlock.
-    if (const Assessment verdict = assess(*finding.lock, m_moment.now);
-        verdict.problem == ProblemKind::Blocking && verdict.liveness == Liveness::Alive && isTraced)
         return;
     if (const QString holder = m_leadingCount > 1 && m_isGone ? holderFilter() : QString(); !holder.isEmpty()) {
         const QByteArray filter = QString(leading().filterText + u' ' + holder).trimmed().toUtf8();
@@ -383,12 +384,15 @@ void NoticeWriter::writeRelease()
     std::vector<SharedLock> locks { m_troubles.front().finding->lock };
     for (qsizetype i = 1; m_isGone && i < m_notice.locks.size(); ++i) {
         const AlertFinding& finding = *m_troubles[size_t(i)].finding;
-        if (finding.rule == m_leading && !finding.isOver() && finding.lock->database == locks.front()->database)
+        if (finding.rule == m_leading && !finding.isOver() && finding.lock->database == locks.front()->database
+            && adviceInsteadOfRelease(*finding.lock, assess(*finding.lock, m_moment.now)).isEmpty())
             locks.push_back(finding.lock);
     }
     const SuggestedRelease release
         = suggestedRelease(locks, "TEXT", m_setting.target.orNode(m_status.nodeName(0)), m_moment.now, m_moment.wallMs);
     m_notice.mend = release.command;
+    if (!release.command.isEmpty() && !m_isGone && leading().condition != AlertCondition::Deadlock)
+        m_notice.evidence += u' ' + AlertText::tr("Use the release command only if the holder's work has stopped.");
     if (!release.warning.isEmpty())
         m_notice.evidence += u' ' + release.warning;
 }

@@ -85,6 +85,8 @@ QString rulePhrase(const Assessment& verdict)
         return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict))
                                    : cause;
     };
+    if (verdict.holdsData && (verdict.problem == ProblemKind::Blocking || verdict.problem == ProblemKind::Abandoned))
+        return withWaiters(dataCollisionPhrase());
     switch (verdict.rule) {
     case Rule::WaitCycle:
         if (verdict.finding && verdict.finding->cycle.size() == 1)
@@ -105,7 +107,7 @@ QString rulePhrase(const Assessment& verdict)
     case Rule::RenewalsStopped:
         return withWaiters(AssessmentText::tr("renewals stopped at least %1 ago").arg(quiet));
     case Rule::NoTtl:
-        return AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(held);
+        return withWaiters(AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(held));
     case Rule::LongerThanPeers:
         return AssessmentText::tr("held much longer than similar locks, no renewal for at least %1").arg(quiet);
     case Rule::NoHandover:
@@ -219,6 +221,9 @@ QString holderName(const LockRecord& record)
 
 QString livenessText(const LockRecord& record, const Assessment& verdict, SteadyTime now)
 {
+    if (verdict.holdsData)
+        return AssessmentText::tr("No client holds this key as a lock. Its value is application data, unlike the "
+                                  "values that clients write to acquire it.");
     if (jobStateOf(record) == JobState::Missing && verdict.liveness != Liveness::Alive)
         return AssessmentText::tr("No job remains that would release the lock.");
     const QString quiet = evidenceAgeText(verdict.quietFor);
@@ -293,6 +298,8 @@ QString withEvidenceAge(const QString& phrase, const Assessment& verdict)
         return AssessmentText::tr("%1 (the age is unproven)").arg(phrase);
     return age.count() > 0 ? AssessmentText::tr("%1 (observed %2 earlier)").arg(phrase, evidenceAgeText(age)) : phrase;
 }
+
+QString dataCollisionPhrase() { return AssessmentText::tr("the lock's name collides with a key that stores data"); }
 
 QString presumptionText()
 {

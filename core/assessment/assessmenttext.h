@@ -38,6 +38,8 @@ namespace lockscope {
 /// `phrase`, followed by the age of the verdict's evidence if an earlier observation supplied it.
 [[nodiscard]] QString withEvidenceAge(const QString& phrase, const Assessment& verdict);
 [[nodiscard]] QString waitCycleText(const QList<DeadlockStep>& cycle);
+/// Names the cause if HoldFacts::holdsData is set.
+[[nodiscard]] QString dataCollisionPhrase();
 /// Explains HoldFacts::isPresumed.
 [[nodiscard]] QString presumptionText();
 [[nodiscard]] QString lostLockText(LossCause cause);

@@ -28,6 +28,7 @@ HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
 {
     HoldEvidence holder;
     holder.holders = hold.holders;
+    holder.holdsData = hold.holdsData;
     holder.lease = hold.lease;
     holder.isLeaseFromHolder = hold.isLeaseFromHolder;
     holder.renewalInterval = hold.renewalInterval;

@@ -33,7 +33,7 @@ void completeFindings(QList<TraceFinding>& findings, qint32 database, SteadyTime
         finding.database = database;
         finding.seenAt = finding.seenAt == unknownTime ? seenAt : finding.seenAt;
         finding.evidence = storedFindingText(finding);
-        finding.fix = traceKindFix(finding.kind);
+        finding.fix = traceFindingFix(finding);
     }
 }
 
@@ -79,6 +79,7 @@ template <typename Archive> void storedFields(Archive& field, TraceFinding& find
     field("key_count_exact", finding.isKeyCountExact);
     field("seen_at", finding.seenAt);
     field("cycle", finding.cycle);
+    field("data_collision", finding.isDataCollision);
 }
 
 template <typename Archive> void storedFields(Archive& field, ServerIdentity& server)
@@ -104,6 +105,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("mistakes_seen_at", entry.mistakesSeenAt);
     field("holders", hold.holders);
     field("holder_gone", hold.isHolderGone);
+    field("holds_data", hold.holdsData);
     field("waiters", hold.waiters);
     field("waiter_count", hold.waiterCount);
     field("waiter_count_exact", hold.isWaiterCountExact);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/evidenceledger.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/carriedevidence.h"
 #include "assessment/groupfacts.h"
@@ -186,6 +187,8 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     if (!entry)
         return;
     HoldEvidence traced = tracedEvidence(lock, end, report.stop != TraceStop::MonitorRefused);
+    // Data changes its value and its TTL, so the warning belongs to the key for as long as it stores data.
+    traced.holdsData = traced.holdsData || (lock.hasDataValue && entry->hold.holdsData);
     for (const TraceFinding& finding : report.findings) {
         if (ruleOf(finding) == Rule::WaitCycle && finding.names(lock.database, lock.key))
             traced.findings.emplace_back(finding).seenAt = end.steady;
@@ -303,7 +306,7 @@ void EvidenceLedger::correct(TraceReport& report) const
         finding.evidence = livenessText(record, verdict, record.verifiedAt);
         if (verdict.isPresumed)
             finding.evidence += u' ' + presumptionText();
-        finding.fix = traceKindFix(finding.kind);
+        finding.fix = traceFindingFix(finding);
         finding.clients.clear();
         for (const TracedHolder& holder : entry->hold.holders)
             finding.clients.append(holder.client);
@@ -354,7 +357,7 @@ LedgerEntries EvidenceLedger::entries() const
     LedgerEntries result;
     for (auto it = m_entries.begin(); it != m_entries.end(); ++it) {
         const HoldEvidence& hold = it->hold;
-        const bool isWorthStoring = !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
+        const bool isWorthStoring = hold.holdsData || !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
             || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
@@ -398,9 +401,11 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
     const std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
     const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= threshold::mistakeLifetime
         && isSameDeployment(entry->servers, m_servers);
-    if (!own && !hasMistakes)
+    const bool holdsData = entry->hold.holdsData && hasDataValue(*lock) && isSameDeployment(entry->servers, m_servers);
+    if (!own && !hasMistakes && !holdsData)
         return lock;
     HoldEvidence evidence = own.value_or(HoldEvidence());
+    evidence.holdsData = evidence.holdsData || holdsData;
     // A deadlock ends with any of its holds. Without a watch, the other holds cannot be checked.
     if (!entry->id.isValid() && own && now - evidence.observedUntil > threshold::longestPresumption)
         evidence.findings.clear();
@@ -461,6 +466,7 @@ void EvidenceLedger::observe(const LockRecord& record)
         m_listed.remove(std::exchange(entry->id, record.id));
     m_listed.insert(record.id, place);
     HoldEvidence watched;
+    watched.holdsData = entry->hold.holdsData && hasDataValue(record);
     watched.observedUntil = record.verifiedAt;
     watched.deadline = record.deadline;
     watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince()

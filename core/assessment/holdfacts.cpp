@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdfacts.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
 #include "families/leasedefaults.h"
@@ -274,6 +275,7 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
     facts.liveness = livenessOf(facts, record, now);
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
+    facts.holdsData = holdsApplicationData(record);
     return facts;
 }
 

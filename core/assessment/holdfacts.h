@@ -41,6 +41,7 @@ struct HoldFacts {
 
     Milliseconds evidenceAge { 0 }; ///< of the waiters, if an earlier observation counted them; else 0
     bool isPresumed = false; ///< the evidence may be about an earlier hold with the same token
+    bool holdsData = false; ///< the value is evidently application data, so the key has no holder
 
     /// Whether the holder is alive, or renews regularly and is not known to have stopped. A renewal can also be late
     /// because the observer lags.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/nextsteps.h"
 
+#include "assessment/advice/applicationdata.h"
+#include "assessment/advice/fittingrole.h"
 #include "assessment/holdidentity.h"
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
@@ -8,7 +10,9 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/leasedefaults.h"
 #include "families/model/valuekind.h"
+#include "families/suggestedgroup.h"
 #include "locks/names/keypattern.h"
 #include "locks/names/namewords.h"
 
@@ -25,25 +29,34 @@ struct StepText {
 };
 
 constexpr size_t mostSuggestedBatches = 10;
-constexpr qsizetype mostDeclaredPatterns = 12;
 
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
     return lock->hasToken && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
-        && (!lock->extras->holders || lock->extras->holders->size() <= 1);
+        && !holdsApplicationData(*lock) && (!lock->extras->holders || lock->extras->holders->size() <= 1);
 }
 
-/// An application that locks the key of its data makes that key look like a stuck lock.
-bool mayHoldData(const LockRecord& lock)
+/// Empty unless the value is, or looks like, application data.
+QString dataAdvice(const LockRecord& lock)
 {
-    if (!lock.hasToken || lock.type != KeyType::String || hasLockLikeName(lock.key)
-        || knownRoleOf(lock.key, lock.family).source != RoleSource::Observed)
+    if (holdsApplicationData(lock))
+        return dataCollisionFix();
+    if (!mayHoldApplicationData(lock))
+        return {};
+    return StepText::tr("The value looks like application data, which a release would delete. If clients lock "
+                        "the key that stores their data, give the lock a key of its own.");
+}
+
+/// Whether a watchdog keeps this lock on a short lease. If its holder is dead, the lock expires before an operator
+/// could have checked that, so a release gains nothing. If the holder is only stalled, a release does harm.
+bool expiresWithoutWatchdog(const LockRecord& lock, const Assessment& verdict)
+{
+    if (!lock.hasDeadline() || verdict.liveness == Liveness::Gone || evidenceIn(lock).isExtendedByOthers
+        || lock.remaining(lock.verifiedAt) > threshold::quickestOperator)
         return false;
-    const ValueSense sense = valueSenseOf(lock.token);
-    const bool mayBeSetting = !lock.hasDeadline() && (sense.kind == ValueKind::Word || sense.kind == ValueKind::Text)
-        && !nameSuggestsWork(lock.key);
-    return (sense.kind == ValueKind::Data || mayBeSetting) && !sense.namesHolder;
+    const std::optional<LeaseDefaults> defaults = leaseDefaultsOf(lock.family);
+    return verdict.wasRenewed || (defaults && Milliseconds(lock.lease) <= defaults->ttl);
 }
 
 /// SETNX without a TTL also reserves a unique name for good. Such keys accumulate, and nobody waits for them.
@@ -98,16 +111,20 @@ QString commandForFirstKey(const char* name, const Problem& problem, const Comma
 
 QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
 {
+    for (const SharedLock& lock : problem.locks) {
+        if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
+            return { { advice, SuggestedCommand("show").key(lock->key).database(problem.database).text(target) } };
+    }
     if (problem.verdict.isPresumed) {
-        return { { StepText::tr("This may be a new hold with the same token. Diagnose the lock again in a minute "
-                                "before you release it."),
+        return { { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. Diagnose "
+                                "the lock again in a minute."),
             commandForFirstKey("diagnose", problem, target) } };
     }
-    if (std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return mayHoldData(*lock); })) {
-        return { { StepText::tr("The value looks like application data, which a release would delete. If clients lock "
-                                "the key that stores their data, give the lock a key of its own."),
-            commandForFirstKey("show", problem, target) } };
-    }
+    // The holders of a deadlock are alive, but they can never finish.
+    const auto isSpared
+        = [&problem](const SharedLock& lock) { return !adviceInsteadOfRelease(*lock, problem.verdict).isEmpty(); };
+    if (problem.kind != ProblemKind::Deadlock && !problem.locks.empty() && std::ranges::all_of(problem.locks, isSpared))
+        return { { adviceInsteadOfRelease(*problem.locks.front(), problem.verdict), {} } };
     if (mayBePermanentClaims(problem)) {
         return { { StepText::tr("No similar key was seen to be released, so this may be a permanent claim, such as a "
                                 "unique name. If it is a lock, declare its group as a mutex."),
@@ -157,6 +174,11 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
                   "Similar keys are rarely or never released. No action is needed if these keys are meant to expire."),
                 {} }
         };
+    if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused()
+        && !problem.locks.front()->hasDeadline() && !problem.verdict.mayStillRenew())
+        return { { StepText::tr("Check whether the holder is still running. If it has stopped, every later attempt "
+                                "is refused too, because the lock has no TTL."),
+            commandForFirstKey("diagnose", problem, target) } };
     if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused())
         return { { StepText::tr("No action is needed if one skipped attempt is expected during this work."), {} } };
     if (problem.severity == TraceSeverity::Info)
@@ -172,52 +194,17 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         steps.append({ StepText::tr("Trace the lock to identify its holder and waiters."),
             commandForFirstKey("diagnose", problem, target) });
     }
-    if (problem.verdict.liveness == Liveness::Alive) {
-        steps.append({ StepText::tr("Inspect or restart the holder's process. Releasing the lock would let a second "
-                                    "worker run concurrently."),
-            {} });
-        return steps;
-    }
+    if (problem.verdict.mayStillRenew())
+        return steps + QList<NextStep> { { traceKindFix(TraceFinding::Kind::Blocking), {} } };
     return steps
         + releaseSteps(problem,
             StepText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
             batchSize);
 }
 
-/// The role that would make this warning normal. An observer cannot tell a leader from a hung holder, a cooldown from a
-/// dead one, or a queued job's lock from a leaked one, unless similar locks behave differently.
-std::optional<LockRole> innocentRoleOf(const Problem& problem)
-{
-    if (problem.severity == TraceSeverity::Info || problem.keys.isEmpty() || !problem.possibleCycle.isEmpty())
-        return {};
-    if (problem.rule == Rule::RepeatedExpiry || problem.rule == Rule::NeverReleased) {
-        const bool isObserved = knownRoleOf(problem.keys.first(), FamilyId::None).source == RoleSource::Observed;
-        return isObserved ? std::optional(LockRole::Throttle) : std::nullopt;
-    }
-    if (!problem.isAboutCurrentHolds() || problem.locks.empty())
-        return {};
-    const LockRecord& lock = *problem.locks.front();
-    const LockDoubts* doubts = lock.extras->doubts.get();
-    if (roleOf(lock).source != RoleSource::Observed || (doubts && doubts->holdLength() == HoldLength::LongerThanPeers))
-        return {};
-    if (mayHoldData(lock) || (lock.hasDeadline() && isCappedDeadline(lock.deadline, lock.verifiedAt)))
-        return {};
-    const Assessment& verdict = problem.verdict;
-    if (problem.rule == Rule::NoTtl)
-        return LockRole::QueuedJob;
-    if (problem.rule != Rule::NoHandover)
-        return {};
-    if (verdict.liveness == Liveness::Alive && !verdict.isOnlyRefused())
-        return LockRole::Leader;
-    // Without a trace, refused attempts look like polling.
-    if (verdict.waiting > 0 || verdict.lastSign != unknownTime)
-        return {};
-    return lock.hasDeadline() ? LockRole::Throttle : LockRole::QueuedJob;
-}
-
 QList<NextStep> declarationSteps(const Problem& problem)
 {
-    const std::optional<LockRole> role = innocentRoleOf(problem);
+    const std::optional<LockRole> role = fittingRoleOf(problem);
     if (!role)
         return {};
     const QString text = role == LockRole::Leader
@@ -225,12 +212,13 @@ QList<NextStep> declarationSteps(const Problem& problem)
         : role == LockRole::Throttle
         ? StepText::tr("If this key is meant to expire, add these lines to families.conf:")
         : StepText::tr("If a queued job releases this lock later, add these lines to families.conf:");
-    QByteArrayList patterns;
-    for (qsizetype i = 0; i < problem.keys.size() && patterns.size() < mostDeclaredPatterns; ++i) {
-        if (const QByteArray pattern = declarablePatternOf(problem.keys[i]); !patterns.contains(pattern))
-            patterns += pattern;
-    }
-    return { { text, {}, {}, groupDeclaration(patterns.first(), *role, patterns.mid(1)) } };
+    // No two problems of a diagnosis have the same rule, database and first key.
+    const QByteArray origin
+        = QByteArray::number(problem.database) + ' ' + ruleName(problem.rule).latin1() + ' ' + problem.keys.first();
+    const QString declaration = declarationOfKeys(problem.keys, *role, origin);
+    if (declaration.isEmpty())
+        return {};
+    return { { text, {}, {}, declaration } };
 }
 
 QString failingAdvice(const PeriodValues& values)
@@ -239,8 +227,8 @@ QString failingAdvice(const PeriodValues& values)
         return capitalized(errorHint(*values.trouble));
     if (values.errorCode == "NOSCRIPT") {
         return StepText::tr(
-            "Restart the clients so that they load their scripts again. To prevent this, make them fall "
-            "back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script cache.");
+            "Make the clients fall back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script "
+            "cache. If they cannot, restart them so that they load their scripts again.");
     }
     if (values.errorCode == "READONLY")
         return StepText::tr("Clients are writing to a replica. Point them to the master.");
@@ -277,6 +265,10 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
                               "stopped waiting. Raise the TTL only if holders are still working when it expires."),
             {} };
     case Rule::WaitersOnFreeLock:
+        if (problem.values.longestHoldMs > 0)
+            return { StepText::tr("Check that notifications reach the waiting clients, especially through a proxy. If "
+                                  "the clients poll, shorten their retry interval."),
+                {} };
         if (problem.values.isSemaphoreMissing)
             return { StepText::tr("Set the permits again with the library, and check why the key was removed."), {} };
         return { traceKindFix(TraceFinding::Kind::MissedWakeup), {} };
@@ -287,6 +279,8 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     case Rule::InvalidTtl:
         return { StepText::tr("Make the clients send a TTL that is a positive integer."), {} };
     case Rule::RefusingKey:
+        if (problem.verdict.holdsData)
+            return { dataCollisionFix(), commandForFirstKey("show", problem, target) };
         if (!problem.values.mayBeData)
             return { StepText::tr("If the process that wrote this value or entry has stopped, remove what it left."),
                 {} };
@@ -361,6 +355,20 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
     return release;
 }
 
+QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict)
+{
+    if (QString advice = dataAdvice(lock); !advice.isEmpty())
+        return advice;
+    if (verdict.problem == ProblemKind::Deadlock)
+        return {};
+    if (verdict.mayStillRenew())
+        return traceKindFix(TraceFinding::Kind::Blocking);
+    if (!expiresWithoutWatchdog(lock, verdict))
+        return {};
+    return StepText::tr("No release is needed: unless it is renewed, the lock expires within a minute. The holder may "
+                        "only be stalled, so check whether its process is paused or overloaded.");
+}
+
 QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
 {
     const auto size = size_t(std::max(batchSize, 1));
@@ -368,15 +376,19 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
         return rememberedSteps(problem, target, batchSize);
     if (!problem.isAboutCurrentHolds())
         return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
+    if (problem.verdict.holdsData)
+        return { { dataCollisionFix(), commandForFirstKey("show", problem, target) } };
     if (problem.finding && problem.finding->cycle.size() == 1) {
-        return { { StepText::tr("Restart the holder's process. To prevent this deadlock, release a read lock before "
-                                "requesting the write lock."),
+        return { { StepText::tr("If a thread dump confirms the deadlock, restart the holder's process. To prevent it, "
+                                "release a read lock before requesting the write lock."),
             {} } };
     }
     if (problem.kind == ProblemKind::Deadlock) {
-        return releaseSteps(problem,
-                   StepText::tr("To break the cycle, restart one of these clients or release one of the locks."),
-                   target, size)
+        const QString text = problem.certainty == TraceCertainty::Observed
+            ? StepText::tr("To break the cycle, restart one of these clients or release one of the locks.")
+            : StepText::tr("If thread dumps confirm the deadlock, restart one of these clients or release one of the "
+                           "locks to break the cycle.");
+        return releaseSteps(problem, text, target, size)
             + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
     }
     if (problem.kind == ProblemKind::Blocking)

@@ -19,6 +19,9 @@ struct SuggestedRelease {
 [[nodiscard]] SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
     const CommandTarget& target, SteadyTime now, qint64 wallMs);
 
+/// Why no release of this hold may be suggested, and what to do instead; empty if one may be. `verdict` is the hold's.
+[[nodiscard]] QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict);
+
 struct NextStep {
     QString text; ///< ends with `warning`
     QString command; ///< valid as printed; empty if there is none

@@ -223,12 +223,12 @@ QByteArray likelyCauseOf(const AssessedLock& lock, bool sharesToken)
 /// Blocking and abandoned locks. One process is one cause; abandoned locks with similar names probably have one too.
 void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks, qint64 nowMs)
 {
-    // A presumed or merely notable lock must not share the advice of the others.
-    using Cause = std::tuple<Rule, Liveness, bool, bool, qint32, QByteArray>;
+    // Data, or a presumed or merely notable lock, must not share the advice of the others.
+    using Cause = std::tuple<Rule, Liveness, bool, bool, bool, qint32, QByteArray>;
     const auto causeOf = [](const AssessedLock& lock, const QByteArray& what) {
         const Assessment& verdict = lock.verdict;
         return Cause(verdict.rule, lock.isRemark() ? Liveness::Unknown : verdict.liveness, verdict.isWarning(),
-            verdict.isPresumed, lock.record().database, what);
+            verdict.isPresumed, verdict.holdsData, lock.record().database, what);
     };
     std::map<Cause, std::vector<AssessedLock>> byProcess;
     for (const AssessedLock& lock : locks) {

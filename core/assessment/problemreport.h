@@ -26,6 +26,7 @@ struct PeriodValues {
     qint64 count = 0;
     /// LongWaits, NeverReleased, WaitersOnFreeLock, LeaderExpired, RefusingKey, NoFreePermit; a lower bound
     qint64 longestWaitMs = 0;
+    qint64 longestHoldMs = 0; ///< WaitersOnFreeLock: set if the evidence is a wait that the holds do not explain
     qint64 refusals = 0; ///< Saturated
     qint64 heldPercent = 0; ///< Saturated; a lower bound
     bool isSemaphoreMissing = false; ///< WaitersOnFreeLock

@@ -47,6 +47,10 @@ QString phraseOfProblem(const Problem& problem)
     if (problem.rule == Rule::CommandErrors) {
         return ProblemText::tr("commands keep failing with %1").arg(QString::fromLatin1(problem.values.errorCode));
     }
+    if (problem.rule == Rule::RefusingKey && problem.verdict.holdsData)
+        return dataCollisionPhrase();
+    if (problem.values.longestHoldMs > 0)
+        return ProblemText::tr("clients wait far longer than the lock is held");
     if (problem.values.isSemaphoreMissing)
         return ProblemText::tr("clients wait for a semaphore that has no permits");
     if (problem.rule == Rule::DroppedByServer)
@@ -91,6 +95,10 @@ QString periodEvidence(const Problem& problem)
         return ProblemText::tr("During the trace, %1 holds expired and none was released. Longest wait: at least %2.")
             .arg(QString::number(values.count), evidenceAgeText(Milliseconds(values.longestWaitMs)));
     case Rule::WaitersOnFreeLock:
+        if (values.longestHoldMs > 0)
+            return ProblemText::tr("A client waited for at least %1, but no hold lasted longer than %2.")
+                .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)),
+                    durationText(Milliseconds(values.longestHoldMs)));
         if (values.isSemaphoreMissing)
             return ProblemText::tr(
                 "The channel of this semaphore has waiters, but its key does not exist in this database.");
@@ -136,6 +144,8 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     if (evidenceIn(*lock).isExhaustedCounter)
         return ProblemText::tr("The key counts the free permits of a semaphore, and names no holders.");
     const QString liveness = livenessText(*lock, problem.verdict, now);
+    if (problem.verdict.holdsData)
+        return liveness;
     if (problem.isOneProcess) {
         return name.isEmpty() ? ProblemText::tr("One process, identified only by its tokens. %1").arg(liveness)
                               : ProblemText::tr("One process (%1). %2").arg(name, liveness);
@@ -163,7 +173,7 @@ QString deadlockHeadline(const Problem& problem)
 /// Empty unless one process or one observed client stands for the problem.
 QString holderHeadline(const Problem& problem)
 {
-    if (problem.verdict.isPresumed || problem.remembered)
+    if (problem.verdict.isPresumed || problem.verdict.holdsData || problem.remembered)
         return {};
     if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
         return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))

@@ -101,6 +101,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
         evidence.heldSince = end.steady - Milliseconds(lock.observedMs);
     evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
     evidence.isLeaseFromHolder = lock.isLeaseFromHolder;
+    evidence.holdsData = lock.holdsData;
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
     if (lock.ttlMs)
         evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
@@ -140,6 +141,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;
+    later.holdsData = later.holdsData || earlier.holdsData;
     later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
     if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {

@@ -76,42 +76,6 @@ std::optional<LibraryRole> libraryRoleOf(const FamilyRegistry& registry, QByteAr
     return isMutex ? LibraryRole { LockRole::Mutex } : laravelScheduleRoleOf(key);
 }
 
-QByteArray groupNameOf(QByteArrayView pattern)
-{
-    constexpr qsizetype longestName = 40;
-    QByteArray name;
-    for (const char c : pattern) {
-        if (isLetter(c) || isDigit(c))
-            name += c;
-        else if (!name.isEmpty() && !name.endsWith('-'))
-            name += '-';
-    }
-    name = name.right(longestName);
-    while (name.endsWith('-'))
-        name.chop(1);
-    if (name.isEmpty())
-        name = "keys";
-    // Two sections with one name would make the whole file invalid, so a name that lost part of its pattern is tagged.
-    const auto isKept = [](char c) { return isLetter(c) || isDigit(c) || QByteArrayView(":*-_").contains(c); };
-    if (pattern.size() <= longestName && std::ranges::all_of(pattern, isKept))
-        return name;
-    return name.right(longestName - 5) + '-' + QByteArray::number(qChecksum(pattern), 16);
-}
-
-QByteArray escapedGroupKey(QByteArrayView pattern)
-{
-    QByteArray key;
-    for (const char c : pattern) {
-        if (c <= ' ' || c > '~' || QByteArrayView("#;\"'").contains(c) || (c == '/' && key.isEmpty()))
-            key += "\\x" + QByteArray(1, c).toHex();
-        else if (QByteArrayView("?[]\\<").contains(c))
-            key += QByteArray(1, '\\') + c;
-        else
-            key += c;
-    }
-    return key;
-}
-
 } // namespace
 
 QLatin1StringView roleSourceName(RoleSource source)
@@ -168,39 +132,6 @@ std::optional<qint64> storedDeadlineMs(const LockRecord& record)
               .count();
     const bool isDeadline = timeMs && (record.key.contains("machinery_lock_") || *timeMs > firstSeenMs + clockSkewMs);
     return isDeadline ? timeMs : std::nullopt;
-}
-
-QByteArray declarablePatternOf(const QByteArray& key)
-{
-    constexpr QByteArrayView separators = ":/|.";
-    // A word can contain a digit or two, as `s3` and `oauth2` do.
-    const auto isIdentifier = [](QByteArrayView segment) {
-        const auto digits = std::ranges::count_if(segment, isDigit);
-        return digits > 2 || (digits > 0 && digits == segment.size());
-    };
-    QByteArray pattern;
-    bool namesPurpose = false;
-    for (qsizetype begin = 0; begin <= key.size();) {
-        const qsizetype end
-            = std::ranges::find_first_of(key.begin() + begin, key.end(), separators.begin(), separators.end())
-            - key.begin();
-        const QByteArray segment = key.sliced(begin, end - begin);
-        const QByteArray word = segment.toLower();
-        namesPurpose = namesPurpose
-            || (!isIdentifier(segment) && !word.isEmpty() && !word.startsWith("lock") && !word.startsWith("mutex"));
-        pattern += (isIdentifier(segment) ? QByteArray("*") : segment) + key.mid(end, 1);
-        begin = end + 1;
-    }
-    // A pattern such as `lock:*` would also declare the locks of every other application.
-    return namesPurpose ? pattern : key;
-}
-
-QString groupDeclaration(QByteArrayView pattern, LockRole role, const QByteArrayList& morePatterns)
-{
-    QByteArray text = "[group " + groupNameOf(pattern) + "]\nkey = " + escapedGroupKey(pattern);
-    for (const QByteArray& more : morePatterns)
-        text += "\nkey = " + escapedGroupKey(more);
-    return QString::fromLatin1(text) + u"\nrole = " + lockRoleName(role);
 }
 
 } // namespace lockscope

@@ -31,11 +31,4 @@ struct KnownRole {
 /// counts only for libraries that are known to store deadlines, because others store when the lock was acquired.
 [[nodiscard]] std::optional<qint64> storedDeadlineMs(const LockRecord& record);
 
-/// The lines of families.conf that would declare the keys of this glob, without a final line break. Only `*` is a
-/// wildcard in `pattern`, as in the result of keyPatternOf().
-[[nodiscard]] QString groupDeclaration(QByteArrayView pattern, LockRole role, const QByteArrayList& morePatterns = {});
-/// The pattern that a suggested declaration uses for this key. It is narrower than the key's group, because a declared
-/// role silences every lock that it matches.
-[[nodiscard]] QByteArray declarablePatternOf(const QByteArray& key);
-
 } // namespace lockscope

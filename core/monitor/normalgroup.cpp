@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "monitor/normalgroup.h"
 
+#include "assessment/advice/fittingrole.h"
 #include "base/files/savefile.h"
 #include "families/familyfilewatcher.h"
+#include "families/suggestedgroup.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -50,13 +52,15 @@ template <typename Edit> Status editFamiliesFile(const QString& file, Edit edit)
 
 std::optional<LockRole> normalRoleOf(const Problem& problem)
 {
-    if (problem.kind != ProblemKind::Blocking || problem.hasEnded() || problem.locks.empty()
-        || !problem.possibleCycle.isEmpty())
+    if (problem.kind != ProblemKind::Blocking || problem.hasEnded() || problem.locks.empty())
         return {};
     const LockRecord& lock = *problem.locks.front();
     if (!knownRoleOf(lock.key, lock.family).pattern.isEmpty())
         return {};
-    return problem.verdict.liveness == Liveness::Alive ? LockRole::Leader : LockRole::Throttle;
+    const LockRole role = problem.verdict.mayStillRenew() ? LockRole::Leader
+        : lock.hasDeadline()                              ? LockRole::Throttle
+                                                          : LockRole::QueuedJob;
+    return isRolePossible(role, problem) ? std::optional(role) : std::nullopt;
 }
 
 Result<QByteArray> proposeGroup(const QString& file, const QByteArray& key, LockRole role)
@@ -68,7 +72,9 @@ Result<QByteArray> proposeGroup(const QString& file, const QByteArray& key, Lock
     const Result<QByteArray> text = familiesTextOf(file);
     if (!text)
         return fail(text.error());
-    const QByteArray plain = groupDeclaration(declarablePatternOf(key), role).toLatin1();
+    const QByteArray plain = declarationOfKeys({ key }, role).toLatin1();
+    if (plain.isEmpty())
+        return fail(ErrorKind::Usage, NormalGroupText::tr("this key is too long for a declaration"));
     const qsizetype nameStart = plain.indexOf(' ') + 1;
     const qsizetype nameEnd = plain.indexOf(']');
     const QByteArray stem = plain.sliced(nameStart, nameEnd - nameStart);

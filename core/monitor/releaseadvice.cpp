@@ -52,13 +52,15 @@ QList<DeadlockExit> exitsOfDeadlock(const Problem& problem)
 
 QString releaseAdvice(const LockRecord& hold, const Assessment& verdict)
 {
+    if (verdict.holdsData)
+        return ReleaseAdviceText::tr("Recommendation: keep this data, and rename the lock.");
     // The process that takes a lock over exits at once, so a stopped holder is no reason to release it.
     if (rules::isTakenOver(hold))
         return ReleaseAdviceText::tr("Recommendation: ask the operator who took this lock over.");
     if (verdict.problem == ProblemKind::Deadlock && !verdict.isPresumed)
         return ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle.");
     if (verdict.liveness == Liveness::Alive) {
-        return verdict.isWarning() ? ReleaseAdviceText::tr("Recommendation: inspect or restart the holder instead.")
+        return verdict.isWarning() ? ReleaseAdviceText::tr("Recommendation: restart the holder only if hung.")
                                    : ReleaseAdviceText::tr("Recommendation: wait for the holder to finish.");
     }
     if (verdict.liveness == Liveness::Gone && verdict.isWarning() && !verdict.isPresumed)
@@ -70,7 +72,7 @@ QString releaseAdvice(const std::vector<AdvisedHold>& holds)
 {
     const AdvisedHold& riskiest = *std::ranges::max_element(holds, {}, [](const AdvisedHold& one) {
         const Assessment& verdict = one.verdict;
-        return std::tuple(rules::isTakenOver(*one.hold), verdict.liveness == Liveness::Alive,
+        return std::tuple(verdict.holdsData, rules::isTakenOver(*one.hold), verdict.liveness == Liveness::Alive,
             verdict.liveness != Liveness::Gone || !verdict.isWarning() || verdict.isPresumed);
     });
     return releaseAdvice(*riskiest.hold, riskiest.verdict);

@@ -55,7 +55,7 @@ QString expiryOutlook(const Problem& problem, SteadyTime now)
         return {};
     SteadyTime last = now;
     for (const SharedLock& lock : problem.locks) {
-        if (evidenceIn(*lock).isExtendedByOthers || lock->state == LockState::Stale)
+        if (problem.verdict.holdsData || evidenceIn(*lock).isExtendedByOthers || lock->state == LockState::Stale)
             return {};
         last = std::max(last, lock->deadline);
     }

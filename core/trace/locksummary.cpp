@@ -48,6 +48,8 @@ void addUsage(TracedLockSummary& summary)
     if (key.countsFreePermits && lock.state == TracedLock::State::Free)
         lock.isExhaustedCounter = key.isMissing;
     lock.isUsedAsThrottle = key.trace.isUsedAsThrottle() && !hasLockLikeName(key.key);
+    lock.hasDataValue = key.collision.hasDataValue();
+    lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));
     if (!key.trace.isShared())
         lock.heldTotalMs = key.trace.counts().heldUs / traceMillisecond + lock.observedMs;

@@ -296,6 +296,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
             && (key.trace.mistakes().refusedRenewals() > 0
                 || key.trace.mistakes().has(TraceFinding::Kind::NonAtomicAcquire)));
     rememberTracedValue(key, effect, value);
+    key.collision.noteEffect(effect, !isWaiting);
     const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);
     if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != key.id)
         m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = key.id;
@@ -488,6 +489,8 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     key.isUnreadable = reading.isRefused;
     if (reading.isRefused || readUs < m_keys.forgottenUs())
         return requestReading(key);
+    if (key.member.isEmpty())
+        key.collision.noteReading(reading.exists ? &reading.sample : nullptr);
     if (reading.exists && std::exchange(key.type, reading.sample.type) != reading.sample.type) {
         key.idleSeconds = reading.idleSeconds;
         return requestReading(key);

@@ -6,6 +6,7 @@
 #include "trace/keytrace.h"
 #include "trace/tracegroups.h"
 #include "trace/tracelimits.h"
+#include "trace/values/datacollision.h"
 
 #include <bitset>
 
@@ -41,6 +42,7 @@ struct TracedKey {
     QByteArray token {}; ///< the latest holder's if one is known, else the first that a client used
     KeyElement companion {}; ///< see LockEffect
     qint64 leaseMs = -1; ///< of that token
+    DataCollision collision {};
     mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
 

@@ -260,6 +260,8 @@ void addMistakeFindings(
             finding.certainty = mistake.incident.certainty;
             finding.database = mistake.summary->lock.database;
             finding.count = 0;
+            finding.isDataCollision
+                = finding.kind == FindingKind::LostLock && mistake.incident.loss == LockLoss::Overwrite;
         }
         finding.keyCount += counted.emplace(causes[i], mistake.summary).second ? 1 : 0;
         addMistakeToFinding(finding, mistake, names);
@@ -354,7 +356,7 @@ void addTraceFindings(TraceReport& report, const std::vector<TracedLockSummary>&
     for (TraceFinding& finding : findings) {
         const bool isWarning = finding.severity != TraceSeverity::Info;
         if (++counts[finding.kind] <= mostFindingsOfKind) {
-            finding.fix = traceKindFix(finding.kind);
+            finding.fix = traceFindingFix(finding);
             report.findings.append(finding);
             continue;
         }

@@ -64,6 +64,7 @@ TraceFinding holderFinding(TraceFinding::Kind kind, const TracedLock& lock, cons
 {
     TraceFinding finding;
     finding.kind = kind;
+    finding.isDataCollision = lock.holdsData;
     finding.severity = verdict.problem ? verdict.severity : TraceSeverity::Info;
     finding.certainty = verdict.certainty;
     for (const TracedHolder& holder : lock.holders) {
@@ -89,9 +90,10 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
 TraceFinding problemFinding(TraceFinding::Kind kind, const TracedLock& lock, const JudgedTraceLock& judged)
 {
     TraceFinding finding = holderFinding(kind, lock, judged.verdict);
-    finding.evidence = TraceFindingText::tr("%1: %2. %3")
-                           .arg(tracedKeyText(lock), problemPhrase(judged.verdict),
-                               livenessText(judged.record, judged.verdict, judged.now()));
+    finding.evidence
+        = TraceFindingText::tr("%1: %2. %3")
+              .arg(tracedKeyText(lock), lock.holdsData ? dataCollisionPhrase() : problemPhrase(judged.verdict),
+                  livenessText(judged.record, judged.verdict, judged.now()));
     return finding;
 }
 
@@ -136,7 +138,7 @@ std::optional<TraceFinding> findingOfHold(
         return contentionFinding(summary.lock);
     const JudgedTraceLock judged = judgeTraceLock(summary);
     const std::optional<TraceFinding::Kind> kind = rules::tracedKindOf(summary.lock, judged.record, judged.verdict);
-    if (kind != TraceFinding::Kind::SilentHolder)
+    if (kind != TraceFinding::Kind::SilentHolder || summary.lock.holdsData)
         return kind ? problemFinding(*kind, summary.lock, judged) : contentionFinding(summary.lock);
     TraceFinding finding = silentHolderFinding(summary, judged);
     addDeadlockHint(finding, summary, silent);
@@ -178,7 +180,7 @@ QList<TraceFinding> verdictFindings(const std::vector<TracedLockSummary>& locks,
         finding->hasMoreVictims = lock.waiterCount > lock.waiters.size();
         for (const TracedWaiter& waiter : lock.waiters)
             addFindingVictim(*finding, waiter.client);
-        if (finding->kind != TraceFinding::Kind::Abandoned) {
+        if (finding->kind != TraceFinding::Kind::Abandoned || finding->isDataCollision) {
             findings.append(*finding);
             continue;
         }

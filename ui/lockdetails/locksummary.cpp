@@ -60,6 +60,8 @@ QString lockAdvice(const SharedLock& lock, SteadyTime now)
     const Assessment verdict = assess(lock, now);
     if (verdict.problem)
         return problemAdvice(lock, verdict);
+    if (verdict.holdsData)
+        return dataCollisionFix();
     if (isProbablyStuck(lock))
         return LockSummary::tr(
             "This lock may be stuck. Use Trace to check the holder before you force-release the lock.");

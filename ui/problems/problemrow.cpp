@@ -137,7 +137,8 @@ void ProblemRow::showSubject()
         subject.locks.append({ key, m_problem.database });
     if (m_problem.kind == ProblemKind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
-    else if (!m_problem.isAboutCurrentHolds() || m_problem.severity == TraceSeverity::Info)
+    else if (!m_problem.isAboutCurrentHolds() || m_problem.severity == TraceSeverity::Info
+        || m_problem.verdict.holdsData)
         subject.mostReleased = 0;
     m_actions->setSubject(subject);
 }

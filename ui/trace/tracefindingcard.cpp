@@ -90,7 +90,7 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
             subject.locks.append({ lock.key, lock.database, {}, lock.tokenIds });
     }
     // As in the problem panel, a finding about the application's code is not fixed by a release.
-    if (finding.kind < TraceFinding::Kind::SilentHolder)
+    if (finding.kind < TraceFinding::Kind::SilentHolder || finding.isDataCollision)
         subject.mostReleased = 0;
     if (finding.kind == TraceFinding::Kind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle

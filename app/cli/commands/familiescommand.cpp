@@ -11,6 +11,7 @@
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
 #include "families/lockrole.h"
+#include "families/suggestedgroup.h"
 #include "reports/familyjson.h"
 
 #include <QCoreApplication>

@@ -11,9 +11,9 @@ std::optional<RuleFinding> longerThanPeers(const Hold& hold)
     const HoldFacts& facts = hold.facts;
     const bool isOutlier = hold.length() == HoldLength::LongerThanPeers || hold.role.usualHold.count() > 0;
     const bool isQuiet = facts.lastSign == unknownTime && facts.quietFor >= threshold::blockingHold;
-    if (!isOutlier || !isQuiet || facts.isContended || isLongHoldNormal(hold))
+    if (!isOutlier || !isQuiet || hold.keepsClientsOut() || isLongHoldNormal(hold))
         return {};
-    return hold.abandoned(Rule::LongerThanPeers);
+    return RuleFinding { Rule::LongerThanPeers, TraceSeverity::Warning };
 }
 
 } // namespace lockscope::rules

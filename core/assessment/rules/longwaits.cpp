@@ -5,7 +5,22 @@
 
 namespace lockscope::rules {
 
+namespace {
+
+/// Whether all holds of the trace together are too short to explain the longest wait. That is known only if the trace
+/// saw each hold begin, and none expired.
+bool hasWaitedOnFreeLock(const TracedLock& lock)
+{
+    const qint64 mostHeldMs = lock.releases * lock.longestReleasedHoldMs + lock.heldMs.value_or(0);
+    return Milliseconds(lock.waitMaxMs) >= threshold::longWait && lock.expiries == 0 && lock.longestReleasedHoldMs > 0
+        && lock.releases <= lock.acquisitions && lock.state != TracedLock::State::Unknown
+        && lock.waitMaxMs > threshold::unusualHoldFactor * mostHeldMs;
+}
+
+} // namespace
+
 /// The lock changes hands, but a client has waited long, or the last in line will wait as long as for a blocking hold.
+/// A wait beside tiny holds is no contention: the client missed its notification, or retries too rarely.
 /// The locks of one group form one problem, with the values of the longest wait.
 std::vector<Problem> longWaits(const TraceReport& trace)
 {
@@ -19,8 +34,11 @@ std::vector<Problem> longWaits(const TraceReport& trace)
         if ((Milliseconds(lock.waitMaxMs) < threshold::longWait && expected < threshold::blockingHold)
             || knownRoleOf(lock.key, FamilyId::None).role != LockRole::Mutex)
             continue;
-        Problem problem = tracedProblem(Rule::LongWaits, TraceSeverity::Info, lock);
+        const bool wasFree = hasWaitedOnFreeLock(lock);
+        Problem problem = tracedProblem(wasFree ? Rule::WaitersOnFreeLock : Rule::LongWaits, TraceSeverity::Info, lock);
         problem.values = { .count = lock.acquisitions, .longestWaitMs = lock.waitMaxMs };
+        if (wasFree)
+            problem.values.longestHoldMs = std::max(lock.longestReleasedHoldMs, lock.heldMs.value_or(0));
         problem.startedAtMs = trace.startedMs + trace.durationMs - lock.waitMaxMs;
         const LockPlace group(lock.database, groupPatternOf(lock.key));
         if (!byGroup.contains(group)) {

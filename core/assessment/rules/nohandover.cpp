@@ -78,8 +78,7 @@ TraceSeverity handoverSeverity(const Hold& hold)
     const bool mayDeduplicate = hold.role.source == RoleSource::Observed && (facts.isOnlyRefused() || facts.waiters < 0)
         && facts.lastSign == unknownTime && (hold.record.hasDeadline() || mayBePermanent)
         && (hold.evidence().isGroupNeverReleased || haveClientsMovedOn);
-    if (mayBeLeader || mayDeduplicate || isTakenOver(hold.record)
-        || (facts.isOnlyRefused() && facts.refusals < threshold::blockingRefusals))
+    if (mayBeLeader || mayDeduplicate || isTakenOver(hold.record) || !hold.keepsClientsOut())
         return TraceSeverity::Info;
     return facts.heldFor >= threshold::criticalBlockingHold ? TraceSeverity::Critical : TraceSeverity::Warning;
 }

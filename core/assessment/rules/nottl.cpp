@@ -11,7 +11,7 @@ std::optional<RuleFinding> noTtl(const Hold& hold)
 {
     const HoldFacts& facts = hold.facts;
     const SteadyTime oldFrom = oldWithoutTtlFrom(hold.record);
-    if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive || facts.isContended)
+    if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive || hold.keepsClientsOut())
         return {};
     // Reading a key resets its idle time on some servers, so an earlier command may know a greater age.
     const bool isOld = facts.heldFor >= oldFrom - hold.record.heldSince();
@@ -20,7 +20,7 @@ std::optional<RuleFinding> noTtl(const Hold& hold)
         = hold.now >= oldFrom && (facts.liveness == Liveness::Silent || jobStateOf(hold.record) == JobState::Missing);
     if ((!isOld && !mayBeOld) || isLongHoldNormal(hold))
         return {};
-    return hold.abandoned(Rule::NoTtl);
+    return RuleFinding { Rule::NoTtl, TraceSeverity::Warning };
 }
 
 } // namespace lockscope::rules

@@ -18,12 +18,14 @@ std::vector<Problem> refusingKey(const TraceReport& trace)
             byGroup.insert(group, problems.size());
             Problem& problem = problems.emplace_back(tracedProblem(Rule::RefusingKey, TraceSeverity::Info, key));
             problem.certainty = TraceCertainty::Probable;
+            problem.verdict.holdsData = key.holdsData;
             problem.values = { .count = key.ttlMs ? 1 : 0,
                 .longestWaitMs = key.observedMs,
                 .mayBeData = key.state == TracedLock::State::Held };
             problem.startedAtMs = trace.startedMs + trace.durationMs - key.observedMs;
         } else if (Problem& known = problems[byGroup.value(group)]; !known.keys.contains(key.key)) {
             known.keys += key.key;
+            known.verdict.holdsData = known.verdict.holdsData || key.holdsData;
             known.isWaiterCountExact = false;
         }
     }

@@ -31,6 +31,12 @@ struct Hold {
             && evidence().longestExpiredLeaseOfGroup.count() > 0
             && facts.heldFor > threshold::unusualHoldFactor * usual;
     }
+    /// Whether clients wait, or were refused more often than ordinary contention explains. Less than that must not
+    /// excuse a hold that would be reported if nobody wanted the lock.
+    [[nodiscard]] bool keepsClientsOut() const
+    {
+        return facts.isContended && (!facts.isOnlyRefused() || facts.refusals >= threshold::blockingRefusals);
+    }
     /// An abandoned lock is critical if it keeps work out.
     [[nodiscard]] RuleFinding abandoned(Rule rule) const
     {

@@ -14,6 +14,7 @@ struct HoldEvidence {
 
     QList<TracedHolder> holders; ///< at most mostNamedClients
     bool isHolderGone = false; ///< the holder's pod no longer exists
+    bool holdsData = false; ///< see TracedLock; once set, it stays for as long as the value is of that kind
 
     QList<TracedClient> waiters; ///< at most mostNamedClients, longest wait first
     qint32 waiterCount = -1; ///< -1: no trace could count them

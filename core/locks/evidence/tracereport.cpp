@@ -24,8 +24,8 @@ struct FindingKindRow {
 constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::Deadlock, "deadlock", QT_TRANSLATE_NOOP("lockscope::Trace", "Deadlock"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire "
-            "locks in the same order, and set a timeout on each wait.") },
+            "If thread dumps confirm the deadlock, restart one of these clients or force-release one of the locks. "
+            "To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.") },
     { TraceFinding::Kind::ForeignRelease, "foreign_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
@@ -56,20 +56,22 @@ constexpr FindingKindRow findingKindRows[] = {
             "key prefix that only one of the commands uses, and for a release from another thread.") },
     { TraceFinding::Kind::SeveralHolders, "several_holders", QT_TRANSLATE_NOOP("lockscope::Trace", "Several holders"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Check whether the work runs twice, and restart all but one of these clients. Renew the lock with a script "
+            "Check whether the work runs twice. If it does, restart all but one of these clients. Renew the lock with "
+            "a script "
             "that checks the token, and stop the work when that check fails.") },
     { TraceFinding::Kind::MissedWakeup, "missed_wakeup", QT_TRANSLATE_NOOP("lockscope::Trace", "Missed wake-up"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Restart the waiting clients. Make them retry after a timeout no longer than the TTL, because an expiry "
-            "sends no notification and a notification can be lost.") },
+            "Check that notifications reach the waiting clients, especially through a proxy. Make them retry after a "
+            "timeout no longer than the TTL, because an expiry sends no notification and a notification can be lost. "
+            "If they still wait, restart them.") },
     { TraceFinding::Kind::SilentHolder, "silent_holder", QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
             "Check whether the holder is still running before you force-release the lock. A "
             "longer trace can detect a holder that renews the lock infrequently.") },
     { TraceFinding::Kind::Blocking, "blocking", QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Inspect or restart the holder's process. Releasing the lock would let a second worker run "
-            "concurrently.") },
+            "The holder may be doing long work. Check its log or a thread dump, and restart it only if the work is "
+            "hung or over. A release could let a second worker run concurrently.") },
     { TraceFinding::Kind::Abandoned, "abandoned", QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
         QT_TRANSLATE_NOOP(
             "lockscope::Trace", "Confirm that the holder's work has stopped, and then release the lock.") },
@@ -200,6 +202,23 @@ QLatin1StringView traceStopName(TraceStop stop)
 QString traceKindTitle(TraceFinding::Kind kind)
 {
     return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].title);
+}
+
+QString dataCollisionFix()
+{
+    return QCoreApplication::translate("lockscope::Trace",
+        "Give the lock a key of its own, for example with the prefix lock:. A release would delete the data.");
+}
+
+QString traceFindingFix(const TraceFinding& finding)
+{
+    if (!finding.isDataCollision)
+        return traceKindFix(finding.kind);
+    if (finding.kind != TraceFinding::Kind::LostLock)
+        return dataCollisionFix();
+    return QCoreApplication::translate("lockscope::Trace",
+        "If that write stores data, give the lock a key of its own. If it is meant to acquire the lock, add NX. Then "
+        "check whether the work ran twice.");
 }
 
 QString traceKindFix(TraceFinding::Kind kind)

@@ -101,6 +101,10 @@ struct TracedLock {
     qint64 observedMs = 0; ///< how long the trace has seen the current hold continuously, without a handover
     bool onlyChecked = false; ///< all waiters only read the key; none tried to acquire it
     bool hasHolderValue = false; ///< its value is a token or a deadline, whereas a throttle stores a flag or a time
+    /// The value is application data: another type than the clients write to acquire the key, or a counter or document
+    /// where they offer tokens.
+    bool holdsData = false;
+    bool hasDataValue = false; ///< the value is a counter, a document or no string, whatever the clients offer
     bool isExhaustedCounter = false; ///< the key counts permits, and none is free
     bool isUsedAsThrottle = false; ///< its holds expire, and no client waits for it or acts as its holder
     /// The most hosts that acquired and released the key in one burst between quiet periods, without waiting.
@@ -189,6 +193,7 @@ struct TraceFinding {
     QString fix; ///< translated plain text
     QList<DeadlockStep> cycle; ///< of a deadlock, or of a Contention finding about an unconfirmed wait cycle
     SteadyTime seenAt = SteadyTime::min(); ///< the end of the report that had it; set only in a hold's evidence
+    bool isDataCollision = false; ///< the cause is that the application stores data under the lock's key
 
     [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
     /// Whether the finding lists this lock.
@@ -271,6 +276,10 @@ struct BlockingRow {
 // Translated plain text.
 [[nodiscard]] QString traceKindTitle(TraceFinding::Kind kind);
 [[nodiscard]] QString traceKindFix(TraceFinding::Kind kind);
+/// The fix for the finding's cause if that is known, and else for its kind.
+[[nodiscard]] QString traceFindingFix(const TraceFinding& finding);
+/// The fix for a key that serves as a lock and stores data too.
+[[nodiscard]] QString dataCollisionFix();
 /// `12`, or `at least 12`.
 [[nodiscard]] QString tracedCountText(qint64 count, bool isExact);
 /// `lock:a`, or `lock:a (db 3)` outside database 0. Long keys are shortened.

@@ -135,7 +135,7 @@ void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockIns
         return;
     if (record.extras->evidence && !record.extras->evidence->holders.isEmpty())
         lines.client = { ImpactText::tr("Client"), tracedOwnerText(record.extras->evidence->holders.first(), {}) };
-    if (verdict.liveness != Liveness::Unknown || verdict.lastSign != unknownTime) {
+    if (verdict.holdsData || verdict.liveness != Liveness::Unknown || verdict.lastSign != unknownTime) {
         const bool isConnected = std::exchange(lines.alive.worrying, verdict.liveness == Liveness::Alive);
         const QString connections = std::exchange(lines.alive.text, livenessText(record, verdict, now));
         if (isConnected) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releaseplanner.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
@@ -123,6 +124,9 @@ QString doubtOf(const ReleaseCandidate& candidate)
 {
     if (candidate.mark == KeyMark::None)
         return ReviewText::tr("the key is marked as “not a lock”");
+    const bool isKnown = candidate.impact && candidate.impact->known;
+    if (holdsApplicationData(isKnown ? *candidate.impact->known : candidate.seen))
+        return ReviewText::tr("the value is application data, unlike the values that clients write to acquire the key");
     if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
         return {};
     if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())

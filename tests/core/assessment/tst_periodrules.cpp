@@ -8,6 +8,7 @@
 #include "base/diagnosis.h"
 #include "families/declared/familyfile.h"
 #include "families/lockrole.h"
+#include "families/suggestedgroup.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/observedholds.h"
 #include "reports/diagnosisreport.h"
@@ -15,6 +16,7 @@
 #include "watch/holds/holdreview.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace lockscope;
@@ -166,13 +168,13 @@ void PeriodRulesTest::theSuggestedDeclarationEndsTheWarning()
 {
     AssessedLocks locks;
     locks.put("lock:tenant:7:poller", periodToken(1), 29'000);
-    locks.put("lock:refresh", periodToken(2), 300'000);
+    locks.put("lock:refresh", "1", 300'000);
     locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:tenant:7:poller", 40'000, 2), "leader", 1000),
         refusedLock(locks, "lock:refresh", 40'000, 3) }));
     locks.publish();
     const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
     QCOMPARE(found.problems.size(), 2U);
-    QVERIFY(incidentToText({ found, {}, {} }, false).contains(u"   key = lock:tenant:*:poller\n"));
+    QVERIFY(incidentToText({ found, {}, {} }, false).contains(u"   key = lock:tenant:[0-9]*:poller\n"));
     QStringList declarations;
     for (const Problem& problem : found.problems)
         declarations += nextSteps(problem, {}, 10).constLast().declaration;
@@ -208,9 +210,9 @@ void PeriodRulesTest::aLeakedLookingLockCanBeDeclared()
     for (const Problem& problem : found.problems)
         declarations += nextSteps(problem, {}, 10).constLast().declaration;
     declarations.sort();
-    QCOMPARE(declarations.join(u'\n'),
+    QCOMPARE(declarations.join(u'\n').remove(QRegularExpression(QStringLiteral("-[0-9a-f]{6}"))),
         u"[group lock-digest]\nkey = lock:digest\nrole = throttle\n"
-        "[group lock-export]\nkey = lock:export:*\nrole = queued_job");
+        "[group lock-export]\nkey = lock:export:[0-9]*\nrole = queued_job");
 }
 
 void PeriodRulesTest::aSharedAddressIsMentioned()
@@ -643,7 +645,7 @@ void PeriodRulesTest::aDeclarationCoversEveryKeyAndNoOthers()
 {
     for (const char* key : { "lock:oauth2-refresh", "lock:s3:sync", "lock:4711", "mutex:1:2", "20261228" })
         QCOMPARE(declarablePatternOf(key), key);
-    QCOMPARE(declarablePatternOf("lock:v2:tenant:7:5f0c1d2e"), "lock:v2:tenant:*:*");
+    QCOMPARE(declarablePatternOf("lock:v2:tenant:7:5f0c1d2e"), "lock:v2:tenant:[0-9]*:*[0-9]*");
     QStringList sections;
     for (const char* key : { "lock:\xe5\x90\x8c", "lock:\xe6\x8a\xa5", "lock:{acme}:poll", "lock:acme:poll" })
         sections += groupDeclaration(key, LockRole::Leader);

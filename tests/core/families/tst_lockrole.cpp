@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/lockrole.h"
+#include "families/suggestedgroup.h"
 
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
@@ -42,6 +43,8 @@ private Q_SLOTS:
     void errorsHaveALine_data();
     void errorsHaveALine();
     void aPrintedDeclarationMatchesItsKeys();
+    void aDeclarationOfKeysCoversNoOtherWork();
+    void declarationsOfAnyKeysFitInOneFile();
     void deadlinesAreReadInAnyUnit();
 };
 
@@ -136,6 +139,49 @@ void LockRoleTest::aPrintedDeclarationMatchesItsKeys()
         declareGroups(groupDeclaration(pattern, LockRole::Schedule).toUtf8());
         QVERIFY2(roleText(pattern.replace('*', "42")) == u"schedule/declared", pattern.toHex().constData());
     }
+}
+
+void LockRoleTest::aDeclarationOfKeysCoversNoOtherWork()
+{
+    struct Row {
+        QByteArray key;
+        QByteArray sibling;
+        QByteArray stranger;
+    };
+    for (const Row& row :
+        { Row { "lock:*", "lock:*", "lock:billing:run" }, Row { "lock:4711", "lock:4711", "lock:4712" },
+            Row { "lock:export:7", "lock:export:81", "lock:export:cleanup" },
+            Row { "order4711_lock", "order12_lock", "order_import_lock" },
+            Row { "lock:s3:sync", "lock:s3:sync", "lock:s4:sync" },
+            Row {
+                ":1:shop.import-lock-5f0c1d2e77aa", ":1:shop.import-lock-0badc0de", ":1:shop.mail-lock-5f0c1d2e77aa" },
+            Row {
+                "job:0b1e7c52-abcd-4f6e-9a3b-5d2c8e7f1a90", "job:ffffffff-0000-4f6e-9a3b-5d2c8e7f1a90", "job:a-1" } }) {
+        declareGroups(declarationOfKeys({ row.key }, LockRole::Schedule).toUtf8());
+        QVERIFY2(roleText(row.key) == u"schedule/declared", row.key.constData());
+        QVERIFY2(roleText(row.sibling) == u"schedule/declared", row.sibling.constData());
+        QVERIFY2(roleText(row.stranger) != u"schedule/declared", row.stranger.constData());
+    }
+    QCOMPARE(declarationOfKeys({ QByteArray(9000, 'k') }, LockRole::Schedule), QString());
+}
+
+void LockRoleTest::declarationsOfAnyKeysFitInOneFile()
+{
+    QRandomGenerator random(testSeed());
+    QByteArrayList keys { "lock:sync", "lock:sync:1234", "lock:sync:1235", "lock-sync" };
+    while (keys.size() < 100) {
+        QByteArray key;
+        for (int size = random.bounded(3, 60); size > 0; --size)
+            key += char(random.bounded(keys.size() % 2 == 0 ? 256 : 128));
+        keys += key;
+    }
+    QStringList sections;
+    for (const QByteArray& key : std::as_const(keys))
+        sections += declarationOfKeys({ key }, LockRole::Schedule, key);
+    QVERIFY(parseFamilyFile(sections.join(u'\n').toUtf8(), {}).faults.isEmpty());
+    declareGroups(sections.join(u'\n').toUtf8());
+    for (const QByteArray& key : std::as_const(keys))
+        QVERIFY2(roleText(key) == u"schedule/declared", key.toHex().constData());
 }
 
 void LockRoleTest::deadlinesAreReadInAnyUnit()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/evidence/holdevidence.h"
 #include "operations/release/releasereview.h"
 
 #include "families/familyregistry.h"
@@ -18,6 +19,7 @@ private Q_SLOTS:
     void equalNamesAreHandedBackApart();
     void allShownAreNobodyElse();
     void whatMayBeNoLockNeedsAYes();
+    void applicationDataNeedsAYes();
     void aYesIsNotForWhatWasLeftOut();
     void aNameAloneIsNoEvidence();
     void theOtherKeysOfALockStayKnown();
@@ -186,6 +188,19 @@ void ReleaseReviewTest::whatMayBeNoLockNeedsAYes()
     QCOMPARE(review.cautions(ReleaseCaution::MayBeNoLock).size(), 1);
     review.accept(ReleaseCaution::MayBeNoLock, true);
     QVERIFY(review.isReady(QStringLiteral("why")));
+}
+
+void ReleaseReviewTest::applicationDataNeedsAYes()
+{
+    LockRecord counter = lock("lock:quota", "17");
+    counter.ownVerdict = Verdict::Lock;
+    HoldEvidence evidence;
+    evidence.holdsData = true;
+    counter.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    ReleaseReview review({ counter });
+    review.setLook(0, found("17"));
+    QVERIFY(!review.isReady(QStringLiteral("why")));
+    QVERIFY(review.cautionAt(0, ReleaseCaution::MayBeNoLock).contains(u"application data"));
 }
 
 void ReleaseReviewTest::aYesIsNotForWhatWasLeftOut()

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/keysample.h"
+#include "trace/lockeffect.h"
+
+#include <optional>
+
+namespace lockscope {
+
+/// Compares what a key stores with what its clients write to acquire it. It keeps no values. No I/O. Not thread-safe.
+class DataCollision {
+public:
+    /// `hasAcquired`: the effect made its client the key's holder.
+    void noteEffect(const LockEffect& effect, bool hasAcquired);
+    /// `sample`: null if the key does not exist.
+    void noteReading(const KeySample* sample);
+
+    /// Whether the key stores another type than its clients write, or a counter or document where they offer tokens.
+    [[nodiscard]] bool isEvident() const;
+    /// Whether the stored value could be data, whatever the clients offer.
+    [[nodiscard]] bool hasDataValue() const { return m_isData || (m_storedType && m_storedType != KeyType::String); }
+
+private:
+    void noteOffer(const LockEffect& effect);
+    void noteString(std::string_view value);
+
+    std::optional<KeyType> m_offeredType;
+    std::optional<KeyType> m_storedType; // empty if the key is free, unknown or evidently a lock
+    bool m_isData = false; // the stored string is a counter or a document
+    bool m_hasTokenOffers = false;
+    bool m_hasOtherOffers = false;
+    bool m_isIncremented = false;
+    bool m_isDecremented = false;
+};
+
+} // namespace lockscope

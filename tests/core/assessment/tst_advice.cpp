@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/nextsteps.h"
+#include "assessment/problemtext.h"
+#include "families/declared/familyfile.h"
+#include "monitor/normalgroup.h"
+#include "monitor/releaseadvice.h"
+#include "support/replay/replay.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace lockscope;
+using namespace lockscope::replay;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr qint64 adviceOriginMs = 1'790'000'000'000;
+
+/// A scenario whose clients have run up to the start of Lockscope.
+struct AdviceStage {
+    ModelWorkload workload;
+
+    explicit AdviceStage(const Scenario& scenario, const QByteArray& moreDeclarations = {})
+        : workload(scenario, adviceOriginMs)
+    {
+        const FamilyFileContents declared = parseFamilyFile(scenario.declarations + '\n' + moreDeclarations, {});
+        const auto registry = FamilyRegistry::builtIn().withDeclared({}, {}, declared.groups);
+        if (!declared.faults.isEmpty() || !registry)
+            qFatal("%s has an invalid declaration: %s", scenario.name.constData(), moreDeclarations.constData());
+        FamilyRegistry::install(*registry);
+        workload.runUntil(adviceOriginMs, [](const QByteArray&) {});
+    }
+};
+
+/// All texts, commands and declarations of the next steps.
+QString adviceFor(const ProblemReport& report)
+{
+    QStringList parts;
+    for (const Problem& problem : report.problems) {
+        for (const QList<NextStep> steps = nextSteps(problem, {}, 10); const NextStep& step : steps)
+            parts += { step.text, step.command, step.declaration };
+    }
+    return parts.join(u'\n');
+}
+
+bool advisesRelease(const QString& advice)
+{
+    static const QRegularExpression release(QStringLiteral("force-release|release (the|one of the) lock"));
+    return advice.contains(release);
+}
+
+QByteArray declarationFor(const Problem& problem)
+{
+    return nextSteps(problem, {}, 10).constLast().declaration.toUtf8();
+}
+
+/// Whether the observation shows more than a holder that may be working as its role allows.
+bool isEvidentFault(const Problem& problem)
+{
+    return problem.finding || problem.verdict.liveness == Liveness::Gone || problem.verdict.haveRenewalsStopped
+        || problem.verdict.holdsData
+        || (problem.isAboutCurrentHolds() && problem.waiting > 0 && !problem.verdict.mayStillRenew());
+}
+
+void checkSteps(const Problem& problem)
+{
+    static const QRegularExpression restart(QStringLiteral("\\b[Rr]estart (the|it|one|all)"));
+    static const QRegularExpression condition(QStringLiteral("\\b[Ii]f\\b"));
+    const bool isDeadlock = problem.kind == ProblemKind::Deadlock;
+    for (const QList<NextStep> steps = nextSteps(problem, {}, 10); const NextStep& step : steps) {
+        // An observed wait cycle is the check that decides.
+        if (!isDeadlock || problem.certainty != TraceCertainty::Observed)
+            QVERIFY2(!step.text.contains(restart) || step.text.contains(condition), qPrintable(step.text));
+        if (problem.verdict.holdsData
+            || (problem.isAboutCurrentHolds() && !isDeadlock && problem.verdict.mayStillRenew()))
+            QVERIFY2(!advisesRelease(step.text + step.command), qPrintable(step.text));
+    }
+}
+
+} // namespace
+
+class AdviceTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { m_scenarios = readScenarios(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/scenarios")); }
+    void noAdviceDoesHarm_data();
+    void noAdviceDoesHarm();
+    void dataIsNeverReleased_data();
+    void dataIsNeverReleased();
+    void aLaterCommandKeepsTheWarningAboutData();
+    void anOverwriteIsFixedFirst();
+    void aDeadHolderGetsNoRole();
+    void anAlertSparesAHolderThatMayBeWorking();
+
+private:
+    [[nodiscard]] const Scenario& scenarioNamed(const QByteArray& name) const
+    {
+        const auto found = std::ranges::find(m_scenarios, name, &Scenario::name);
+        if (found == m_scenarios.end())
+            qFatal("there is no scenario %s", name.constData());
+        return *found;
+    }
+
+    QList<Scenario> m_scenarios;
+};
+
+void AdviceTest::noAdviceDoesHarm_data()
+{
+    QTest::addColumn<QByteArray>("name");
+    for (const Scenario& scenario : std::as_const(m_scenarios)) {
+        if (!scenario.expected.contains(u"traced nothing"))
+            QTest::newRow(scenario.name.constData()) << scenario.name;
+    }
+}
+
+/// A declaration has to end the warning about a lock that does behave as declared. It must end no other warning.
+void AdviceTest::noAdviceDoesHarm()
+{
+    QFETCH(const QByteArray, name);
+    AdviceStage stage(scenarioNamed(name));
+    const ProblemReport report = Replay(stage.workload, true).diagnose();
+    QByteArray declarations;
+    QSet<QByteArray> declaredGroups;
+    for (const Problem& problem : report.problems) {
+        checkSteps(problem);
+        if (declarationFor(problem).isEmpty())
+            continue;
+        QVERIFY2(!isEvidentFault(problem), declarationFor(problem).constData());
+        declarations += declarationFor(problem) + '\n';
+        for (const QByteArray& key : problem.keys)
+            declaredGroups += groupPatternOf(key);
+    }
+    if (declarations.isEmpty())
+        return;
+    QList<std::pair<QByteArray, bool>> keys; // and whether each is meant to be declared
+    for (const Problem& problem : report.problems) {
+        for (const QByteArray& key : problem.keys) {
+            if (!declarationFor(problem).isEmpty() || !declaredGroups.contains(groupPatternOf(key)))
+                keys.append(
+                    { key, !declarationFor(problem).isEmpty() || knownRoleOf(key, {}).source == RoleSource::Declared });
+        }
+    }
+    const AdviceStage declared(scenarioNamed(name), declarations);
+    for (const auto& [key, isMeant] : std::as_const(keys))
+        QVERIFY2((knownRoleOf(key, {}).source == RoleSource::Declared) == isMeant, key.constData());
+}
+
+void AdviceTest::dataIsNeverReleased_data()
+{
+    QTest::addColumn<QByteArray>("name");
+    for (const char* name :
+        { "counter-under-the-lock-name", "document-under-the-lock-name", "hash-under-the-lock-name" })
+        QTest::newRow(name) << QByteArray(name);
+}
+
+void AdviceTest::dataIsNeverReleased()
+{
+    QFETCH(const QByteArray, name);
+    AdviceStage stage(scenarioNamed(name));
+    Replay replay(stage.workload, true);
+    const ProblemReport report = replay.diagnose();
+    QCOMPARE(report.problems.size(), 1U);
+    const Problem& problem = report.problems.front();
+    QVERIFY2(problemSummary(problem).contains(u"collides"), qPrintable(problemSummary(problem)));
+    QVERIFY(adviceFor(report).startsWith(u"Give the lock a key of its own"));
+    QVERIFY(!advisesRelease(adviceFor(report)) && !adviceFor(report).contains(u"[group") && !normalRoleOf(problem));
+    QVERIFY(releaseAdvice(*problem.locks.at(0), problem.verdict).contains(u"keep this data"));
+    replay.watchFor(3min);
+    for (const Notice& alert : replay.alerts())
+        QVERIFY2(alert.mend.isEmpty(), qPrintable(alert.mend));
+}
+
+void AdviceTest::aLaterCommandKeepsTheWarningAboutData()
+{
+    AdviceStage stage(scenarioNamed("document-under-the-lock-name"));
+    Replay first(stage.workload, true);
+    QVERIFY(first.diagnose().hasWarnings());
+    QByteArray stored = first.evidenceFile();
+    // The application rewrites its document every two minutes, and no later command has a trace.
+    for (int round = 0; round < 3; ++round) {
+        stage.workload.runUntil(stage.workload.server().nowMs() + 70'000, [](const QByteArray&) {});
+        Replay later(stage.workload, false, stored);
+        const ProblemReport report = later.diagnose();
+        QVERIFY2(!advisesRelease(adviceFor(report)), qPrintable(adviceFor(report)));
+        int warned = 0;
+        later.table().each([&warned](const SharedLock& lock) { warned += assess(*lock).holdsData ? 1 : 0; });
+        QCOMPARE(warned, 1);
+        stored = later.evidenceFile();
+    }
+}
+
+void AdviceTest::anOverwriteIsFixedFirst()
+{
+    AdviceStage stage(scenarioNamed("data-replaces-the-token"));
+    const QString advice = adviceFor(Replay(stage.workload, true).diagnose());
+    QVERIFY2(advice.startsWith(u"If that write stores data, give the lock a key of its own."), qPrintable(advice));
+    QVERIFY(!advisesRelease(advice));
+}
+
+void AdviceTest::aDeadHolderGetsNoRole()
+{
+    for (const char* name : { "dead-leader-with-a-standby", "rivals-try-once" }) {
+        AdviceStage stage(scenarioNamed(name));
+        const ProblemReport report = Replay(stage.workload, true).diagnose();
+        QVERIFY(report.hasWarnings());
+        QVERIFY2(!adviceFor(report).contains(u"[group"), qPrintable(adviceFor(report)));
+    }
+}
+
+void AdviceTest::anAlertSparesAHolderThatMayBeWorking()
+{
+    for (const char* name : { "stalled-watchdog", "hung-holder-with-pollers" }) {
+        AdviceStage stage(scenarioNamed(name));
+        Replay replay(stage.workload, false);
+        replay.watchFor(200s);
+        QVERIFY2(!replay.alerts().isEmpty(), name);
+        for (const Notice& alert : replay.alerts())
+            QVERIFY2(alert.mend.isEmpty(), qPrintable(alert.mend));
+    }
+}
+
+QTEST_GUILESS_MAIN(AdviceTest)
+#include "tst_advice.moc"
