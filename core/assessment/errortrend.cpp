@@ -18,13 +18,15 @@ void ErrorTrend::take(const WatchStatus& status)
             continue;
         const ErrorCounts before = std::exchange(node.latest, now);
         const QMap<QByteArray, Run> earlier = std::exchange(node.runs, {});
-        if (isFirst || std::chrono::seconds(now.uptimeSeconds - node.deniedAtSeconds) > threshold::expiryStreakGap)
-            node.denials = {};
+        node.commonErrors.removeIf([&](const auto& run) {
+            return isFirst
+                || std::chrono::seconds(now.uptimeSeconds - run.value().lastSeconds) > threshold::expiryStreakGap;
+        });
         for (auto it = now.byCode.begin(); !isFirst && it != now.byCode.end(); ++it) {
             const qint64 added = *it - before.byCode.value(it.key());
-            if (added > 0 && it.key() == "NOPERM") {
-                node.denials = { node.denials.samples + 1, node.denials.count + added };
-                node.deniedAtSeconds = now.uptimeSeconds;
+            if (added > 0 && (it.key() == "NOPERM" || it.key() == "ERR")) {
+                Run& run = node.commonErrors[it.key()];
+                run = { run.samples + 1, run.count + added, now.uptimeSeconds };
                 continue;
             }
             // A client that falls back to EVAL adds its script to the cache.
@@ -50,12 +52,14 @@ QList<ErrorTrend::Failure> ErrorTrend::failures() const
     return result;
 }
 
-ErrorTrend::Failure ErrorTrend::recentDenials() const
+ErrorTrend::Failure ErrorTrend::recentErrors(const QByteArray& code) const
 {
-    Failure denials { "NOPERM" };
-    for (const Node& node : m_nodes)
-        denials.count += node.denials.samples >= threshold::failingSamples ? node.denials.count : 0;
-    return denials;
+    Failure errors { code };
+    for (const Node& node : m_nodes) {
+        const Run run = node.commonErrors.value(code);
+        errors.count += run.samples >= threshold::failingSamples ? run.count : 0;
+    }
+    return errors;
 }
 
 bool ErrorTrend::isUndecided() const

@@ -18,9 +18,9 @@ public:
     /// Every status of one watch, in order.
     void take(const WatchStatus& status);
     [[nodiscard]] QList<Failure> failures() const;
-    /// NOPERM errors, which failures() omits because Lockscope's own probes cause them. The count is 0 unless they
-    /// occurred in several samples, the latest of them recently.
-    [[nodiscard]] Failure recentDenials() const;
+    /// NOPERM or ERR errors, which failures() omits because they have many harmless causes, including Lockscope's own
+    /// probes. The count is 0 unless they occurred in several samples, the latest of them recently.
+    [[nodiscard]] Failure recentErrors(const QByteArray& code) const;
     /// Whether the latest sample had new errors, but it is too early to say that they continue.
     [[nodiscard]] bool isUndecided() const;
 
@@ -28,12 +28,12 @@ private:
     struct Run {
         int samples = 0; ///< successive ones with new errors
         qint64 count = 0;
+        qint64 lastSeconds = 0; ///< uptime
     };
     struct Node {
         ErrorCounts latest;
         QMap<QByteArray, Run> runs;
-        Run denials; ///< its samples need not be successive
-        qint64 deniedAtSeconds = 0; ///< uptime
+        QMap<QByteArray, Run> commonErrors; ///< their samples need not be successive
     };
 
     QHash<QString, Node> m_nodes;

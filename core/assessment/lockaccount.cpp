@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/lockaccount.h"
 
+#include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "families/model/lockholders.h"
 #include "locks/holdend.h"
@@ -29,6 +30,34 @@ void noteReleasedHold(Totals& totals, const HoldSummary& hold)
     const auto bucket = size_t(std::log2(double(std::max<qint64>(hold.heldMs, 1))) * accountBucketsPerOctave);
     ++totals.holds[std::min(bucket, totals.holds.size() - 1)];
     totals.longestMeasuredMs = std::max(totals.longestMeasuredMs, hold.heldMs);
+}
+
+/// The clients of one lock write one kind of value, so a value that names no hold is not the next holder's token.
+bool isOverwrittenHold(const LockEvent& event)
+{
+    return event.overwritten
+        || (event.kind == LockEventKind::HolderChanged && event.hasToken && event.hasPreviousToken
+            && identifiesHold(tokenScopeOf(event.previousToken)) && tokenScopeOf(event.token) == TokenScope::Shared);
+}
+
+void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event)
+{
+    if (!event.inGap)
+        totals.longestEndedMs = std::max(totals.longestEndedMs, event.hold.heldMs);
+    if (isExpiryUnderHolder(event)) {
+        ++totals.expiries;
+        if (event.hold.isStartKnown)
+            totals.longestMeasuredMs = std::max(totals.longestMeasuredMs, event.hold.heldMs);
+        totals.longestExpiredLeaseMs = std::max(totals.longestExpiredLeaseMs, event.hold.lease.count());
+    } else if (ending == HoldEnd::Expired) {
+        ++totals.unknownEndings;
+    } else if (ending != HoldEnd::Released && ending != HoldEnd::HandedOver) {
+        ++totals.removed;
+    } else if (isOverwrittenHold(event)) {
+        ++totals.overwritten;
+    } else {
+        noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold);
+    }
 }
 
 qint64 holdPercentile(const Totals& totals, double share)
@@ -80,6 +109,9 @@ GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
     group.acquisitions = totals.acquisitions;
     group.releases = totals.releases;
     group.expiries = totals.expiries;
+    group.overwritten = totals.overwritten;
+    group.removed = totals.removed;
+    group.unknownEndings = totals.unknownEndings;
     group.holdP50Ms = holdPercentile(totals, 0.5);
     group.holdP99Ms = holdPercentile(totals, 0.99);
     group.holdMaxMs = totals.longestMeasuredMs;
@@ -87,25 +119,34 @@ GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
     return group;
 }
 
-/// A trace also sees the holds that end before the watch can read them.
+/// A trace also sees the holds that end before the watch can read them, but it may cover only a part of the period.
+/// Each count is therefore the larger one, after removing from the watch's count whatever the trace can explain
+/// otherwise: the watch takes a plain write for an acquisition, and any ending of unknown cause for a release.
 void addTracedGroup(GroupSummary& group, const TracedGroup& traced)
 {
-    group.acquisitions = std::max(group.acquisitions, traced.acquisitions);
-    group.releases = std::max(group.releases, traced.releases);
-    group.expiries = std::max(group.expiries, traced.expiries);
+    const auto beyond = [](qint64 count, qint64 known) { return std::max<qint64>(count - known, 0); };
+    const qint64 otherEndings = beyond(traced.expiries, group.expiries) + beyond(traced.overwritten, group.overwritten)
+        + beyond(traced.removed, group.removed);
+    // To a trace, a force-release is a release.
+    const qint64 tracedReleases = traced.releases - std::min(group.removed, beyond(traced.releases, group.releases));
+    group.acquisitions = std::max(group.acquisitions - traced.plainWrites, traced.acquisitions);
+    group.releases = std::max(group.releases - otherEndings - traced.plainWrites, tracedReleases);
+    group.expiries = std::max(group.expiries - traced.plainWrites, traced.expiries);
+    group.overwritten = std::max(group.overwritten, traced.overwritten);
+    group.removed = std::max(group.removed, traced.removed);
+    group.failedCommands = traced.failedCommands;
     group.refusals = traced.refusals;
     group.waitTotalMs = traced.waitTotalMs;
     group.waitMaxMs = traced.waitMaxMs;
 }
 
-void addToTracedGroup(TracedGroup& sum, const TracedGroup& part)
+/// Every hold has a beginning, and has either ended or not. The side of which less was seen gets the difference.
+void balanceGroup(GroupSummary& group, const TracedGroup& traced)
 {
-    sum.acquisitions += part.acquisitions;
-    sum.releases += part.releases;
-    sum.expiries += part.expiries;
-    sum.refusals += part.refusals;
-    sum.waitTotalMs += part.waitTotalMs;
-    sum.waitMaxMs = std::max(sum.waitMaxMs, part.waitMaxMs);
+    group.ongoing = std::min(group.held + traced.unlistedHolds, std::max(group.held, traced.ongoing));
+    const qint64 difference = group.endings() + group.ongoing - group.acquisitions;
+    group.found = std::max<qint64>(difference, 0);
+    group.unknownEndings += std::max<qint64>(-difference, 0);
 }
 
 /// Time spent waiting comes first, then long holds, then traffic.
@@ -154,17 +195,9 @@ void LockAccount::take(const LockEvent& event)
         return;
     }
     Totals& totals = add(event.database, event.key, event.family);
-    totals.acquisitions += begins ? 1 : 0;
-    if (ending && !event.inGap)
-        totals.longestEndedMs = std::max(totals.longestEndedMs, event.hold.heldMs);
-    if (ending == HoldEnd::Released || ending == HoldEnd::HandedOver)
-        noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold);
-    if (isExpiryUnderHolder(event)) {
-        ++totals.expiries;
-        if (event.hold.isStartKnown && !event.inGap)
-            totals.longestMeasuredMs = std::max(totals.longestMeasuredMs, event.hold.heldMs);
-        totals.longestExpiredLeaseMs = std::max(totals.longestExpiredLeaseMs, event.hold.lease.count());
-    }
+    totals.acquisitions += begins && !isOverwrittenHold(event) ? 1 : 0;
+    if (ending)
+        noteHoldEnding(totals, *ending, event);
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))
         noteLeader(event);
     if (isExpiryUnderHolder(event) && !event.hold.wasShortened)
@@ -210,8 +243,7 @@ QList<GroupSummary> LockAccount::groups(
     QHash<LockPlace, TracedGroup> traced;
     for (const TracedGroup& group : trace ? trace->groups : QList<TracedGroup>()) {
         const LockPlace place(group.database, group.pattern);
-        addToTracedGroup(
-            traced[all.m_groups.contains(place) || all.m_groups.size() < mostGroups ? place : LockPlace()], group);
+        traced[all.m_groups.contains(place) || all.m_groups.size() < mostGroups ? place : LockPlace()].add(group);
     }
     QHash<LockPlace, GroupSummary> groups;
     for (auto it = traced.cbegin(); it != traced.cend(); ++it)
@@ -232,6 +264,10 @@ QList<GroupSummary> LockAccount::groups(
             && group.releases < threshold::mostLeaderTerms && isLeaderName(lock->key))
             group.role = LockRole::Leader;
     }
+    // A trace that was interrupted does not know which holds still exist.
+    const bool isTraceCurrent = trace && (trace->stop == TraceStop::None || trace->stop == TraceStop::Cancelled);
+    for (auto it = groups.begin(); it != groups.end(); ++it)
+        balanceGroup(*it, isTraceCurrent ? traced.value(it.key()) : TracedGroup());
     QList<GroupSummary> result = groups.values();
     std::ranges::sort(result, [](const auto& one, const auto& other) { return isMoreNotable(one, other, true); });
     // Many idle locks must not hide the busy groups.

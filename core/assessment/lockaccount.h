@@ -36,6 +36,15 @@ struct GroupSummary {
     qint64 longestEndedMs = -1; ///< also of holds whose acquisition was not seen; a lower bound
     qint64 waitTotalMs = -1;
     qint64 waitMaxMs = -1;
+    // The account balances: acquisitions + found - endings() = ongoing. A shared lock has a hold for each holder.
+    qint64 found = 0; ///< holds whose acquisition was not seen, such as those that began before the observation
+    qint64 overwritten = 0; ///< holds that ended because a write replaced their token
+    qint64 removed = 0; ///< by a force-release, an eviction, a flush, a restart or a failover
+    qint64 unknownEndings = 0;
+    qint64 ongoing = 0; ///< `held`, plus further holders of shared locks and locks that only the trace recognizes
+    qint64 failedCommands = -1; ///< lock commands that are known to have returned an error
+
+    [[nodiscard]] qint64 endings() const { return releases + expiries + overwritten + removed + unknownEndings; }
 };
 
 /// Counts the events of a watch for each lock group. Its memory depends on the number of groups, not on keys or
@@ -72,6 +81,9 @@ public:
         qint64 acquisitions = 0;
         qint64 releases = 0;
         qint64 expiries = 0;
+        qint64 overwritten = 0;
+        qint64 removed = 0;
+        qint64 unknownEndings = 0;
         qint64 longestReleasedMs = 0; ///< also of holds whose acquisition was not seen
         qint64 longestExpiredLeaseMs = 0;
         qint64 longestMeasuredMs = -1;

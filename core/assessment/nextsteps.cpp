@@ -232,6 +232,12 @@ QString failingAdvice(const PeriodValues& values)
     }
     if (values.errorCode == "READONLY")
         return StepText::tr("Clients are writing to a replica. Point them to the master.");
+    if (values.errorCode == "WRONGTYPE")
+        return StepText::tr("Give the lock a name that nothing else uses. The key may hold the application's data.");
+    if (values.errorCode == "ERR") {
+        return StepText::tr("The release script stops before it deletes the key. Look for its error in the "
+                            "application's log, and run ACL LOG to see whether one of its commands is denied.");
+    }
     if (values.errorCode == "NOPERM")
         return StepText::tr(
             "Run ACL LOG to see what is denied. A release may need other keys and channels than the lock.");

@@ -566,6 +566,8 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     joinLateReleases(diagnosis.problems);
     addHoldProblems(diagnosis.problems, locks, now.wallMs);
     addUnexplained(diagnosis.problems, rules::deniedReleases(m_account, m_errors));
+    if (trace)
+        addUnexplained(diagnosis.problems, rules::failingScripts(*trace, m_errors));
     addUnexplained(diagnosis.problems, rules::repeatedExpiry(m_account, trace, now.wallMs));
     addUnexplained(diagnosis.problems, rules::failingCommands(m_status, m_errors));
     if (trace)

@@ -40,6 +40,8 @@ QString phraseOfProblem(const Problem& problem)
     verdict.isWaiterCountExact = problem.isWaiterCountExact;
     verdict.isContended = problem.isContended;
     verdict.finding = problem.finding ? &*problem.finding : nullptr;
+    if (problem.values.errorCode == "WRONGTYPE")
+        return ProblemText::tr("lock scripts keep failing, because the key holds another type of value");
     if (problem.rule == Rule::CommandErrors && !problem.keys.isEmpty()) {
         return ProblemText::tr("these locks are never released, and commands keep failing with %1")
             .arg(QString::fromLatin1(problem.values.errorCode));
@@ -79,6 +81,8 @@ QString periodEvidence(const Problem& problem)
     case Rule::WritesRefused:
         return values.trouble ? capitalized(errorMessage(*values.trouble)) : QString();
     case Rule::CommandErrors:
+        if (values.errorCode == "WRONGTYPE")
+            return ProblemText::tr("Scripts that failed with WRONGTYPE during the trace: %1.").arg(values.count);
         return ProblemText::tr("The server has sent %1 %2 errors during the observation. It does not report which "
                                "commands or clients received them.")
             .arg(QString::number(values.count), QString::fromLatin1(values.errorCode));

@@ -231,14 +231,14 @@ void KeyMistakes::noteRead(const PeerRef& peer, qint64 timeUs)
 /// holder of a lock stops retrying when it acquires the lock, and stays silent while it works.
 void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool isEverReleased)
 {
+    loseHold(hold, nullptr);
     // The holder had finished, so its lease was not too short.
-    if (hold.failedReleaseUs != 0) {
-        ++addIncident(
-            TraceFinding::Kind::FailedRelease, TraceSeverity::Warning, TraceCertainty::Probable, hold.peers.latest())
-              .count;
+    if (hold.hasFailedRelease()) {
+        TracedIncident& incident = addIncident(
+            TraceFinding::Kind::FailedRelease, TraceSeverity::Warning, TraceCertainty::Probable, hold.peers.latest());
+        ++incident.count;
         return;
     }
-    loseHold(hold, nullptr);
     if (!hold.isCertain || !hold.isExact || !waiter)
         return;
     const bool hasStoppedRetrying
@@ -283,6 +283,12 @@ std::optional<TracedHold> KeyMistakes::recoverHold(const TokenFacts& token)
 
 void KeyMistakes::reportLateUse(const LostHold& lost, const LockEffect& effect, bool isShared)
 {
+    // The holder was still working, so the release that seemed to be its own belonged to an earlier hold.
+    const auto failed = std::ranges::find_if(m_incidents, [&lost](const TracedIncident& other) {
+        return other.kind == TraceFinding::Kind::FailedRelease && other.culprit == lost.hold.peers.latest();
+    });
+    if (lost.hold.hasFailedRelease() && failed != m_incidents.end() && --failed->count == 0)
+        m_incidents.erase(failed);
     const bool overlaps = lost.hasSuccessor && !isShared;
     TracedIncident& incident
         = addIncident(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
@@ -317,6 +323,9 @@ KeyMistakes::LateUse KeyMistakes::judgeLateUse(const LockEffect& effect, const T
 {
     const auto lost = std::ranges::find_if(m_lostHolds, [&](const LostHold& other) {
         const TokenFacts& held = other.hold.token;
+        // A watchdog keeps renewing a lock whose release has failed.
+        if (other.hold.hasFailedRelease() && effect.hasTtlArgument)
+            return false;
         const bool isNamed
             = held.id == token.id || std::ranges::find(effect.argumentIds, held.id) != effect.argumentIds.end();
         return isNamed && (held.isDistinct || (other.hold.peers.contains(effect.peer()) && !other.hasPeerMovedOn));

@@ -31,7 +31,12 @@ struct TracedHold {
     bool isPeerCertain = true;
     bool isAtExpiry = false; ///< uncertain because the attempt came very close to the previous hold's expiry
     bool hasRefusedHolder = false; ///< the holder's connection tried to acquire the key again
+    /// A plain write stored the value, and no client has used it as a token. It keeps others out, but is not counted.
+    bool isPlainWrite = false;
     bool mayBeLost = false; ///< its latest script call looked like a refused renewal
+
+    /// An attempt that may have been refused does not show that the lock stayed held.
+    [[nodiscard]] bool hasFailedRelease() const { return failedReleaseUs != 0 && isCertain; }
 };
 
 /// How a holder lost its lock.

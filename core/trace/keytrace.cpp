@@ -31,6 +31,11 @@ qint64 readExpiryOf(const KeyState::Holder& holder, qint64 readUs)
     return holder.ttlMs < 0 ? traceNever : readUs + holder.ttlMs * traceMillisecond;
 }
 
+qint64 countedHolds(const std::vector<TracedHold>& holds)
+{
+    return std::ranges::count(holds, false, &TracedHold::isPlainWrite);
+}
+
 /// Some leaders renew in three steps: their own token refuses them, they read it, and then they extend it. Withdraws
 /// that refusal.
 void recognizeReturningHolder(TracedHold& hold, KeyWaits& waits, const LockEffect& extension)
@@ -71,8 +76,13 @@ bool KeyTrace::applyTtlRule(LockEffect& effect) const
 }
 
 /// Returns false if the server has rejected the command.
-bool KeyTrace::acceptTtl(const LockEffect& effect)
+bool KeyTrace::acceptCommand(const LockEffect& effect)
 {
+    if (effect.hasWrongType) {
+        ++m_counts.wrongTypeCalls;
+        m_hasProtocol = m_hasProtocol || looksLikeLockToken(effect.token);
+        return false;
+    }
     if (effect.expiresUs != traceInvalidTtl)
         return true;
     if (effect.kind == LockEffect::Kind::Attempt || effect.kind == LockEffect::Kind::Grant) {
@@ -88,7 +98,7 @@ bool KeyTrace::apply(LockEffect effect)
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
-    if (!acceptTtl(effect) || !applyTtlRule(effect))
+    if (!acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;
     if (effect.hasNoToken)
@@ -160,9 +170,10 @@ void KeyTrace::advance(qint64 nowUs)
         m_changedUs = std::max(m_changedUs, std::min(hold.expiresUs, nowUs));
         const PeerRef waiter = m_waits.waiterAt(hold.expiresUs, hold.peers);
         m_counts.heldUs += hold.isCertain ? hold.expiresUs - std::max(hold.sinceUs, m_startUs) : 0;
-        m_counts.expiries += hold.isCertain ? 1 : 0;
+        m_counts.expiries += hold.isCertain && !hold.isPlainWrite ? 1 : 0;
+        m_counts.checkedExpiries += hold.isCertain && hold.token.isUnique && hold.token.id == m_checkedToken ? 1 : 0;
         m_counts.ignoredHolds += hold.hasRefusedHolder ? 1 : 0;
-        m_counts.contendedExpiries += hold.isCertain && waiter ? 1 : 0;
+        m_counts.contendedExpiries += hold.isCertain && !hold.isPlainWrite && waiter ? 1 : 0;
         m_mistakes.noteExpiry(hold, waiter, m_counts.releases > 0);
         m_waits.noteHandover();
         m_mayAssume = true;
@@ -186,6 +197,7 @@ void KeyTrace::flush(qint64 nowUs)
     const std::vector<TracedHold> flushed = std::exchange(m_holds, {});
     forget(nowUs);
     for (const TracedHold& hold : flushed) {
+        m_counts.removed += hold.isCertain && !hold.isPlainWrite && hold.expiresUs > nowUs ? 1 : 0;
         if (hold.isCertain && hold.token.isDistinct && hold.expiresUs > nowUs)
             m_mistakes.noteRemoved(hold, LockLoss::Flush);
     }
@@ -307,7 +319,8 @@ void KeyTrace::confirm(TracedHold& hold)
 void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
 {
     hold.lastActiveUs = effect.timeUs;
-    hold.mayBeLost = false;
+    hold.mayBeLost = hold.isPlainWrite = false;
+    m_checkedToken = 0;
     if (effect.ttlRule == LockEffect::TtlRule::Never)
         return;
     // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
@@ -334,8 +347,8 @@ void KeyTrace::endHold(const TracedHold& hold, const LockEffect& effect)
     m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - hold.sinceUs);
     m_counts.heldUs += effect.timeUs - std::max(hold.sinceUs, m_startUs);
     m_mistakes.noteRelease(hold, effect.timeUs);
+    m_counts.releases += hold.isPlainWrite ? 0 : 1;
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
-    ++m_counts.releases;
     effect.peer()->lastHandoverUs = effect.timeUs;
     noteChange(effect.timeUs);
 }
@@ -399,6 +412,7 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
 {
     const PeerRef& peer = effect.peer();
     m_acquiringVerb = effect.verb;
+    m_offered = token;
     if (effect.testsWholeKey && m_holds.empty()) {
         m_isKnown = false;
         m_mayAssume = true;
@@ -468,6 +482,7 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
         renew(hold, effect);
         return true;
     }
+    m_counts.overwritten += isString ? countedHolds(m_holds) : 0;
     std::erase_if(m_holds, [&](const TracedHold& hold) { return isString || hold.token.id == 0; });
     m_isShared = m_isShared || !m_holds.empty();
     m_isKnown = m_isKnown || isString;
@@ -505,6 +520,7 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
         confirm(*hold);
     hold->peers.add(effect.peer());
     hold->isPeerCertain = true;
+    hold->isPlainWrite = false;
     if (effect.type != KeyType::String)
         return hold;
     // A string has one holder, so evidence for one hold refutes the others.
@@ -544,6 +560,7 @@ void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
     if (const TracedHold* hold = provenHold(effect, token)) {
         endHold(*hold, effect);
         for (const TracedHold& other : effect.deletesKey ? std::exchange(m_holds, {}) : std::vector<TracedHold>()) {
+            ++m_counts.removed;
             if (other.isCertain && other.token.isGenerated
                 && (other.token.owner == 0 || other.token.owner != token.owner))
                 m_mistakes.noteRemoved(other, LockLoss::SharedRelease);
@@ -598,6 +615,8 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
     TracedHold* hold = holdOf(effect, token);
     if (!hold && !effect.asksToAcquire)
         inferExpiredHold(effect, token);
+    if (hold && effect.isSoleKey && !effect.asksToAcquire && !effect.hasTtlArgument)
+        m_checkedToken = hold->token.id;
     if (hold && !hold->isCertain) {
         // A release after a failed attempt, as Redlock clients send it. A successful one would have deleted the key.
         revokeAssumption();
@@ -616,15 +635,26 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
             m_writtenUs = effect.timeUs;
         }
     } else if (effect.asksToAcquire) {
-        m_attemptedUs = effect.timeUs;
-        m_mayAssume = false;
-        m_acquiringVerb = effect.verb;
-        noteFailure(effect, token);
+        onAskingScript(effect, token);
     } else if (!isLateUse(effect, token)) {
         judgeForeignToken(effect, token);
         if (effect.hasTtlArgument)
             onRefusedScript(effect, token);
     }
+}
+
+/// The script tested whether the key is free, and did not write it.
+void KeyTrace::onAskingScript(const LockEffect& effect, const TokenFacts& token)
+{
+    // A free key refuses nobody. The script failed before its write, so the client still lacks the lock.
+    const bool wasFree = state() == TracedLock::State::Free && effect.isSoleKey && !m_isShared
+        && effect.timeUs > m_expiredUs + lateExpiryUs;
+    m_attemptedUs = effect.timeUs;
+    m_mayAssume = false;
+    m_acquiringVerb = effect.verb;
+    noteFailure(effect, token);
+    if (wasFree)
+        m_waits.retractFailure();
 }
 
 /// Marks the hold if its own client compares the key with a token that has never requested the lock. A client that
@@ -640,7 +670,7 @@ void KeyTrace::judgeForeignToken(const LockEffect& effect, const TokenFacts& tok
     const bool isOwnClient = hold.token.instance != 0
         ? hold.token.instance == token.instance && !effect.isSoleKey
         : hold.peers.contains(effect.peer()) && !effect.peer()->isAnonymous && !effect.hasTtlArgument;
-    if (isOwnClient && hold.isExact && hold.isCertain && hold.failedReleaseUs == 0) {
+    if (isOwnClient && hold.isExact && hold.isCertain && !hold.isPlainWrite && hold.failedReleaseUs == 0) {
         hold.failedReleaseUs = effect.timeUs;
         m_hasProtocol = true;
     }
@@ -649,7 +679,7 @@ void KeyTrace::judgeForeignToken(const LockEffect& effect, const TokenFacts& tok
 void KeyTrace::noteReleaseOfOtherKey(const LockEffect& effect)
 {
     TracedHold* hold = holdOf(effect, {});
-    if (hold && hold->token.isUnique && hold->isExact && hold->failedReleaseUs == 0)
+    if (hold && hold->token.isUnique && hold->isExact && !hold->isPlainWrite && hold->failedReleaseUs == 0)
         hold->failedReleaseUs = effect.timeUs;
 }
 
@@ -725,7 +755,7 @@ void KeyTrace::onExpire(const LockEffect& effect)
         }
         if (m_holds.size() == 1 && !m_isShared && !wasRefused && effect.expiresUs != traceNever)
             m_mistakes.judgeExtension(hold, peer);
-        if (isSameHost(hold.peers.latest(), peer) && !wasRefused)
+        if (isSameHost(hold.peers.latest(), peer) && !wasRefused && !hold.isPlainWrite)
             renew(hold, effect);
         hold.expiresUs = effect.expiresUs;
         m_writtenUs = effect.timeUs;
@@ -743,12 +773,40 @@ void KeyTrace::onDelete(const LockEffect& effect)
         m_waits.endWait(hold.peers.latest(), hold.token);
         endHold(hold, effect);
     } else if (!m_holds.empty()) {
-        ++m_counts.releases;
+        m_counts.releases += countedHolds(m_holds);
         ++m_otherDeletes;
     }
     m_holds.clear();
     m_isKnown = true;
     noteChange(effect.timeUs);
+}
+
+/// Whether the written value is of the kind that clients offer for this lock.
+bool KeyTrace::fitsLock(const LockEffect& effect, const TokenFacts& token) const
+{
+    return mayBeLockValue(effect.token) && (token.isGenerated || !m_offered.isGenerated);
+}
+
+/// Whether the client has made sure in its own way, safely or not, that it may acquire the lock.
+bool KeyTrace::isCheckedWrite(const LockEffect& effect) const
+{
+    if (effect.verb == MonitorVerb::GetSet || !effect.expected.empty())
+        return true;
+    const PeerRef& peer = effect.peer();
+    const qint64 freeUs = m_waits.foundFreeUs(peer);
+    return (freeUs != 0 && effect.timeUs - freeUs < longestAcquisitionUs)
+        || (!m_isKnown && peer->lastPolledKey == effect.keyId);
+}
+
+void KeyTrace::storePlainWrite(const LockEffect& effect, const TokenFacts& token)
+{
+    m_mistakes.noteAcquisition(effect.peer(), token);
+    TracedHold& hold = addHold(token, effect.timeUs);
+    hold.peers.add(effect.peer());
+    hold.expiresUs = effect.expiresUs;
+    hold.isExact = hold.isPlainWrite = true;
+    ++m_counts.plainWrites;
+    confirm(hold);
 }
 
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
@@ -760,6 +818,15 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
     const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer)
         && (hold->peers.contains(peer) || !m_waits.wasJustRefused(peer, effect.timeUs));
     if (hold && (token.isDistinct || mayBeHolder)) {
+        // Some holders renew by writing their value again, but so does an application that refreshes its data.
+        const bool namesHolder = (token.isDistinct && fitsLock(effect, token)) || m_offered.id == token.id;
+        if (!namesHolder && (hold->isPlainWrite || !fitsLock(effect, token))) {
+            if (effect.ttlRule != LockEffect::TtlRule::Never)
+                hold->expiresUs = effect.expiresUs;
+            m_writtenUs = effect.timeUs;
+            ++m_counts.plainWrites;
+            return false;
+        }
         recognizeReturningHolder(*hold, m_waits, effect);
         if (!hold->isCertain)
             confirm(*hold);
@@ -770,12 +837,18 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
     }
     ++m_overwrites;
     m_mistakes.judgeOverwrite(peer, token);
-    if (m_holds.size() == 1 && m_holds.front().isCertain && m_holds.front().token.isUnique
-        && m_holds.front().expiresUs > effect.timeUs + lateExpiryUs)
+    // A client that goes on to write the key has taken its attempt for a success.
+    if (m_holds.size() == 1 && (m_holds.front().isCertain || isSameHost(m_holds.front().peers.latest(), peer))
+        && m_holds.front().token.isUnique && m_holds.front().expiresUs > effect.timeUs + lateExpiryUs)
         m_mistakes.noteOverwritten(m_holds.front(), peer);
+    const bool acquires = fitsLock(effect, token) && isCheckedWrite(effect);
+    m_counts.overwritten += countedHolds(m_holds);
     m_holds.clear();
     m_isKnown = true;
-    confirm(acquire(effect, token));
+    if (acquires)
+        confirm(acquire(effect, token));
+    else
+        storePlainWrite(effect, token);
     m_holds.front().isPeerCertain = false;
     noteChange(effect.timeUs);
     return false;

@@ -22,6 +22,11 @@ struct KeyCounts {
     qint64 renewals = 0;
     qint64 releases = 0;
     qint64 expiries = 0;
+    qint64 overwritten = 0; ///< holds that ended because a write replaced their token
+    qint64 removed = 0; ///< holds that a flush or another holder's release removed
+    qint64 plainWrites = 0; ///< writes that neither acquired nor renewed the lock
+    qint64 wrongTypeCalls = 0;
+    qint64 checkedExpiries = 0; ///< see TracedLock
     qint64 contendedExpiries = 0;
     qint64 rejectedAttempts = 0;
     qint64 strayReleases = 0; ///< see TracedLock, also for the next two
@@ -97,7 +102,7 @@ public:
 
 private:
     [[nodiscard]] bool applyTtlRule(LockEffect& effect) const;
-    [[nodiscard]] bool acceptTtl(const LockEffect& effect);
+    [[nodiscard]] bool acceptCommand(const LockEffect& effect);
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onConditional(const LockEffect& effect, const TokenFacts& token);
@@ -107,11 +112,15 @@ private:
     void judgeForeignToken(const LockEffect& effect, const TokenFacts& token);
     void countUseOfFreeKey(const LockEffect& effect, const TokenFacts& token);
     void judgeWakeup(const LockEffect& effect, const TokenFacts& token);
+    void onAskingScript(const LockEffect& effect, const TokenFacts& token);
     void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
     void onOwnershipCheck(const LockEffect& effect, const TokenFacts& token);
     void onExpire(const LockEffect& effect);
     void onDelete(const LockEffect& effect);
     [[nodiscard]] bool onOverwrite(const LockEffect& effect, const TokenFacts& token);
+    [[nodiscard]] bool fitsLock(const LockEffect& effect, const TokenFacts& token) const;
+    [[nodiscard]] bool isCheckedWrite(const LockEffect& effect) const;
+    void storePlainWrite(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onReplace(const LockEffect& effect, const TokenFacts& token);
     void onLook(const LockEffect& effect);
     void noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous = false);
@@ -145,6 +154,8 @@ private:
     bool m_hasDeletedOwnToken = false;
     bool m_isReadAsCache = false;
     MonitorVerb m_acquiringVerb = MonitorVerb::Other;
+    TokenFacts m_offered; // in the latest attempt
+    quint64 m_checkedToken = 0; // a script of its holder has changed nothing, and the holder has not renewed since
     qint64 m_startUs;
     qint64 m_changedUs; // the last certain change of holder, or the start of observation
     qint64 m_writtenUs = 0; // the last certain change of holder or TTL

@@ -72,6 +72,7 @@ struct LockEffect {
     bool servesOtherWork = false; ///< Check: the script did its work on other keys, so this key did not refuse it
     bool hasTtlArgument = false; ///< Check: the script received a number, as acquire and renew scripts do
     bool isRenewal = false; ///< Check: the script's text or hash shows that it can only renew the lock
+    bool hasWrongType = false; ///< the key is known to have another type, so the script returned an error
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
 
     [[nodiscard]] const PeerRef& peer() const { return *client; }

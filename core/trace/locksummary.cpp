@@ -178,7 +178,7 @@ std::vector<TracedIncident> TracedLockSummary::openMistakes() const
     };
     const qint64 nowUs = node->nowUs();
     if (const TracedHold* hold = soleHold();
-        hold && hold->failedReleaseUs != 0 && nowUs - hold->failedReleaseUs > slowestTracedRetryUs)
+        hold && hold->hasFailedRelease() && nowUs - hold->failedReleaseUs > slowestTracedRetryUs)
         add(TraceFinding::Kind::FailedRelease, hold->peers.latest(), 0);
     const qint64 freeUs = key->trace.changedUs();
     for (const TracedWait* wait : waits) {
@@ -380,7 +380,7 @@ void NodeSummarizer::addToGroup(const TracedLockSummary& summary)
     const TracedLock& lock = summary.lock;
     if (!isInTraceScope(m_scope, lock.database, lock.key, lock.family))
         return;
-    m_groups.add(lock.database, lock.key, summary.key->trace);
+    m_groups.add(lock.database, lock.key, summary.key->trace, lock.isRecognised);
     if (summary.sleptUs > 0)
         m_groups.addRunningWaits(lock.database, lock.key, summary.sleptUs, lock.waitMaxMs * traceMillisecond);
 }
@@ -437,6 +437,8 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.releases = counts.releases;
     lock.expiries = counts.expiries;
     lock.rejectedAttempts = counts.rejectedAttempts;
+    lock.wrongTypeCalls = counts.wrongTypeCalls;
+    lock.checkedExpiries = counts.checkedExpiries;
     lock.contendedExpiries = counts.contendedExpiries;
     lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
     lock.failedAttempts = key.trace.waits().failedAttempts();

@@ -55,6 +55,26 @@ bool isFailedIncrement(const TracedKey& key, const LockEffect& effect)
     return !isNumber;
 }
 
+/// Whether the script has used a string as a collection, or a collection as a string. MONITOR shows the command that
+/// failed, but not the error.
+bool hasWrongType(const TracedKey& key, const LockEffect& effect)
+{
+    using enum LockEffect::Kind;
+    const bool asks = effect.kind == Check || (effect.kind == Grant && effect.type != KeyType::String);
+    if (effect.verb != MonitorVerb::Script || !asks || effect.servesOtherWork || key.trace.needsReading()
+        || key.trace.holds().size() != 1 || key.trace.holds().front().expiresUs <= effect.timeUs + traceSecond)
+        return false;
+    // Only a reading or a plain write tells the stored type for certain.
+    const TracedHold& hold = key.trace.holds().front();
+    if (!hold.isPlainWrite && (!key.wasReadHeld || hold.sinceUs > key.readUs))
+        return false;
+    const bool storesString = hold.isPlainWrite || key.type == KeyType::String;
+    if (effect.type == KeyType::String)
+        return !storesString && effect.checkedOwner;
+    // A script that has deleted the string may create a collection.
+    return storesString && (effect.kind == Check || effect.expiresUs == traceNever);
+}
+
 KeyState memberStateIn(const TracedKey& key, const TraceReading& reading)
 {
     const std::string_view value = traceView(reading.sample.value);
@@ -198,6 +218,11 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
         refusal.asksToAcquire = true;
         return apply(*key, refusal, {});
     }
+    if (hasWrongType(*key, effect)) {
+        LockEffect failure = effect;
+        failure.hasWrongType = true;
+        return apply(*key, failure, {});
+    }
     if (effect.kind == LockEffect::Kind::Grant && std::exchange(key->type, effect.type) != effect.type)
         key->wasExamined = false;
     return apply(*key, effect, effect.token);
@@ -291,7 +316,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     const bool isWaiting = key.trace.apply(effect);
     const qint64 failures = key.trace.waits().failedAttempts();
     key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
-    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0
+    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0 || effect.hasWrongType
         || (key.isNamedLock
             && (key.trace.mistakes().refusedRenewals() > 0
                 || key.trace.mistakes().has(TraceFinding::Kind::NonAtomicAcquire)));

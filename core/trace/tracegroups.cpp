@@ -14,12 +14,21 @@ constexpr qsizetype mostListedTraceGroups = 1000;
 /// More are counted than listed, so that a busy group is listed even if it appears late.
 constexpr qsizetype mostCountedTraceGroups = 20'000;
 
-void addGroupTotals(TracedGroup& group, const TracedGroup& more, bool isSameTraffic = false)
+TracedGroup pastTotalsOf(const KeyTrace& trace)
 {
-    for (const auto total : { &TracedGroup::acquisitions, &TracedGroup::releases, &TracedGroup::expiries,
-             &TracedGroup::refusals, &TracedGroup::waitTotalMs })
-        group.*total = isSameTraffic ? std::max(group.*total, more.*total) : group.*total + more.*total;
-    group.waitMaxMs = std::max(group.waitMaxMs, more.waitMaxMs);
+    const KeyCounts& counts = trace.counts();
+    TracedGroup totals;
+    totals.acquisitions = counts.acquisitions;
+    totals.releases = counts.releases;
+    totals.expiries = counts.expiries;
+    totals.overwritten = counts.overwritten;
+    totals.removed = counts.removed;
+    totals.plainWrites = counts.plainWrites;
+    totals.failedCommands = counts.rejectedAttempts + counts.wrongTypeCalls;
+    totals.refusals = trace.waits().failedAttempts();
+    totals.waitTotalMs = trace.waits().waitedUs() / traceMillisecond;
+    totals.waitMaxMs = trace.waits().longestWaitUs() / traceMillisecond;
+    return totals;
 }
 
 } // namespace
@@ -35,13 +44,17 @@ TracedGroup& TraceGroups::groupOf(qint32 database, const QByteArray& pattern)
     return m_rest;
 }
 
-void TraceGroups::add(qint32 database, const QByteArray& key, const KeyTrace& trace)
+void TraceGroups::add(qint32 database, const QByteArray& key, const KeyTrace& trace, bool isListed)
 {
-    const KeyCounts& counts = trace.counts();
-    const KeyWaits& waits = trace.waits();
-    addGroupTotals(groupOf(database, groupPatternOf(key)),
-        { {}, database, counts.acquisitions, counts.releases, counts.expiries, waits.failedAttempts(),
-            waits.waitedUs() / traceMillisecond, waits.longestWaitUs() / traceMillisecond });
+    TracedGroup totals = pastTotalsOf(trace);
+    totals.ongoing = std::ranges::count(trace.holds(), false, &TracedHold::isPlainWrite);
+    totals.unlistedHolds = std::max<qint64>(totals.ongoing - (isListed ? 1 : 0), 0);
+    groupOf(database, groupPatternOf(key)).add(totals);
+}
+
+void TraceGroups::addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace)
+{
+    groupOf(database, groupPatternOf(key)).add(pastTotalsOf(trace));
 }
 
 void TraceGroups::addRunningWaits(qint32 database, const QByteArray& key, qint64 totalUs, qint64 longestUs)
@@ -49,14 +62,14 @@ void TraceGroups::addRunningWaits(qint32 database, const QByteArray& key, qint64
     TracedGroup running;
     running.waitTotalMs = totalUs / traceMillisecond;
     running.waitMaxMs = longestUs / traceMillisecond;
-    addGroupTotals(groupOf(database, groupPatternOf(key)), running);
+    groupOf(database, groupPatternOf(key)).add(running);
 }
 
 void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks)
 {
     for (const TracedGroup& group : other.m_groups)
-        addGroupTotals(groupOf(group.database, group.pattern), group, hasSameLocks);
-    addGroupTotals(m_rest, other.m_rest, hasSameLocks);
+        groupOf(group.database, group.pattern).add(group, hasSameLocks);
+    m_rest.add(other.m_rest, hasSameLocks);
     m_hasRest = m_hasRest || other.m_hasRest;
 }
 
@@ -71,7 +84,7 @@ QList<TracedGroup> TraceGroups::list() const
         return groups;
     TracedGroup rest = m_rest;
     while (groups.size() > mostListedTraceGroups)
-        addGroupTotals(rest, groups.takeLast());
+        rest.add(groups.takeLast());
     groups.append(rest);
     return groups;
 }

@@ -12,7 +12,10 @@ class KeyTrace;
 /// Adds up what happened to the keys of each lock group. Memory use is bounded. A value; not thread-safe.
 class TraceGroups {
 public:
-    void add(qint32 database, const QByteArray& key, const KeyTrace& trace);
+    /// `isListed`: a scan recognizes the key as a lock.
+    void add(qint32 database, const QByteArray& key, const KeyTrace& trace, bool isListed);
+    /// For a key that is no longer followed, so that its current holds end in an unknown way.
+    void addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace);
     /// Adds waiting time that the key's trace has not counted yet, because those clients are still asleep.
     void addRunningWaits(qint32 database, const QByteArray& key, qint64 totalUs, qint64 longestUs);
     /// Adds the totals of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.

@@ -10,6 +10,8 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostQueueCounts = 500;
+constexpr const char* lockChannelStart = "redisson_lock__channel:";
+constexpr const char* semaphoreChannelStart = "redisson_sc:";
 
 Command tracedContentCommand(const TraceReadRequest& request)
 {
@@ -182,41 +184,48 @@ void readTracedKeys(Connection& connection, qint32 database, const std::vector<T
         readTracedKey(connection, request, selection.select(request.database), readings);
 }
 
+void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTrace& node)
+{
+    size_t seeds = 0;
+    const auto isFollowed
+        = [&](const QByteArray& key) { return node.keys().all().contains(traceKeyId(database, traceView(key))); };
+    for (const QByteArray& channel : channels) {
+        TraceSeed seed { {}, database, KeyType::Hash, node.registry().byName("redisson") };
+        if (channel.startsWith(semaphoreChannelStart)) {
+            seed = { semaphoreOfRedissonChannel(channel), database, KeyType::String,
+                node.registry().byName("redisson-semaphore") };
+            // A semaphore with expiring permits has the same channel, and its holders are a lock of their own.
+            if (seed.key.isEmpty() || isFollowed(redissonTagged(seed.key) + ":timeout"))
+                continue;
+        } else if (channel.startsWith(lockChannelStart)) {
+            seed.key = lockOfRedissonChannel(channel);
+            // The channel of a fair lock's waiter has a suffix after the name.
+            if (seed.key.isEmpty() || isFollowed(seed.key)
+                || (seed.key.startsWith('{') && isRedissonHolder(seed.key.mid(seed.key.indexOf('}') + 2))))
+                continue;
+        } else {
+            continue;
+        }
+        if (++seeds > mostQueueCounts)
+            return node.setReached(TraceLimit::Subscribers);
+        node.addSeed(seed);
+        node.setQueued(database, seed.key, 1);
+    }
+}
+
 void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& node)
 {
-    const auto addSeeds = [&node, database](const Result<ReplyView>& reply) {
-        if (!reply)
-            return;
-        size_t seeds = 0;
-        for (const ReplyView channel : *reply) {
-            const QByteArray key = lockOfRedissonChannel(channel.toByteArray());
-            // The channel of a fair lock's waiter has a suffix after the name.
-            if (key.isEmpty() || (key.startsWith('{') && isRedissonHolder(key.mid(key.indexOf('}') + 2)))
-                || node.keys().all().contains(traceKeyId(database, traceView(key))))
-                continue;
-            if (++seeds > mostQueueCounts)
-                return node.setReached(TraceLimit::Subscribers);
-            node.addSeed({ key, database, KeyType::Hash, node.registry().byName("redisson") });
-            node.setQueued(database, key, 1);
-        }
-    };
-    connection.send({ "PUBSUB", "CHANNELS", "redisson_lock__channel:*" }, addSeeds);
-    connection.send({ "PUBSUB", "CHANNELS", "redisson_sc:*" }, [&node, database](const Result<ReplyView>& reply) {
-        if (!reply)
-            return;
-        size_t seeds = 0;
-        for (const ReplyView channel : *reply) {
-            const QByteArray key = semaphoreOfRedissonChannel(channel.toByteArray());
-            // A semaphore with expiring permits has the same channel, and its holders are a lock of their own.
-            const QByteArray holders = redissonTagged(key) + ":timeout";
-            if (key.isEmpty() || node.keys().all().contains(traceKeyId(database, traceView(holders))))
-                continue;
-            if (++seeds > mostQueueCounts)
-                return node.setReached(TraceLimit::Subscribers);
-            node.addSeed({ key, database, KeyType::String, node.registry().byName("redisson-semaphore") });
-            node.setQueued(database, key, 1);
-        }
-    });
+    for (const char* start : { lockChannelStart, semaphoreChannelStart }) {
+        connection.send({ "PUBSUB", "CHANNELS", QByteArray(QByteArray(start) + '*') },
+            [&node, database](const Result<ReplyView>& reply) {
+                if (!reply)
+                    return;
+                QByteArrayList channels;
+                for (const ReplyView channel : *reply)
+                    channels += channel.toByteArray();
+                seedLocksOfChannels(channels, database, node);
+            });
+    }
 }
 
 void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry)

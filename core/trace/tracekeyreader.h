@@ -19,5 +19,7 @@ void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& nod
 /// Pipelines a count of the subscribers or queue entries of each lock that is held or had waiters, if its library has
 /// them. The connection must be closed before `node` is destroyed.
 void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry);
+/// The part of seedSubscribedLocks() without I/O. `channels` have subscribers.
+void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTrace& node);
 
 } // namespace lockscope

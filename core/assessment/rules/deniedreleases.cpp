@@ -10,7 +10,7 @@ namespace lockscope::rules {
 std::vector<Problem> deniedReleases(const LockAccount& account, const ErrorTrend& errors)
 {
     std::vector<Problem> problems;
-    const ErrorTrend::Failure denials = errors.recentDenials();
+    const ErrorTrend::Failure denials = errors.recentErrors("NOPERM");
     if (denials.count < threshold::conclusiveExpiries)
         return problems;
     for (auto group = account.totals().begin(); group != account.totals().end(); ++group) {

@@ -28,6 +28,7 @@ namespace lockscope::rules {
 [[nodiscard]] std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceReport* trace, qint64 nowMs);
 [[nodiscard]] std::vector<Problem> leaderExpired(const LockAccount& account, qint64 nowMs);
 [[nodiscard]] std::vector<Problem> failingCommands(const WatchStatus& status, const ErrorTrend& errors);
+[[nodiscard]] std::vector<Problem> failingScripts(const TraceReport& trace, const ErrorTrend& errors);
 [[nodiscard]] std::vector<Problem> deniedReleases(const LockAccount& account, const ErrorTrend& errors);
 [[nodiscard]] std::vector<Problem> repeatedRun(const TraceReport& trace);
 [[nodiscard]] std::vector<Problem> neverReleased(const TraceReport& trace);

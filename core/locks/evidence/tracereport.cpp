@@ -139,6 +139,16 @@ private:
 
 } // namespace
 
+void TracedGroup::add(const TracedGroup& more, bool isSameTraffic)
+{
+    for (const auto total :
+        { &TracedGroup::acquisitions, &TracedGroup::releases, &TracedGroup::expiries, &TracedGroup::refusals,
+            &TracedGroup::waitTotalMs, &TracedGroup::overwritten, &TracedGroup::removed, &TracedGroup::ongoing,
+            &TracedGroup::unlistedHolds, &TracedGroup::plainWrites, &TracedGroup::failedCommands })
+        this->*total = isSameTraffic ? std::max(this->*total, more.*total) : this->*total + more.*total;
+    waitMaxMs = std::max(waitMaxMs, more.waitMaxMs);
+}
+
 void TraceReport::setStop(TraceStop reason, const QString& detail)
 {
     using Kind = BlindSpot::Kind;

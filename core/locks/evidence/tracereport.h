@@ -91,6 +91,9 @@ struct TracedLock {
     qint64 waitTotalMs = 0; ///< finished and running waits during the whole trace
     qint64 waitMaxMs = 0;
     qint64 rejectedAttempts = 0; ///< those whose TTL is not a positive integer
+    qint64 wrongTypeCalls = 0; ///< scripts that failed because the key has another type than they expect
+    /// Holds that expired after their holder's script had read the key and changed nothing, as a denied release does.
+    qint64 checkedExpiries = 0;
     qint64 refusedRenewals = 0; ///< attempts to renew the lock by clients that did not hold it
     qint64 releases = 0;
     qint64 expiries = 0; ///< holds that ended by expiry during the trace
@@ -139,6 +142,15 @@ struct TracedGroup {
     qint64 refusals = 0;
     qint64 waitTotalMs = 0;
     qint64 waitMaxMs = 0;
+    qint64 overwritten = 0; ///< holds that ended because a write replaced their token
+    qint64 removed = 0; ///< holds that a flush or another holder's release removed
+    qint64 ongoing = 0; ///< holds that have not ended
+    qint64 unlistedHolds = 0; ///< of `ongoing`, those without a row of their own in a scan
+    qint64 plainWrites = 0; ///< writes that neither acquired nor renewed a lock
+    qint64 failedCommands = 0; ///< commands that are known to have returned an error
+
+    /// `isSameTraffic`: both describe the same locks, as the masters of a Redlock do.
+    void add(const TracedGroup& more, bool isSameTraffic = false);
 };
 
 /// DEL commands for the keys of one group that are named like locks, and that the trace had not seen before.

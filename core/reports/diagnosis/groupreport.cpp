@@ -71,7 +71,14 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups)
         write("acquisitions", group.acquisitions);
         write("releases", group.releases);
         write("expiries", group.expiries);
+        const bool isCounted = group.acquisitions >= 0;
+        write("found", isCounted ? group.found : -1);
+        write("overwritten", group.overwritten);
+        write("removed", group.removed);
+        write("unknown_endings", isCounted ? group.unknownEndings : -1);
+        write("ongoing", isCounted ? group.ongoing : -1);
         write("refusals", group.refusals);
+        write("failed_commands", group.failedCommands);
         write("hold_p50_ms", group.holdP50Ms);
         write("hold_p99_ms", group.holdP99Ms);
         write("hold_max_ms", group.holdMaxMs);

@@ -24,6 +24,7 @@ struct HoldEnding {
     bool certain = true;
     LossCause loss = LossCause::None;
     bool inGap = false;
+    bool overwritten = false; ///< see LockEvent
 };
 
 /// Decides how a hold ended. The order of evidence is: notification, deadline, server counters. Force-releases are

@@ -57,6 +57,7 @@ LockEvent LockEventWriter::endingOf(const LockRecord& record, const HoldEnding& 
     event.certain = ending.certain;
     event.loss = ending.loss;
     event.inGap = ending.inGap;
+    event.overwritten = ending.overwritten;
     return event;
 }
 

@@ -4,6 +4,7 @@
 #include "base/heap.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
+#include "families/model/valuekind.h"
 #include "watch/state/lockannotations.h"
 
 #include <algorithm>
@@ -50,6 +51,19 @@ bool isSameString(const LockRecord& record, const KeyReading& reading)
     if (record.type != KeyType::String || reading.sample.type != KeyType::String || record.extras->holders)
         return false;
     return record.hasToken == isTokenKnown(reading) && (!record.hasToken || record.token == reading.sample.value);
+}
+
+/// Some libraries release a lock by writing a flag or an empty string, but none writes a document or a text.
+bool isReplacedByData(const LockRecord& record, const KeyReading& reading)
+{
+    if (reading.outcome != KeyReading::Outcome::Present || record.type != KeyType::String
+        || reading.sample.type != KeyType::String || reading.sample.value.contains(record.token))
+        return false;
+    const auto isData = [](const QByteArray& value) {
+        const ValueKind kind = valueSenseOf(value).kind;
+        return kind == ValueKind::Data || kind == ValueKind::Text;
+    };
+    return isData(reading.sample.value) && !isData(record.token);
 }
 
 void takeMatch(LockRecord& record, const FamilyMatch& match)
@@ -529,7 +543,10 @@ void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, c
         : hints.touched                                              ? LockEventSource::Tracking
         : hints.byPass                                               ? LockEventSource::Pass
                                                                      : LockEventSource::Verify;
-    remove(slot, decideEnding(evidence), source);
+    HoldEnding ending = decideEnding(evidence);
+    ending.overwritten = evidence.verb == KeyVerb::Ignored && ending.kind == LockEventKind::Released
+        && isReplacedByData(slot.record(), reading);
+    remove(slot, ending, source);
 }
 
 /// `verb`: the latest notification that the key is gone.
