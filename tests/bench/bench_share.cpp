@@ -2,10 +2,9 @@
 // A window with --recorder over a link of 30 ms and 100 Mbit/s: how soon it shows the last hour of a week's recording.
 // Usage: bench_share [events a second]; the default fills most of a recording's default size.
 #include "bench/benchreport.h"
+#include "bench/recordedweek.h"
 #include "deployment/livedeployment.h"
-#include "families/familyregistry.h"
 #include "monitor/trendsampler.h"
-#include "recording/deltawriter.h"
 #include "redis/sandboxserver.h"
 #include "sharing/shareserver.h"
 #include "ui/tabinshell.h"
@@ -14,7 +13,6 @@
 #include <QFileInfo>
 #include <QLocalServer>
 #include <QLocalSocket>
-#include <QRandomGenerator>
 #include <QTest>
 
 #include <algorithm>
@@ -50,59 +48,6 @@ private:
     SteadyTime m_busyUntil {};
     std::deque<std::pair<SteadyTime, QByteArray>> m_parcels;
 };
-
-/// Acquires or releases each lock in turn, with random tokens.
-void toggle(LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, QRandomGenerator& random)
-{
-    static const FamilyId plain = FamilyRegistry::instance().byName("plain");
-    LockEvent& event = delta.events.emplace_back();
-    event.kind = lock ? LockEventKind::Released : LockEventKind::Acquired;
-    if (!lock) {
-        LockRecord record;
-        record.id = id;
-        record.key = "lock:orders:" + QByteArray::number(id.slot);
-        record.token = QByteArray::number(random.generate64(), 16);
-        record.family = plain;
-        record.firstSeen = record.acquiredAt = record.verifiedAt = pastTime(atMs);
-        record.deadline = pastTime(atMs + 30'000);
-        delta.changed.push_back(lock = SharedLock(std::move(record)));
-    }
-    event.id = lock->id;
-    event.key = lock->key;
-    event.token = lock->token;
-    event.hasToken = true;
-    event.family = plain;
-    event.atMs = atMs;
-    if (event.kind == LockEventKind::Released)
-        delta.removed.push_back(std::exchange(lock, {})->id);
-}
-
-bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond)
-{
-    const qint64 startMs = endMs - 7 * 24 * hourMs;
-    auto segments = SegmentWriter::open(file, {}, startMs);
-    if (!segments)
-        return false;
-    TokenSource tokens;
-    DeltaWriter writer(tokens);
-    writer.writeTo(std::move(*segments));
-    QRandomGenerator random(1);
-    constexpr quint32 stepSeconds = 5;
-    std::vector<SharedLock> locks(size_t(perSecond) * stepSeconds);
-    quint32 generation = 0;
-    for (qint64 atMs = startMs; atMs <= endMs; atMs += stepSeconds * 1000LL) {
-        LockDelta delta;
-        delta.status.link = LinkState::Ready;
-        delta.status.completeness.complete = true;
-        ++generation;
-        for (quint32 slot = 0; slot < locks.size(); ++slot)
-            toggle(delta, locks[slot], { slot, generation }, atMs, random);
-        writer.write(delta, pastTime(atMs), atMs);
-        writer.flush();
-        writer.tick(pastTime(atMs));
-    }
-    return writer.isWriting();
-}
 
 /// From connecting until the Locks page has painted the last hour of the recorded group.
 double millisecondsToShow(const ConnectionChoice& choice)
@@ -147,7 +92,7 @@ int main(int argc, char** argv)
     const auto redis = SandboxServer::start();
     const auto recorder = ShareServer::open(near, { { { QStringLiteral("bench") }, file, {} } }, {});
     QLocalServer far;
-    if (!redis || !recorder || !recordWeek(file, endMs, perSecond) || !far.listen(near + u".far"))
+    if (!redis || !recorder || !bench::recordWeek(file, endMs, perSecond) || !far.listen(near + u".far"))
         return 1;
     QObject::connect(&far, &QLocalServer::newConnection, &far, [&] {
         QLocalSocket* client = far.nextPendingConnection();

@@ -175,7 +175,7 @@ void MemoryReader::readLocalRecording(const QString& file)
         return;
     const AlertState state
         = readAlertState(AlertFiles::beside(standardRecording(m_places.specs))).value_or(AlertState());
-    if (state.isWatched && state.hasFailedSave)
+    if ((state.isWatched && state.hasFailedSave) || troublesOfRecording(file).unsavedSinceMs > 0)
         addGap(MemoryText::tr("The recorder on this computer cannot save what it sees. Check its disk space"));
     if (state.isCurrent(m_now.wallMs))
         addAlerts(state.notices);

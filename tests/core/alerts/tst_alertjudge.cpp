@@ -208,6 +208,7 @@ AlertRule ruleOf(const char* filter, AlertCondition condition = AlertCondition::
 class TestAlertJudge : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aDeadLeadersAlertWaitsForASuccessor();
     void healthyLocksAreSilent();
     void pollingFiresUnlessItIsNormal();
     void unobservedPollingCannotBeTold();
@@ -1564,6 +1565,29 @@ void TestAlertJudge::restartDoesNotTurnAnUpperBoundIntoALowerBound()
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.take().isEmpty());
     QCOMPARE(reported().heldBound, HeldBound::AtMost);
+}
+
+void TestAlertJudge::aDeadLeadersAlertWaitsForASuccessor()
+{
+    for (const bool hasSuccessor : { true, false }) {
+        ToldWatch watch;
+        const LockRecord leader = watch.unrenewed("lock:leader:scheduler");
+        watch.change(leader);
+        QCOMPARE(watch.wait(5s).size(), 1);
+        watch.tell(LockEventKind::Expired, leader);
+        watch.remove(leader);
+        QVERIFY(watch.wait(5min).isEmpty());
+        watch.restart();
+        watch.setLink(LinkState::Ready, false);
+        QVERIFY(watch.wait(9min).isEmpty());
+        QCOMPARE(noticeOfRule(watch, "renewals-missed").state, NoticeState::Firing);
+        if (hasSuccessor)
+            watch.change(watch.lock("lock:leader:scheduler", "worker-8:4712"));
+        const Notice resolved = watch.wait(hasSuccessor ? 1s : 61s).value(0);
+        QCOMPARE(resolved.state, NoticeState::Resolved);
+        QVERIFY2(resolved.evidence.contains(hasSuccessor ? u"successor has acquired" : u"no successor seen"),
+            qPrintable(resolved.evidence));
+    }
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

@@ -48,6 +48,8 @@ private Q_SLOTS:
     void rotatingPermitsAreNotBlocking();
     void aShortTraceDoesNotCallALiveHolderSilent();
     void aShortLeaseOutlastsItsHold();
+    void refusalsOnlyGrow();
+    void aRefusedClientIsNotGuessedToBeTheHolder();
     void readsTheSampleFile();
     void readsTheFieldsThatWereAddedToVersionOne();
     void aClientWithoutAnAddressIsUnknown();
@@ -246,6 +248,51 @@ void EvidenceLedgerTest::aShortLeaseOutlastsItsHold()
     corrected.releases = 5;
     locks.ledger.add(locks.report({ corrected }));
     QVERIFY(!locks.verdict("lock:a").problem);
+}
+
+void EvidenceLedgerTest::refusalsOnlyGrow()
+{
+    auto locks = std::make_unique<AssessedLocks>();
+    qint64 ttlMs = 600'000;
+    qint64 total = 0;
+    // The refused clients have moved on by the end of each trace.
+    for (const qint64 refusals : { 1, 0, 1, 0 }) {
+        locks->put("lock:feed", firstToken, ttlMs);
+        TracedLock lock = locks->traced("lock:feed", 40'000, 0);
+        lock.refusalsOnHold = refusals;
+        locks->ledger.add(locks->report({ lock }));
+        total += refusals;
+        QCOMPARE(locks->verdict("lock:feed").refusals, total);
+        auto next = std::make_unique<AssessedLocks>();
+        next->continueFrom(*locks, 100s);
+        locks = std::move(next);
+        ttlMs -= 100'000;
+    }
+}
+
+void EvidenceLedgerTest::aRefusedClientIsNotGuessedToBeTheHolder()
+{
+    AssessedLocks locks;
+    locks.put("lock:feed", firstToken, 600'000);
+    const TracedLock first = locks.traced("lock:feed", 25'000, 1);
+    locks.ledger.add(locks.report({ first }));
+    locks.publish();
+    for (const bool hasRenewed : { false, true }) {
+        AssessedLocks next;
+        next.continueFrom(locks, 30s);
+        next.put("lock:feed", firstToken, 570'000);
+        TracedLock second = next.renewedBy(next.traced("lock:feed", 25'000, 0), "", 1000);
+        second.holders.first().client = first.waiters.first().client;
+        if (!hasRenewed) {
+            second.holders.first().certainty = TraceCertainty::Probable;
+            second.holders.first().lastActiveMs = second.holders.first().lastRenewedMs = 0;
+        }
+        TraceReport report = next.report({ second });
+        next.ledger.add(report);
+        next.ledger.correct(report);
+        QCOMPARE(report.locks.first().holders.size(), hasRenewed ? 1 : 0);
+        QCOMPARE(evidenceIn(next.shown("lock:feed")).holders.size(), hasRenewed ? 1 : 0);
+    }
 }
 
 void EvidenceLedgerTest::readsTheSampleFile()

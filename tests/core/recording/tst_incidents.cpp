@@ -25,6 +25,9 @@ private Q_SLOTS:
     void aClockChangeKeepsTheDurationAndTheEnding();
     void aDeadlockIsOneIncidentUntilItIsBroken();
     void restartContinuesTheIncident();
+    void aHoldThatEndedDuringARestartIsNotStillHeld();
+    void lostLocksAreOneIncident();
+    void everyFiringAlertHasAnIncident();
     void oldIncidentsAreDeleted();
     void fileOfVersionOneOpens();
     void laterVersionIsKept();
@@ -214,6 +217,71 @@ void IncidentsTest::restartContinuesTheIncident()
     end(LockEventKind::Released);
     QCOMPARE(stored().size(), 1);
     QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
+}
+
+void IncidentsTest::aHoldThatEndedDuringARestartIsNotStillHeld()
+{
+    block();
+    LockRecord second = m_lock;
+    second.id = { 2, 1 };
+    second.key = "lock:billing:mail";
+    LockDelta both;
+    both.changed = { m_lock, second };
+    send(both);
+    pass(30s);
+    QCOMPARE(stored().value(0).holds.size(), 2);
+    restart();
+    pass(1s);
+    LockDelta first;
+    first.changed = { m_lock };
+    send(first);
+    const RecordedIncident incident = stored().value(0);
+    QCOMPARE(incident.endedMs, 0);
+    QCOMPARE(incident.holds.value(0).ending, HoldEnd::StillHeld);
+    QCOMPARE(incident.holds.value(1).ending, HoldEnd::Unknown);
+}
+
+void IncidentsTest::lostLocksAreOneIncident()
+{
+    pass(1s);
+    LockDelta delta;
+    for (int i = 0; i < 30; ++i) {
+        LockEvent& event = delta.events.emplace_back();
+        event.kind = LockEventKind::Forgotten;
+        event.loss = LossCause::Restart;
+        event.atMs = nowMs();
+        event.key = "lock:payout:" + QByteArray::number(i);
+    }
+    send(delta);
+    QCOMPARE(stored().size(), 1);
+    const RecordedIncident incident = stored().constFirst();
+    QCOMPARE(std::tuple(incident.kind, incident.loss, incident.ending),
+        std::tuple(ProblemKind::Lost, LossCause::Restart, HoldEnd::Lost));
+    QCOMPARE(incident.keyCount, 30);
+}
+
+void IncidentsTest::everyFiringAlertHasAnIncident()
+{
+    using Claim = FiringAlert::Claim;
+    for (int claim = 0; claim <= int(Claim::FenceBack); ++claim) {
+        init();
+        m_lock.id = { 1, 1 };
+        m_lock.key = "lock:feed";
+        m_lock.token = "worker-7:4711";
+        m_lock.firstSeen = m_lock.verifiedAt = m_clock.now();
+        const bool isEvent = Claim(claim) >= Claim::Expires;
+        m_writer->take(QList<FiringAlert> {
+            { QStringLiteral("mine"), Claim(claim), TraceSeverity::Warning, m_lock, nowMs(), isEvent } });
+        pass(3s);
+        QCOMPARE(stored().size(), 1);
+        QCOMPARE(stored().constFirst().alerts, QStringList { QStringLiteral("mine") });
+        QCOMPARE(stored().constFirst().endedMs != 0, isEvent);
+        // The rules learn of the release later than the recorder does.
+        end(LockEventKind::Released);
+        pass(2s);
+        QCOMPARE(stored().size(), 1);
+        QVERIFY(isEvent || stored().constFirst().ending == HoldEnd::Released);
+    }
 }
 
 void IncidentsTest::oldIncidentsAreDeleted()

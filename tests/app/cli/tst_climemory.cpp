@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/clifixture.h"
+#include "support/testfiles.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// One operator's account, and a server.
+class Operator {
+public:
+    Operator() { cli.setEnvironment(u"XDG_CONFIG_HOME"_s, cli.path(u"config"_s)); }
+    ~Operator()
+    {
+        if (m_recorder) {
+            m_recorder->terminate();
+            std::ignore = CliFixture::finish(*m_recorder);
+        }
+    }
+    Q_DISABLE_COPY_MOVE(Operator)
+
+    CliResult run(const QString& line) { return cli.run(line.split(u' ')); }
+    CliResult diagnose(const QString& options = {})
+    {
+        return run(QString(u"diagnose --no-trace --duration 1s " + options).trimmed());
+    }
+    /// The age in hours that a command gives for the only lock.
+    qint64 hoursBy(const QString& line)
+    {
+        const QJsonObject json = run(line + u" --json").lines().value(0);
+        return (line.startsWith(u"diagnose") ? json[u"groups"][0][u"oldest_hold_ms"] : json[u"held_ms"]).toInteger()
+            / 3'600'000;
+    }
+    /// Holds the lock as if its last access had been 30 hours ago. The TTL is 0 for none.
+    void holdSinceYesterday(const QByteArray& key, const QByteArray& ttlMs)
+    {
+        cli.ask({ "SET", key, "8c1c2d1e9a7b4c38b1d6e4f2a9c07722" });
+        cli.ask({ "RESTORE", key, ttlMs, cli.ask({ "DUMP", key }), "REPLACE", "IDLETIME", "108100" });
+    }
+    [[nodiscard]] bool record(const QString& options, const QByteArray& rules = {})
+    {
+        const QString folder = cli.path(u"config/lockscope/"_s);
+        if (!QDir().mkpath(folder) || !writeFile(folder + u"alerts.conf", rules))
+            return false;
+        m_recorder = cli.start(QString(u"record " + options).split(u' '));
+        return QTest::qWaitFor([this] { return run(u"history"_s).out.contains("lock:"); }, 60'000);
+    }
+    /// The file of this account whose name has this ending.
+    [[nodiscard]] QString file(const QString& ending) const
+    {
+        const QDir folder(cli.path(u"data/lockscope/recordings"_s));
+        return folder.filePath(folder.entryList({ u'*' + ending }).value(0));
+    }
+
+    CliFixture cli { QStringLiteral(LOCKSCOPE_CLI) };
+
+private:
+    std::unique_ptr<QProcess> m_recorder;
+};
+
+} // namespace
+
+/// Every command uses what earlier commands and recorders know.
+class CliMemoryTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void noLaterCommandGivesAYoungerAge();
+    void aSharedRecorderGivesAgesAndActions();
+    void anAlertsCommandConfirmsItOrSaysHowItEnded();
+    void aVacantLeaderIsRemembered();
+    void aDamagedSourceIsABlindSpot();
+};
+
+void CliMemoryTest::noLaterCommandGivesAYoungerAge()
+{
+    Operator one;
+    QVERIFY(one.diagnose(u"--json"_s).json()[u"memory"].isNull());
+    one.holdSinceYesterday("lock:cron:report", "64800000");
+    QCOMPARE(one.hoursBy(u"show lock:cron:report"_s), 30);
+    for (const QString& line :
+        { u"list"_s, u"diagnose --no-trace --duration 1s"_s, u"show lock:cron:report"_s, u"list --stuck"_s }) {
+        one.cli.ask({ "SET", "lock:cron:report", "another", "NX" }); // a refusal resets the idle time on every server
+        QCOMPARE(one.hoursBy(line), 30);
+    }
+    QCOMPARE(one.diagnose(u"--json"_s).json()[u"memory"][u"sources"], QJsonArray { u"evidence"_s });
+    one.cli.ask({ "SET", "lock:cron:report", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799", "PX", "64800000" });
+    QCOMPARE(one.hoursBy(u"list"_s), 0);
+}
+
+void CliMemoryTest::aSharedRecorderGivesAgesAndActions()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:cron:report", "64800000");
+    const QString socket = one.cli.path(u"recorder.sock"_s);
+    QVERIFY(one.record(u"--share " + socket));
+    one.cli.ask({ "SET", "lock:cron:report", "another", "NX" });
+    const auto become = [&one](const QString& name) {
+        one.cli.setEnvironment(u"XDG_DATA_HOME"_s, one.cli.path(name));
+        one.cli.setEnvironment(u"LOCKSCOPE_AUDIT_FILE"_s, one.cli.path(name + u".sqlite"));
+    };
+    QCOMPARE(one.hoursBy(u"list"_s), 30);
+    for (const QString& line : { u"list"_s, u"show lock:cron:report"_s, u"diagnose --no-trace --duration 1s"_s }) {
+        become(line.left(4));
+        QCOMPARE(one.hoursBy(line + u" --recorder " + socket), 30);
+    }
+    QCOMPARE(one.run(u"force-release lock:cron:report --any-token --yes --reason INC-7"_s).status, 0);
+    become(u"colleague"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        one.run(u"show lock:cron:report --note --recorder " + socket).out.contains("INC-7"), 30'000);
+}
+
+void CliMemoryTest::anAlertsCommandConfirmsItOrSaysHowItEnded()
+{
+    Operator one;
+    one.cli.ask({ "SET", "lock:feed", "8c1c2d1e9a7b4c38b1d6e4f2a9c07722", "EX", "600" });
+    QVERIFY(one.record(u"--alerts"_s, "[rule slow-feed]\nfilter = lock:feed\n"));
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history --incidents"_s).out.contains("slow-feed"), 30'000);
+    const CliResult firing = one.diagnose(u"lock:feed --fail-on-findings"_s);
+    QVERIFY2(firing.out.contains("alert: slow-feed") && !firing.out.contains("No problem"), firing.out.constData());
+    QCOMPARE(firing.status, 5);
+
+    QCOMPARE(one.run(u"force-release lock:feed --any-token --yes --reason INC-7"_s).status, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history --incidents"_s).out.contains("force-released"), 30'000);
+    const CliResult ended = one.diagnose(u"lock:feed --fail-on-findings"_s);
+    QVERIFY2(ended.out.contains("by a force-release"), ended.out.constData());
+    QCOMPARE(ended.status, 0);
+    const CliResult asked = one.diagnose(u"--since 1h --fail-on-findings --json"_s);
+    QCOMPARE(asked.status, 5);
+    QVERIFY(asked.json()[u"problems"][0][u"ended_at"].isString());
+    QVERIFY(asked.json()[u"memory"][u"sources"].toArray().contains(u"recording"_s));
+}
+
+void CliMemoryTest::aVacantLeaderIsRemembered()
+{
+    Operator one;
+    const auto problemOf = [&one] { return one.diagnose(u"--json"_s).json()[u"problems"][0].toObject(); };
+    const auto expiresDuringDiagnosis = [&] {
+        one.cli.ask({ "SET", "rq:scheduler-lock:default", "6788", "PX", "2500" });
+        return one.run(u"diagnose --no-trace --duration 5s --json"_s).out.contains("leader_expired");
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(expiresDuringDiagnosis(), 60'000);
+    QCOMPARE(problemOf()[u"rule"].toString(), u"leader_expired");
+    QVERIFY(problemOf()[u"ended_at"].isNull());
+    one.cli.ask({ "SET", "rq:scheduler-lock:default", "6789", "EX", "60" });
+    QVERIFY(problemOf()[u"ended_at"].isString());
+}
+
+void CliMemoryTest::aDamagedSourceIsABlindSpot()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:cron:report", "0");
+    QCOMPARE(one.run(u"list"_s).status, 0);
+    const QString base = one.file(u".ages.json"_s).chopped(u"ages.json"_s.size());
+    for (const QString& ending :
+        { u"ages.json"_s, u"evidence.json"_s, u"events.json"_s, u"incidents.json"_s, u"lockrec"_s }) {
+        QVERIFY(writeFile(base + ending, "damaged"));
+        const CliResult result = one.diagnose(u"--json"_s);
+        QVERIFY2(result.out.contains("Earlier observations cannot be read"), qPrintable(ending));
+        QCOMPARE(result.json()[u"complete"], false);
+        QVERIFY(QFile::remove(base + ending));
+    }
+}
+
+QTEST_GUILESS_MAIN(CliMemoryTest)
+#include "tst_climemory.moc"

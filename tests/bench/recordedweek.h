@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "families/familyregistry.h"
+#include "recording/deltawriter.h"
+
+#include <QRandomGenerator>
+
+namespace lockscope::bench {
+
+/// Acquires or releases each lock in turn, with random tokens.
+inline void toggle(LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, QRandomGenerator& random)
+{
+    static const FamilyId plain = FamilyRegistry::instance().byName("plain");
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = lock ? LockEventKind::Released : LockEventKind::Acquired;
+    if (!lock) {
+        LockRecord record;
+        record.id = id;
+        record.key = "lock:orders:" + QByteArray::number(id.slot);
+        record.token = QByteArray::number(random.generate64(), 16);
+        record.family = plain;
+        record.firstSeen = record.acquiredAt = record.verifiedAt = pastTime(atMs);
+        record.deadline = pastTime(atMs + 30'000);
+        delta.changed.push_back(lock = SharedLock(std::move(record)));
+    }
+    event.id = lock->id;
+    event.key = lock->key;
+    event.token = lock->token;
+    event.hasToken = true;
+    event.family = plain;
+    event.atMs = atMs;
+    if (event.kind == LockEventKind::Released)
+        delta.removed.push_back(std::exchange(lock, {})->id);
+}
+
+/// Writes seven days of holds of `lock:orders:*`, which end at `endMs`.
+inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond)
+{
+    const qint64 startMs = endMs - 7 * 24 * 3'600'000LL;
+    auto segments = SegmentWriter::open(file, {}, startMs);
+    if (!segments)
+        return false;
+    TokenSource tokens;
+    DeltaWriter writer(tokens);
+    writer.writeTo(std::move(*segments));
+    QRandomGenerator random(1);
+    constexpr quint32 stepSeconds = 5;
+    std::vector<SharedLock> locks(size_t(perSecond) * stepSeconds);
+    quint32 generation = 0;
+    for (qint64 atMs = startMs; atMs <= endMs; atMs += stepSeconds * 1000LL) {
+        LockDelta delta;
+        delta.status.link = LinkState::Ready;
+        delta.status.completeness.complete = true;
+        ++generation;
+        for (quint32 slot = 0; slot < locks.size(); ++slot)
+            toggle(delta, locks[slot], { slot, generation }, atMs, random);
+        writer.write(delta, pastTime(atMs), atMs);
+        writer.flush();
+        writer.tick(pastTime(atMs));
+    }
+    return writer.isWriting();
+}
+
+} // namespace lockscope::bench

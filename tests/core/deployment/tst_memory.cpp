@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/nextsteps.h"
+#include "assessment/problemtext.h"
+#include "assessment/rememberedproblems.h"
+#include "base/text/bytetext.h"
+#include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/recordedgroups.h"
+#include "recording/agefile.h"
+#include "recording/incidentfile.h"
+#include "support/assessedlocks.h"
+#include "support/testfiles.h"
+#include "support/testseed.h"
+#include "watch/holds/earlierholds.h"
+
+#include <QRandomGenerator>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* randomToken = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
+constexpr const char* processToken = "worker-3:4242";
+
+/// The record as a source of memory has it.
+LockRecord storedAs(LockRecord lock)
+{
+    lock.token = '#' + tokenFingerprint(lock.token).toLatin1();
+    return lock;
+}
+
+/// A blocking incident about the current hold of `lock`.
+RecordedIncident incidentAbout(const LockRecord& lock, const EvidenceMoment& now)
+{
+    RecordedIncident incident;
+    incident.rule = ruleName(Rule::NoHandover);
+    incident.liveness = Liveness::Silent;
+    incident.keys = { lock.key };
+    incident.keyCount = 1;
+    incident.startedMs = now.wallMs - 60'000;
+    incident.lastSeenMs = now.wallMs;
+    incident.holds.append({ .key = lock.key,
+        .fingerprint = tokenFingerprint(lock.token),
+        .seenMs = now.wallMs,
+        .deadlineMs = lock.hasDeadline() ? now.wallOf(lock.deadline) : -1 });
+    return incident;
+}
+
+Problem problemNow(const RecordedIncident& incident, const SharedLock& lock, const EvidenceMoment& now)
+{
+    return problemOfIncident(incident, { [lock](const LockPlace&) { return lock; }, true, {}, now });
+}
+
+bool suggestsRelease(const Problem& problem)
+{
+    return std::ranges::any_of(
+        nextSteps(problem, {}, 10), [](const NextStep& step) { return step.command.contains(u"force-release"); });
+}
+
+LockHistory historyWithStarts(const QList<qint64>& seconds)
+{
+    LockHistory history;
+    history.lastMs = 1'000'000;
+    for (const qint64 start : seconds) {
+        history.locks.push_back({ .key = "lock:report:" + QByteArray::number(start), .family = "plain" });
+        history.intervals.push_back({ .lock = quint32(history.locks.size() - 1),
+            .fromMs = start * 1000,
+            .untilMs = start * 1000 + 300,
+            .ended = start == seconds.last() ? HoldEnd::Expired : HoldEnd::Released,
+            .isFromKnown = true });
+    }
+    return history;
+}
+
+} // namespace
+
+/// What memory makes of its sources, on a virtual clock.
+class MemoryTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theSameHoldNeverGetsYounger();
+    void aNewHoldInheritsNoProvenAge();
+    void aPresumedAgeStaysUnproven();
+    void anOldHoldKeepsItsRenewals();
+    void anIncidentReleasesOnlyItsOwnHold();
+    void anIncidentWhoseLockIsGoneHasEnded();
+    void aRememberedProblemEndsWithItsHold();
+    void aVacancyLastsUntilASuccessorComes();
+    void aGroupIsRegularIfItsLongestPauseRecurs();
+    void readsTheSampleFiles();
+    void keepsTheFileOfALaterVersion();
+    void survivesDamagedAges();
+};
+
+/// Each command resets the idle time, as on Redis 7.0, and passes what it knows to the next one.
+void MemoryTest::theSameHoldNeverGetsYounger()
+{
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 40; ++round) {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"ages.json"_s);
+        AssessedLocks locks;
+        const QByteArray token = QByteArrayList { randomToken, processToken, "1" }[round % 3];
+        const SteadyTime deadline = round % 2 == 0 ? noDeadline : locks.clock.now() + 24h;
+        qint64 idle = random.bounded(5, 3000);
+        Milliseconds before = 0ms;
+        for (int command = 0; command < 4; ++command) {
+            LockRecord lock = locks.put("lock:a", token, 1000);
+            lock.deadline = deadline;
+            lock.setIdleSeconds(idle);
+            EarlierHolds earlier;
+            earlier.replace(readAges(file, locks.now()).value_or(StoredAges()).holds);
+            std::ignore = earlier.recognize(lock, true);
+            QVERIFY2(lock.heldFor(locks.clock.now()) >= before, token.constData());
+            QVERIFY(saveAges(file, {}, holdsWorthStoring({ lock }), locks.now()));
+            idle = random.bounded(1, 600);
+            before = lock.heldFor(locks.clock.now()) + std::chrono::seconds(idle) - 1s;
+            locks.clock.advance(std::chrono::seconds(idle));
+        }
+        QVERIFY(!readFile(file).contains(randomToken));
+    }
+}
+
+void MemoryTest::aNewHoldInheritsNoProvenAge()
+{
+    for (const QByteArray& token : QByteArrayList { randomToken, processToken, "1" }) {
+        for (const qint64 ttlMs : { -1, 600'000 }) {
+            AssessedLocks locks;
+            LockRecord old = locks.put("lock:a", token, ttlMs);
+            old.setIdleSeconds(3000);
+            EarlierHolds earlier;
+            earlier.replace({ storedAs(old) });
+            locks.clock.advance(2s);
+            LockRecord next = locks.put("lock:a", token, ttlMs);
+            next.setIdleSeconds(0);
+            QVERIFY(!earlier.restore(next));
+            QVERIFY(!earlier.recognize(next, true) || !next.isAgeProven());
+        }
+    }
+}
+
+void MemoryTest::aPresumedAgeStaysUnproven()
+{
+    AssessedLocks locks;
+    LockRecord old = locks.put("lock:a", randomToken, 600'000);
+    old.firstSeen -= 30min;
+    old.ageDoubt = AgeDoubt::Rewritten;
+    EarlierHolds earlier;
+    earlier.replace({ storedAs(old) });
+    LockRecord lock = locks.put("lock:a", randomToken, 600'000);
+    QVERIFY(!earlier.restore(lock));
+    QVERIFY(earlier.recognize(lock, true));
+    QCOMPARE(lock.heldFor(locks.clock.now()), 30min);
+    QVERIFY(!lock.isAgeProven());
+}
+
+void MemoryTest::anOldHoldKeepsItsRenewals()
+{
+    AssessedLocks locks;
+    LockRecord old = locks.put("lock:a", randomToken, 30'000);
+    old.firstSeen -= 30min;
+    old.renewals = 180;
+    old.extras.set(&LockExtras::rhythm,
+        std::make_shared<const RenewalRhythm>(
+            RenewalRhythm { .lastBeat = locks.clock.now(), .periodMs = 10'000, .beats = {} }));
+    EarlierHolds earlier;
+    earlier.replace({ storedAs(old) });
+    locks.clock.advance(2s);
+    LockRecord lock = locks.put("lock:a", randomToken, 28'000);
+    QVERIFY(earlier.restore(lock));
+    QCOMPARE(lock.heldFor(locks.clock.now()), 30min + 2s);
+    QCOMPARE(assess(lock, locks.clock.now()).liveness, Liveness::Alive);
+}
+
+void MemoryTest::anIncidentReleasesOnlyItsOwnHold()
+{
+    for (const QByteArray& token : QByteArrayList { randomToken, processToken, "1" }) {
+        AssessedLocks locks;
+        const RecordedIncident incident = incidentAbout(locks.put("lock:job", token, 3'600'000), locks.now());
+        locks.clock.advance(5s);
+        const Problem same = problemNow(incident, locks.put("lock:job", token, 3'595'000), locks.now());
+        QVERIFY(!same.hasEnded() && suggestsRelease(same));
+        QVERIFY(std::ranges::all_of(nextSteps(same, {}, 10), &QString::isEmpty, &NextStep::declaration));
+        // The worker has recovered, and holds the lock for its next job.
+        QVERIFY(!suggestsRelease(problemNow(incident, locks.put("lock:job", token, 3'600'000), locks.now())));
+        QVERIFY(problemNow(incident, locks.acquire("lock:job", token, 3'600'000), locks.now()).hasEnded());
+
+        const RecordedIncident forever = incidentAbout(locks.put("lock:job", token, -1), locks.now());
+        locks.clock.advance(1s);
+        QVERIFY(!suggestsRelease(problemNow(forever, locks.put("lock:job", token, -1), locks.now())));
+    }
+}
+
+void MemoryTest::anIncidentWhoseLockIsGoneHasEnded()
+{
+    AssessedLocks locks;
+    const RecordedIncident incident = incidentAbout(locks.put("lock:job", randomToken, -1), locks.now());
+    QVERIFY(problemNow(incident, {}, locks.now()).hasEnded());
+    // Before the scan is complete, a missing key proves nothing.
+    const Problem unseen
+        = problemOfIncident(incident, { [](const LockPlace&) { return SharedLock(); }, false, {}, locks.now() });
+    QVERIFY(!unseen.hasEnded() && nextSteps(unseen, {}, 10).isEmpty());
+}
+
+void MemoryTest::aRememberedProblemEndsWithItsHold()
+{
+    AssessedLocks locks;
+    const LockRecord lock = locks.put("lock:job", randomToken, 60'000);
+    locks.finder.remember({}, { problemNow(incidentAbout(lock, locks.now()), lock, locks.now()) });
+    locks.publish();
+    QVERIFY(suggestsRelease(locks.finder.diagnose(nullptr, locks.now()).problems.at(0)));
+    locks.end("lock:job", LockEventKind::Released);
+    locks.publish();
+    const Problem ended = locks.finder.diagnose(nullptr, locks.now()).problems.at(0);
+    QVERIFY(!suggestsRelease(ended));
+    QVERIFY2(problemSummary(ended).endsWith(u"when the lock was released"), qPrintable(problemSummary(ended)));
+}
+
+void MemoryTest::aVacancyLastsUntilASuccessorComes()
+{
+    AssessedLocks locks;
+    ProblemReport report;
+    report.takenAtMs = locks.now().wallMs;
+    report.problems = { Problem::of(Rule::LeaderExpired, TraceSeverity::Info, TraceCertainty::Observed) };
+    report.problems.front().keys = { "rq:scheduler-lock:default" };
+    report.problems.front().startedAtMs = report.takenAtMs - 2000;
+    const RecordedIncident vacancy = memorableIncidents(report).value(0);
+    locks.clock.advance(10min);
+    const Problem vacant = problemNow(vacancy, {}, locks.now());
+    QVERIFY(!vacant.hasEnded() && vacant.severity == TraceSeverity::Warning);
+    QVERIFY(problemSummary(vacant).endsWith(u"no successor seen"));
+    QVERIFY(problemNow(vacancy, locks.put("rq:scheduler-lock:default", "6789", 60'000), locks.now()).hasEnded());
+    locks.clock.advance(6min);
+    QVERIFY(problemNow(vacancy, {}, locks.now()).hasEnded());
+}
+
+void MemoryTest::aGroupIsRegularIfItsLongestPauseRecurs()
+{
+    LockHistory history = historyWithStarts({ 100, 101, 160, 161, 221, 222 });
+    const RememberedGroup group = recordedGroups(history, 0, 900'000).value(0);
+    QCOMPARE(group.pattern, "lock:report:*");
+    QCOMPARE(std::tuple(group.acquisitions, group.releases, group.expiries), std::tuple(6, 5, 1));
+    QCOMPARE(group.expiredKeys, QByteArrayList { "lock:report:222" });
+    QCOMPARE(std::pair(group.periodMs, group.watchedUntilMs), std::pair(60'000LL, 900'000LL));
+    // The job may have run while nothing was recorded.
+    history.gaps.push_back({ 250'000, 400'000, GapReason::LinkLost });
+    QCOMPARE(recordedGroups(history, 0, 900'000).value(0).watchedUntilMs, 250'000);
+    QCOMPARE(recordedGroups(historyWithStarts({ 100, 110, 400 }), 0, 900'000).value(0).periodMs, 0);
+}
+
+void MemoryTest::readsTheSampleFiles()
+{
+    const QString samples = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/");
+    const EvidenceMoment now { SteadyTime() + 100h, 1'798'000'060'000 };
+    const StoredAges ages = readAges(samples + u"version1.ages.json", now).value_or(StoredAges());
+    QCOMPARE(ages.servers.value(0).runId, "5c1d0e9f");
+    QCOMPARE(ages.holds.size(), 2);
+    QCOMPARE(ages.holds[0].key, "lock:cron:\xff");
+    QCOMPARE(ages.holds[0].surelyHeldFor(now.steady), 30h + 1min);
+    QCOMPARE(ages.holds[0].ageDoubt, AgeDoubt::Scripts);
+    QCOMPARE(ages.holds[1].deadline, now.steady + 20s);
+    QCOMPARE(quint32(ages.holds[1].renewals), 12U);
+    const auto events = readIncidents(samples + u"version1.events.json").value_or(QList<RecordedIncident>());
+    QCOMPARE(events.value(0).loss, LossCause::Restart);
+    QCOMPARE(events.value(0).alerts, QStringList { u"lost"_s });
+}
+
+void MemoryTest::keepsTheFileOfALaterVersion()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    QVERIFY(writeFile(file, R"({"version":2})"));
+    QVERIFY(!saveAges(file, {}, { locks.put("lock:a", randomToken, -1) }, locks.now()));
+    QCOMPARE(readFile(file), R"({"version":2})");
+}
+
+void MemoryTest::survivesDamagedAges()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    const QByteArray sample
+        = readFile(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.ages.json"));
+    const QByteArrayList insertions { "9", "-", "e30", "99999999", "\"", "[", "," };
+    const EvidenceMoment now { SteadyTime() + 100h, 1'798'000'060'000 };
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 500; ++round) {
+        QByteArray text = sample;
+        text.insert(random.bounded(text.size()), insertions[random.bounded(insertions.size())]);
+        QVERIFY(writeFile(file, text));
+        for (const StoredAges ages = readAges(file, now).value_or(StoredAges()); const LockRecord& hold : ages.holds)
+            QVERIFY2(hold.surelyHeldFor(now.steady) >= -1s && hold.verifiedAt <= now.steady + 1s, text.constData());
+    }
+}
+
+QTEST_GUILESS_MAIN(MemoryTest)
+#include "tst_memory.moc"
