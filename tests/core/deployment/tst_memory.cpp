@@ -120,7 +120,7 @@ void MemoryTest::theSameHoldNeverGetsYounger()
             before = lock.heldFor(locks.clock.now()) + std::chrono::seconds(idle) - 1s;
             locks.clock.advance(std::chrono::seconds(idle));
         }
-        QVERIFY(!readFile(file).contains(randomToken));
+        QVERIFY(!fileContents(file).contains(randomToken));
     }
 }
 
@@ -275,7 +275,7 @@ void MemoryTest::keepsTheFileOfALaterVersion()
     AssessedLocks locks;
     QVERIFY(writeFile(file, R"({"version":2})"));
     QVERIFY(!saveAges(file, {}, { locks.put("lock:a", randomToken, -1) }, locks.now()));
-    QCOMPARE(readFile(file), R"({"version":2})");
+    QCOMPARE(fileContents(file), R"({"version":2})");
 }
 
 void MemoryTest::survivesDamagedAges()
@@ -283,7 +283,7 @@ void MemoryTest::survivesDamagedAges()
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"ages.json"_s);
     const QByteArray sample
-        = readFile(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.ages.json"));
+        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.ages.json"));
     const QByteArrayList insertions { "9", "-", "e30", "99999999", "\"", "[", "," };
     const EvidenceMoment now { SteadyTime() + 100h, 1'798'000'060'000 };
     QRandomGenerator random(testSeed());
