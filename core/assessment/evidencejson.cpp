@@ -66,6 +66,12 @@ template <typename Archive> void storedFields(Archive& field, DeadlockStep& step
     field("waits_for", step.waitsFor);
 }
 
+template <typename Archive> void storedFields(Archive& field, StoryEvent& event)
+{
+    eachStoredStoryField(event, field);
+    field("event", event.step);
+}
+
 template <typename Archive> void storedFields(Archive& field, TraceFinding& finding)
 {
     field("kind", finding.kind);
@@ -80,6 +86,7 @@ template <typename Archive> void storedFields(Archive& field, TraceFinding& find
     field("seen_at", finding.seenAt);
     field("cycle", finding.cycle);
     field("data_collision", finding.isDataCollision);
+    field("story", finding.story);
 }
 
 template <typename Archive> void storedFields(Archive& field, ServerIdentity& server)
@@ -174,6 +181,8 @@ public:
             return traceCertaintyName(value);
         } else if constexpr (std::is_same_v<T, TokenScope>) {
             return tokenScopeName(value);
+        } else if constexpr (std::is_same_v<T, StoryStep>) {
+            return storyStepName(value);
         } else if constexpr (std::is_arithmetic_v<T> || std::is_same_v<T, QString>) {
             return value;
         } else {
@@ -239,6 +248,8 @@ private:
             readName(json, value, TraceCertainty::Probable, traceCertaintyName);
         } else if constexpr (std::is_same_v<T, TokenScope>) {
             readName(json, value, TokenScope::Timed, tokenScopeName);
+        } else if constexpr (std::is_same_v<T, StoryStep>) {
+            readName(json, value, StoryStep::Gap, storyStepName);
         } else if constexpr (std::is_same_v<T, qint32>) {
             value = json.toInt();
         } else if constexpr (std::is_same_v<T, qint64>) {

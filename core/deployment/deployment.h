@@ -87,6 +87,13 @@ public:
     /// first one with Cancelled.
     [[nodiscard]] virtual QFuture<Result<DiscoveryReport>> discover(const DiscoveryOptions& options) = 0;
     virtual void cancelDiscovery() = 0;
+    /// Searches the key names of all databases for at most `limit`, and has the watch read the first matches. For a
+    /// LockQuery::Kind::Key, it only tests whether the key exists. A second search ends the first one with Cancelled.
+    /// Errors: why the masters are unknown; by default NotSupported.
+    [[nodiscard]] virtual QFuture<Result<FoundKeys>> findKeys(const LockQuery& /*query*/, Milliseconds /*limit*/)
+    {
+        return readyFuture(Result<FoundKeys>(fail(ErrorKind::NotSupported)));
+    }
     /// Looks whether the deployment is safe for locks, and what it lets us do; reads only. A second examination of the
     /// same extent ends the first one with Cancelled. Errors: why no server could be reached.
     [[nodiscard]] virtual QFuture<Result<DoctorReport>> examine(const DoctorOptions& options) = 0;

@@ -78,7 +78,7 @@ QList<std::pair<QByteArray, NotedHold>> DiagnosisFeed::timeline(qint64 nowMs) co
     QList<std::pair<QByteArray, NotedHold>> timeline;
     const QByteArray key = m_key.value_or(QByteArray());
     for (auto database = m_holds.begin(); database != m_holds.end(); ++database) {
-        const TracedLock* traced = m_period.trace() ? m_period.trace()->find(database.key(), key) : nullptr;
+        const LockStory traced = m_period.trace() ? m_period.trace()->story : LockStory();
         for (const QList<NotedHold> holds = database->holds(nowMs, traced); const NotedHold& hold : holds)
             timeline.append({ key, hold });
     }

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "base/platform/tuning.h"
 #include "base/text/bytetext.h"
+#include "base/text/globpattern.h"
 #include "demo/demoworkload.h"
 #include "deployment/forcedendings.h"
 #include "deployment/holdlearner.h"
@@ -15,6 +16,7 @@
 #include "redis/commandflags.h"
 #include "watch/announcements/announcementlistener.h"
 #include "watch/discovery/discoveryround.h"
+#include "watch/discovery/keyfinder.h"
 #include "watch/load/deltainterval.h"
 
 using namespace std::chrono_literals;
@@ -429,6 +431,35 @@ void EngineWorker::discover(const DiscoveryOptions& options, Completion<Discover
     });
 }
 
+void EngineWorker::findKeys(const LockQuery& query, Milliseconds limit, Completion<FoundKeys> completion)
+{
+    if (!m_topology)
+        return completion.finish(fail(m_startError.value_or(makeError(ErrorKind::Cancelled))));
+    if (!m_topology->map().isKnown()) {
+        if (const std::optional<Error>& error = m_topology->error())
+            return completion.finish(fail(*error));
+        m_untilKnown.search = [this, query, limit, completion = std::move(completion)]() mutable {
+            findKeys(query, limit, std::move(completion));
+        };
+        return;
+    }
+    WatchOptions watch = m_options.watch;
+    watch.commandTimeout = m_options.timeout;
+    m_keyFinder = std::make_unique<KeyFinder>(m_topology->map(), m_gate, watch, query);
+    m_keyFinder->start(
+        limit,
+        [this](const QByteArray& key) {
+            // The watch may come to the key much later, or skip it when it samples.
+            const QByteArrayList& matches = m_options.watch.matches;
+            if (m_watch && (matches.isEmpty() || globsMatch(matches, key)))
+                m_watch->verifyKeys({ key });
+        },
+        [this, completion = std::move(completion)](FoundKeys found) mutable {
+            completion.finish(std::move(found));
+            m_keyFinder.release()->deleteLater();
+        });
+}
+
 void EngineWorker::examine(
     const DoctorOptions& options, std::function<void(int, int)> progress, Completion<DoctorReport> completion)
 {
@@ -474,7 +505,8 @@ void EngineWorker::useFamilies(const FamilyRegistry& registry)
 
 void EngineWorker::onTopologyKnown()
 {
-    for (UniqueFunction<void()>* task : { &m_untilKnown.discovery, &m_untilKnown.examination, &m_untilKnown.probe }) {
+    for (UniqueFunction<void()>* task :
+        { &m_untilKnown.discovery, &m_untilKnown.examination, &m_untilKnown.probe, &m_untilKnown.search }) {
         if (UniqueFunction<void()> waiting = std::move(*task))
             waiting();
     }
@@ -507,6 +539,7 @@ void EngineWorker::shutDown()
     failSnapshots(makeError(ErrorKind::Cancelled));
     m_untilKnown = {};
     m_discovery.reset();
+    m_keyFinder.reset();
     m_examination.reset();
     m_probe.reset();
     m_flags.reset();

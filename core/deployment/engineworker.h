@@ -20,6 +20,7 @@ class DemoWorkload;
 class CommandFlagsReader;
 class DiscoveryRound;
 class DoctorRound;
+class KeyFinder;
 class TraceService;
 class ForcedEndings;
 class LockMemory;
@@ -55,6 +56,7 @@ public:
     void completeSnapshot(Completion<LockSnapshot> completion);
     void discover(const DiscoveryOptions& options, Completion<DiscoveryReport> completion);
     void cancelDiscovery();
+    void findKeys(const LockQuery& query, Milliseconds limit, Completion<FoundKeys> completion);
     /// `progress` is told how many parts of how many are through.
     void examine(
         const DoctorOptions& options, std::function<void(int, int)> progress, Completion<DoctorReport> completion);
@@ -107,6 +109,7 @@ private:
     std::unique_ptr<TraceService> m_traces;
     std::unique_ptr<CommandFlagsReader> m_flags; // while it asks
     std::unique_ptr<DiscoveryRound> m_discovery; // while one runs
+    std::unique_ptr<KeyFinder> m_keyFinder; // while one runs
     std::unique_ptr<DoctorRound> m_examination; // while one runs
     std::unique_ptr<DoctorRound> m_probe; // the same for the capabilities only
     /// What waits for the topology to be known.
@@ -114,6 +117,7 @@ private:
         UniqueFunction<void()> discovery;
         UniqueFunction<void()> examination;
         UniqueFunction<void()> probe;
+        UniqueFunction<void()> search;
     } m_untilKnown;
     std::vector<Completion<LockSnapshot>> m_snapshots; // asked for; no complete pass yet
     QTimer m_deltaPace;

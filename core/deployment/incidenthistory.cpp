@@ -64,8 +64,8 @@ bool isSelectedIncident(const RecordedIncident& incident, const HistoryQuery& qu
     if (incident.startedMs > query.untilMs || std::max(incident.endedMs, incident.lastSeenMs) < query.sinceMs)
         return false;
     const QByteArray family = incident.holds.value(0).family.toUtf8();
-    return query.isEverything() || std::ranges::any_of(incident.keys, [&](const QByteArray& key) {
-        return query.accepts(key, incident.database, family);
+    return (query.isEverything() && !query.filter) || std::ranges::any_of(incident.keys, [&](const QByteArray& key) {
+        return query.selects(key, incident.database, family);
     });
 }
 

@@ -211,6 +211,15 @@ QFuture<Result<DiscoveryReport>> LiveDeployment::discover(const DiscoveryOptions
     return future;
 }
 
+QFuture<Result<FoundKeys>> LiveDeployment::findKeys(const LockQuery& query, Milliseconds limit)
+{
+    Completion<FoundKeys> completion(d->answers);
+    QFuture<Result<FoundKeys>> future = completion.future();
+    d->thread.post([query, limit, completion = std::move(completion)](
+                       EngineWorker& worker) mutable { worker.findKeys(query, limit, std::move(completion)); });
+    return future;
+}
+
 void LiveDeployment::cancelDiscovery()
 {
     d->thread.post([](EngineWorker& worker) { worker.cancelDiscovery(); });

@@ -55,6 +55,7 @@ public:
     void cancelPending() override;
     [[nodiscard]] QFuture<Result<DiscoveryReport>> discover(const DiscoveryOptions& options) override;
     void cancelDiscovery() override;
+    [[nodiscard]] QFuture<Result<FoundKeys>> findKeys(const LockQuery& query, Milliseconds limit) override;
     [[nodiscard]] QFuture<Result<DoctorReport>> examine(const DoctorOptions& options) override;
     void cancelExamination() override;
     [[nodiscard]] QFuture<Result<TracePreflight>> preflightTrace(const TraceRequest& request) override;

@@ -174,9 +174,10 @@ std::vector<TraceSeed> TraceRun::seedsOf(const Node& node) const
 {
     std::vector<TraceSeed> seeds;
     const TopologyMap& map = m_setting.map;
-    if (m_request.scope.key) {
+    if (const std::optional<QByteArray> key = m_request.scope.namedKey();
+        key && (m_request.scope.key || map.kind != Topology::Cluster || map.masterOf(*key) == node.master)) {
         const qint32 database = m_request.scope.databases.value(0, map.masters[node.master].spec.database);
-        seeds.push_back({ *m_request.scope.key, database });
+        seeds.push_back({ *key, database });
     }
     for (const TraceSeed& seed : m_setting.seeds) {
         if (map.kind != Topology::Cluster || map.masterOf(seed.key) == node.master)

@@ -147,7 +147,7 @@ void HistoryMaker::onStatus(const WatchStatus& status)
         settle();
 }
 
-bool HistoryMaker::wants(const RecordedName& name) { return m_query.accepts(name.key, name.database, name.family); }
+bool HistoryMaker::wants(const RecordedName& name) { return m_query.selects(name.key, name.database, name.family); }
 
 void HistoryMaker::onName(quint32 slot, bool isSame)
 {

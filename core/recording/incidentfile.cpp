@@ -70,6 +70,12 @@ template <typename Field> void eachIncidentField(IncidentHold& hold, Field& fiel
     field("deadline_ms", hold.deadlineMs);
 }
 
+template <typename Field> void eachIncidentField(StoryEvent& event, Field& field)
+{
+    eachStoredStoryField(event, field);
+    field("event", storedName(event.step, storyStepName, storyStepCount));
+}
+
 template <typename Field> void eachIncidentField(RecordedIncident& incident, Field& field)
 {
     field("kind", storedName(incident.kind, problemKindName, problemKindCount));
@@ -102,6 +108,7 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("clock_set_back_ms", backMs);
     incident.clockSetByMs = forwardMs - backMs;
     field("ending", storedName(incident.ending));
+    field("story", incident.story);
 }
 
 /// Bytes are percent-encoded.

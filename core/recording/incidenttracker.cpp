@@ -44,9 +44,9 @@ QByteArray groupOfKeys(const QByteArrayList& keys)
 }
 
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
-std::tuple<TraceSeverity, qsizetype, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
+std::tuple<TraceSeverity, qsizetype, bool, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
 {
-    return { incident.severity, incident.alerts.size(),
+    return { incident.severity, incident.alerts.size(), incident.story.value(0).isTraced,
         std::ranges::count_if(incident.holds, [](const IncidentHold& hold) { return hold.client.has_value(); }) };
 }
 
@@ -65,6 +65,24 @@ void addIncidentAlerts(RecordedIncident& incident, const Problem& problem)
 {
     incident.alerts += problem.values.alerts;
     incident.alerts.removeDuplicates();
+}
+
+/// Stories take most of an incident's bytes, and must not push older incidents out of the file.
+constexpr qsizetype mostEndedStories = 200;
+/// The story of an incident follows so many of its keys.
+constexpr qsizetype mostIncidentStoryKeys = 3;
+
+/// A hold that began before the recent events would be missing from the story.
+void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemReport& report)
+{
+    for (size_t i = 0; i < std::min(problem.locks.size(), size_t(mostIncidentStoryKeys)); ++i) {
+        const LockRecord& lock = *problem.locks[i];
+        story.append({ .step = StoryStep::Found,
+            .atMs = report.takenAtMs - lock.surelyHeldFor(report.takenAt).count(),
+            .database = lock.database,
+            .key = lock.key,
+            .client = lock.hasToken ? storyHolderName(lock.family, lock.token) : QString() });
+    }
 }
 
 RecordedIncident withNamedHolds(RecordedIncident incident)
@@ -214,6 +232,7 @@ void IncidentTracker::take(const LockDelta& delta)
 {
     m_hasTakenDelta = true;
     m_seesLocks = delta.status.link == LinkState::Ready && !delta.status.gapOpen && delta.status.completeness.complete;
+    m_recent.take(delta);
     for (const LockEvent& event : delta.events) {
         if (isLoss(event) && knownRoleOf(event.key, event.family).role != LockRole::Throttle)
             addLoss(event, delta.status);
@@ -320,6 +339,7 @@ IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
 IncidentTracker::Open& IncidentTracker::reopen(qsizetype ended)
 {
     Open& open = m_open.emplace_back(Open { .incident = m_ended.takeAt(ended) });
+    open.toldEvents = m_recent.total();
     open.incident.endedMs = 0;
     open.incident.ending = HoldEnd::StillHeld;
     return open;
@@ -402,6 +422,8 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
                 addHold(open, *lock);
         }
     }
+    if (problem.finding && !problem.finding->story.isEmpty())
+        incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
     open.isSeen = true;
     addIncidentAlerts(incident, problem);
     open.absentSinceMs = 0;
@@ -439,6 +461,42 @@ void IncidentTracker::close(Open& open)
     const bool wasMerged = incident.keys.isEmpty() && !incident.holds.isEmpty();
     if (!wasMerged)
         m_ended.append(withNamedHolds(incident));
+    if (m_ended.size() > mostEndedStories)
+        m_ended[m_ended.size() - mostEndedStories - 1].story.clear();
+}
+
+/// A story keeps its beginning when it is full. A trace tells it better than the watch.
+void IncidentTracker::continueStories()
+{
+    QMultiHash<LockPlace, Open*> told;
+    for (Open& open : m_open) {
+        const RecordedIncident& incident = open.incident;
+        if (incident.story.value(0).isTraced || incident.story.size() >= mostStoredStoryEvents)
+            continue;
+        for (const QByteArrayList keys = incident.keys.mid(0, mostIncidentStoryKeys); const QByteArray& key : keys)
+            told.insert({ incident.database, key }, &open);
+    }
+    quint64 number = m_recent.total() - m_recent.events().size();
+    for (auto event = m_recent.events().begin(); !told.isEmpty() && event != m_recent.events().end(); ++event) {
+        ++number;
+        for (auto [one, end] = std::as_const(told).equal_range({ event->database, event->key }); one != end; ++one) {
+            RecordedIncident& incident = (*one)->incident;
+            // A problem that is not about a current hold begins when an earlier hold ends.
+            const qint64 leadMs = incident.holds.isEmpty() ? graceMs : threshold::slack.count();
+            if (number <= (*one)->toldEvents || event->atMs < incident.startedMs - leadMs)
+                continue;
+            const auto isSameStart = [&event](const StoryEvent& known) {
+                return known.step == StoryStep::Found && known.key == event->key
+                    && Milliseconds(std::abs(known.atMs - event->atMs)) <= threshold::slack;
+            };
+            if (event->kind == LockEventKind::Acquired)
+                incident.story.removeIf(isSameStart);
+            incident.story += storyOf(*event).mid(0, mostStoredStoryEvents - incident.story.size());
+            orderStory(incident.story);
+        }
+    }
+    for (Open& open : m_open)
+        open.toldEvents = m_recent.total();
 }
 
 bool IncidentTracker::update(const ProblemReport& report)
@@ -464,6 +522,8 @@ bool IncidentTracker::update(const ProblemReport& report)
             open->incident.database = problem.database;
             open->incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, nowMs) : nowMs;
             open->incident.servers = report.servers;
+            if (problem.isAboutCurrentHolds())
+                addStartOfHolds(open->incident.story, problem, report);
         }
         const auto before = essentialsOfIncident(open->incident);
         add(*open, problem, nowMs);
@@ -471,6 +531,7 @@ bool IncidentTracker::update(const ProblemReport& report)
     }
     if (!m_unconfirmed.isEmpty())
         endUnconfirmedHolds();
+    continueStories();
     for (auto open = m_open.begin(); open != m_open.end();) {
         if (!isOver(*open, nowMs)) {
             ++open;

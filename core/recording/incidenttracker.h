@@ -4,6 +4,7 @@
 #include "assessment/problemreport.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
+#include "recording/search/recentevents.h"
 #include "recording/recordedincident.h"
 
 #include <QSet>
@@ -47,6 +48,7 @@ private:
         QHash<QByteArray, qsizetype> heldKeys {}; ///< indexes of the holds that have not ended
         qint64 reportedMs = 0; ///< of the first report with the problem; 0 if that was before an interruption
         qint64 absentSinceMs = 0; ///< of the first complete report without the problem
+        quint64 toldEvents = 0; ///< RecentEvents::total() when the story was last continued
         bool isSeen = false; ///< in the current report
     };
 
@@ -62,6 +64,7 @@ private:
     void addHold(Open& open, const LockRecord& lock);
     [[nodiscard]] bool isOver(Open& open, qint64 nowMs) const;
     void close(Open& open);
+    void continueStories();
 
     std::list<Open> m_open; // m_byKey points into it
     QHash<LockPlace, Open*> m_byKey;
@@ -71,6 +74,7 @@ private:
     EvidenceMoment m_now; // of the latest report
     qint64 m_scannedMs = 0; // of the first report with all locks after resume()
     bool m_hasTakenDelta = false;
+    RecentEvents m_recent;
     bool m_seesLocks = false;
     bool m_hasNews = false; // for the next update()
 };

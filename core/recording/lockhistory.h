@@ -114,7 +114,13 @@ struct HistoryQuery : LockSelection {
     qint64 sinceMs = 0; ///< held at that time or later
     qint64 untilMs = std::numeric_limits<qint64>::max(); ///< held at that time or earlier
     qint64 lastMs = 0; ///< held within so long before the end of the recording; 0: whenever
+    /// A further condition on a lock's key and family name; may be empty. Two threads can call it at once.
+    std::function<bool(const QByteArray& key, const QByteArray& family)> filter {};
 
+    [[nodiscard]] bool selects(const QByteArray& lockKey, qint32 lockDatabase, const QByteArray& family) const
+    {
+        return accepts(lockKey, lockDatabase, family) && (!filter || filter(lockKey, family));
+    }
     /// With `lastMs` as a time since when.
     [[nodiscard]] HistoryQuery in(Recording& recording) const;
 };

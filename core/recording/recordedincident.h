@@ -57,6 +57,7 @@ struct RecordedIncident {
     qint64 endedMs = 0; ///< 0 if no end was observed
     qint64 clockSetByMs = 0; ///< during the incident. Its times include this change, but earlier actions do not
     HoldEnd ending = HoldEnd::StillHeld;
+    LockStory story {}; ///< at most mostStoredStoryEvents; empty for old incidents
     QList<AuditEntry> actions; ///< oldest first; read from the audit log, and not stored
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/locksearch.h"
 
+#include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
 #include "table/filtersyntax.h"
@@ -9,6 +10,7 @@
 #include "table/unknownage.h"
 
 #include <QHash>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -61,12 +63,21 @@ int distanceOf(const LockRecord& lock, const QByteArrayList& readings)
     return distance;
 }
 
+/// Text with the syntax of a filter, such as `-cache` or `ttl<5m`, is no name.
+LockQuery nameQueryOf(const QString& typed)
+{
+    static const QRegularExpression syntax(QStringLiteral(R"((^|\s)[-!]|[*<>="]|:(\s|$))"));
+    return { typed.contains(syntax) ? QByteArray() : typed.toUtf8(), LockQuery::Kind::Name };
+}
+
 } // namespace
 
 void searchLocks(LockSearch& search)
 {
     const LockFilter filter = LockFilter::parse(upgradedFilter(search.typed));
     const QByteArrayList readings = readingsOf(search.typed.trimmed().toUtf8());
+    const LockQuery name = nameQueryOf(search.typed);
+    constexpr int distanceOfName = 4;
     std::vector<RankedLock> nearest; // a heap, the farthest on top
     QHash<QString, quint64> owners;
     visitRows(*search.rows, search.cancelled.get(), [&](const SharedLock& lock) {
@@ -76,6 +87,7 @@ void searchLocks(LockSearch& search)
         // A key with blanks in it is no list of words.
         const int distance = filter.accepts(*lock, search.now) ? distanceOf(*lock, readings)
             : readings.contains(lock->key)                     ? 0
+            : matchOf(name, *lock).fit == NameFit::Words       ? distanceOfName
                                                                : -1;
         if (distance < 0)
             return;

@@ -289,12 +289,6 @@ TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs)
 
 TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token)
 {
-    constexpr size_t mostAcquisitions = 100;
-    if (m_acquisitions.size() == mostAcquisitions)
-        m_acquisitions.erase(m_acquisitions.begin());
-    // While the state is unknown, the attempt may have failed. Only a token of its own then links it to a hold.
-    if (m_keepsAcquisitions && (m_isKnown || token.isDistinct))
-        m_acquisitions.push_back({ effect.peer(), token, effect.timeUs });
     m_mistakes.noteAcquisition(effect.peer(), token);
     TracedHold& hold = addHold(token, effect.timeUs);
     hold.peers.add(effect.peer());

@@ -36,12 +36,6 @@ struct KeyCounts {
     qint64 heldUs = 0; ///< the sum of the holds that have ended, without their time before the trace
 };
 
-struct TracedAcquisition {
-    PeerRef peer;
-    TokenFacts token;
-    qint64 timeUs = 0;
-};
-
 /// Replays the effects on one key and tracks its holders. Memory use is bounded. No I/O. Not thread-safe.
 class KeyTrace {
 public:
@@ -58,8 +52,6 @@ public:
     void forget(qint64 nowUs);
     /// Like forget(), after a client has flushed the key's database.
     void flush(qint64 nowUs);
-    /// From now on, acquisitions() lists the latest ones.
-    void keepAcquisitions() { m_keepsAcquisitions = true; }
     /// A script that looks like a release found nothing to delete at another key.
     void noteReleaseOfOtherKey(const LockEffect& effect);
 
@@ -68,7 +60,6 @@ public:
     void unpark(const PeerRef& peer, qint64 nowUs);
 
     [[nodiscard]] const std::vector<TracedHold>& holds() const { return m_holds; }
-    [[nodiscard]] const std::vector<TracedAcquisition>& acquisitions() const { return m_acquisitions; }
     [[nodiscard]] const KeyWaits& waits() const { return m_waits; }
     [[nodiscard]] const KeyMistakes& mistakes() const { return m_mistakes; }
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
@@ -140,14 +131,12 @@ private:
     void noteChange(qint64 nowUs);
 
     std::vector<TracedHold> m_holds;
-    std::vector<TracedAcquisition> m_acquisitions;
     KeyWaits m_waits;
     KeyMistakes m_mistakes;
     KeyCounts m_counts;
 
     bool m_isKnown = false; // m_holds lists every holder
     bool m_mayAssume = true; // nothing suggests that an unknown client holds the key
-    bool m_keepsAcquisitions = false;
     bool m_isShared = false;
     bool m_hasDroppedHolds = false;
     bool m_hasProtocol = false;

@@ -447,12 +447,6 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.queued = lock.state == TracedLock::State::Free ? std::min<qint64>(key.queued, 0) : key.queued;
     addWaiters(summary);
     addHolds(summary);
-    for (const TracedAcquisition& acquisition : key.trace.acquisitions()) {
-        TracedHolder& acquirer = lock.acquirers.emplace_back();
-        acquirer.client = describeTracedPeer(m_node, *acquisition.peer, m_scope.names, acquisition.token);
-        acquirer.tokenId = acquisition.token.id;
-        acquirer.lastActiveMs = reportedMs(acquisition.timeUs);
-    }
     if (lock.state == TracedLock::State::Unknown && !lock.waiters.isEmpty())
         lock.state = TracedLock::State::Held;
     lock.refusalsOnHold = lock.state == TracedLock::State::Free ? 0 : key.trace.waits().refusalsOnHold();

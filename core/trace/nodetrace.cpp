@@ -95,7 +95,7 @@ NodeTrace::NodeTrace(QString name, const TraceScope& scope, const FamilyRegistry
     , m_parser(
           [this](const MonitorLine& line) { onLine(line); }, [this](const MonitorLine* line) { onMalformed(line); })
     , m_keys(scope, registry)
-    , m_loops(scope.key)
+    , m_loops(scope.namedKey())
     , m_hasLongKeys(scope.key && size_t(scope.key->size()) > MonitorParser::longestArgument)
 {
 }
@@ -314,6 +314,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     const qint64 bytesBefore = key.approximateBytes();
     const qint64 failuresBefore = key.trace.waits().failedAttempts();
     const bool isWaiting = key.trace.apply(effect);
+    key.story.follow(key.trace, &effect, effect.timeUs);
     const qint64 failures = key.trace.waits().failedAttempts();
     key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
     key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0 || effect.hasWrongType
@@ -537,6 +538,7 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     key.wasWritten = key.wasWritten || key.isPinned;
     if (!key.trace.apply(state, readUs))
         requestReading(key);
+    key.story.follow(key.trace, nullptr, std::max(readUs, m_nowUs));
 }
 
 void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)

@@ -2,6 +2,7 @@
 #include "trace/traceanalysis.h"
 
 #include "families/model/releasescripts.h"
+#include "trace/story/tracestories.h"
 #include "trace/tracefindings.h"
 
 #include <QCoreApplication>
@@ -287,6 +288,8 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         else
             std::ranges::move(found, std::back_inserter(locks));
         addTracedNode(report, *node, offsetMs);
+        if (isFinal && (m_quorum <= 1 || report.story.isEmpty()))
+            report.story += soughtStory(*node, m_scope, offsetMs);
         blockedClients += blockedBeforeTrace(*node);
     }
     if (m_nodes.size() > 1)
@@ -302,6 +305,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     if (!graph.isComplete)
         report.coverage.add(traceLimitSpot(TraceLimit::WaitGraph));
     addTraceFindings(report, locks, cycles, m_scope.names);
+    addFindingStories(report, locks, m_scope.names);
     const bool hasAnonymousClients = std::ranges::any_of(locks, [](const TracedLockSummary& summary) {
         return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
     });

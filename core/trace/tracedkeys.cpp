@@ -18,6 +18,8 @@ constexpr qint64 contendedMemoryBudget = qint64(64) * 1024 * 1024;
 constexpr int contendedImportance = 50;
 /// A command for the whole key is applied to each of these.
 constexpr size_t mostTracedMembers = 64;
+/// A name can match thousands of keys. The others keep a brief story.
+constexpr int mostLongStories = 100;
 
 bool isLockFieldName(QByteArrayView field)
 {
@@ -57,13 +59,14 @@ QString tracedFamilyName(const FamilyRegistry& registry, FamilyId family, KeyTyp
 
 qint64 TracedKey::approximateBytes() const
 {
-    return qint64(sizeof(TracedKey) + trace.approximateBytes()) + key.size() + member.size() + token.size()
-        + companion.name.size() + companion.value.size();
+    return qint64(sizeof(TracedKey) + trace.approximateBytes() + story.approximateBytes()) + key.size() + member.size()
+        + token.size() + companion.name.size() + companion.value.size();
 }
 
 TracedKeys::TracedKeys(const TraceScope& scope, const FamilyRegistry& registry)
     : m_scope(scope)
     , m_registry(registry)
+    , m_namedKey(scope.namedKey())
 {
 }
 
@@ -100,8 +103,19 @@ std::span<const quint64> TracedKeys::membersOf(quint64 keyId) const
 
 bool TracedKeys::isLockName(QByteArrayView key) const
 {
-    return lockWordIn(key) >= LockWord::Semaphore || (m_scope.key && QByteArrayView(*m_scope.key) == key)
+    return lockWordIn(key) >= LockWord::Semaphore || (m_namedKey && QByteArrayView(*m_namedKey) == key)
         || m_registry.isDeclaredName(key);
+}
+
+void TracedKeys::noteIfSought(TracedKey& key, QByteArrayView name)
+{
+    if (key.isSought || (!key.isPinned && (!m_scope.query || m_scope.query->fit(name) == NameFit::None)))
+        return;
+    key.isSought = true;
+    if (key.isPinned || m_longStories < mostLongStories) {
+        ++m_longStories;
+        key.story.keepLongLog();
+    }
 }
 
 TracedKey& TracedKeys::insert(quint64 id, qint32 database, QByteArrayView key, KeyType type)
@@ -109,9 +123,8 @@ TracedKey& TracedKeys::insert(quint64 id, qint32 database, QByteArrayView key, K
     // An evicted key may have changed holder unnoticed.
     TracedKey added { KeyTrace(std::max(m_epochUs, m_evictedUs)), key.toByteArray(), database, type, id };
     added.isNamedLock = isLockName(key);
-    added.isPinned = m_scope.key && QByteArrayView(*m_scope.key) == key;
-    if (added.isPinned)
-        added.trace.keepAcquisitions();
+    added.isPinned = m_namedKey && QByteArrayView(*m_namedKey) == key;
+    noteIfSought(added, key);
     added.epoch = m_epoch;
     m_bytes += added.approximateBytes();
     return m_keys.try_emplace(id, std::move(added)).first->second;
@@ -224,6 +237,7 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
     m_members[effect.keyId].push_back(id);
     TracedKey& added = insert(id, effect.database, traceBytes(effect.key), effect.type);
     added.member = member.toByteArray();
+    noteIfSought(added, member);
     added.isCounter = effect.isCounter;
     // Adding to a set and incrementing a field are too common for a name alone to make them locks.
     added.isNamedLock = isField && (effect.isCounter ? added.isPinned : added.isNamedLock || isLockField);

@@ -3,7 +3,7 @@
 
 #include "families/familyregistry.h"
 #include "locks/evidence/tracerequest.h"
-#include "trace/keytrace.h"
+#include "trace/story/keystory.h"
 #include "trace/tracegroups.h"
 #include "trace/tracelimits.h"
 #include "trace/values/datacollision.h"
@@ -24,6 +24,7 @@ struct TracedKey {
     bool isRecognised = false; ///< a scan would list it
     bool isNamedLock = false; ///< by its name, or because the operator named it
     bool isPinned = false; ///< never evicted
+    bool isSought = false; ///< the operator has asked for its story
     bool isCounter = false; ///< a field that clients increment, and that locks its whole hash
     bool countsFreePermits = false; ///< a number above 0 means that the lock is available
     bool wasWritten = false; ///< a client tried to acquire it, or a reading found it
@@ -43,6 +44,7 @@ struct TracedKey {
     KeyElement companion {}; ///< see LockEffect
     qint64 leaseMs = -1; ///< of that token
     DataCollision collision {};
+    KeyStory story {};
     mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
 
@@ -98,6 +100,7 @@ public:
 private:
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     TracedKey& insert(quint64 id, qint32 database, QByteArrayView key, KeyType type);
+    void noteIfSought(TracedKey& key, QByteArrayView name);
     void catchUp(TracedKey& key) const;
     [[nodiscard]] bool isCountingLock(const LockEffect& effect) const;
     [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
@@ -106,6 +109,8 @@ private:
 
     const TraceScope& m_scope;
     const FamilyRegistry& m_registry;
+    const std::optional<QByteArray> m_namedKey;
+    int m_longStories = 0;
     std::unordered_map<quint64, TracedKey> m_keys;
     std::unordered_map<quint64, std::vector<quint64>> m_members; // by the id of their key, oldest first
     quint64 m_epoch = 0; // advances whenever the state of every key becomes unknown

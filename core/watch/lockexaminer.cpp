@@ -27,17 +27,19 @@ LeaseEnd leaseEndOf(const KeyReading& reading, const LeaseTimes& times)
     return result;
 }
 
-LockExaminer::LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch)
+LockExaminer::LockExaminer(
+    const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey)
     : m_registry(&registry)
     , m_families(std::move(families))
     , m_explicitMatch(explicitMatch)
+    , m_namedKey(std::move(namedKey))
 {
 }
 
 FamilyMatch LockExaminer::recognise(const KeyReading& reading, const LockRecord* known) const
 {
     KeySample sample = reading.sample;
-    sample.explicitMatch = m_explicitMatch;
+    sample.explicitMatch = m_explicitMatch || (!m_namedKey.isEmpty() && sample.key == m_namedKey);
     if (known) {
         sample.renewed = known->renewals > 0;
         sample.longestTtlMs = known->lease.count();
@@ -49,7 +51,7 @@ FamilyMatch LockExaminer::recognise(const KeyReading& reading, const LockRecord*
 FamilyMatch LockExaminer::recogniseNew(const KeyReading& reading) const
 {
     KeySample sample = reading.sample;
-    sample.explicitMatch = m_explicitMatch;
+    sample.explicitMatch = m_explicitMatch || (!m_namedKey.isEmpty() && sample.key == m_namedKey);
     FamilyMatch match = m_registry->recognise(sample, m_served);
     if (match.id == FamilyId::None)
         match = m_registry->recogniseWithLostTtl(sample, m_served);

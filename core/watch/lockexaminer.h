@@ -33,8 +33,9 @@ struct LockLook {
 /// Tells whose lock a reading shows, and who holds it. No state but what it was told of the server; one thread.
 class LockExaminer {
 public:
-    /// `registry` outlives it; `families`: only these, none: all; `explicitMatch`: the operator named the keys.
-    LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch);
+    /// `registry` outlives it; `families`: only these, none: all; `explicitMatch`: the operator named the keys,
+    /// or only `namedKey`.
+    LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey = {});
 
     void setServed(const FamilySet& families) { m_served = families; }
     void setRegistry(const FamilyRegistry& registry) { m_registry = &registry; }
@@ -57,6 +58,7 @@ private:
     const QList<FamilyId> m_families;
     FamilySet m_served;
     const bool m_explicitMatch;
+    const QByteArray m_namedKey;
 };
 
 } // namespace lockscope

@@ -24,6 +24,7 @@ LockTracker::Options trackerOptions(const WatchOptions& options, bool keysMove)
     result.explicitMatch = !options.matches.isEmpty();
     result.possible = options.possible;
     result.marks = options.marks;
+    result.namedKey = options.namedKey;
     result.families = options.families;
     result.keepEvents = options.keepEvents;
     result.keepDeadlines = options.follow;

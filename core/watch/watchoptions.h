@@ -19,6 +19,7 @@ class HoldHistory;
 struct WatchOptions {
     QList<QByteArray> matches; ///< globs of keys that count as locks; empty: every key that a family recognises
     QList<FamilyId> families; ///< only these; empty: all
+    QByteArray namedKey {}; ///< counts as a lock like the keys of `matches`, but does not limit the watch
     KeyMarks marks {}; ///< what is known of single keys
     bool possible = false; ///< also what may be a lock; it is only counted otherwise
     bool deep = false; ///< reads every candidate key instead of sampling large groups

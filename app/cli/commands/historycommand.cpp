@@ -3,8 +3,10 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
+#include "cli/options/queryoption.h"
 #include "cli/options/recordednames.h"
 #include "cli/output/locktext.h"
+#include "cli/session/historysearch.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/auditbook.h"
@@ -15,7 +17,9 @@
 #include "recording/announcements/announcementfile.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
+#include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyreport.h"
 #include "reports/recordingjson.h"
 
 #include <algorithm>
@@ -154,6 +158,20 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
     session.note(coveredText(history, query.sinceMs));
 }
 
+/// An export stores its selection, so that has to be a list of patterns instead of a search.
+Status selectForExport(HistoryQuery& query, const LockHistory& history)
+{
+    constexpr qsizetype mostExportedKeys = 1000;
+    if (!std::exchange(query.filter, {}))
+        return {};
+    query.matches = globsOfHeldKeys(history, mostExportedKeys + 1);
+    if (query.matches.isEmpty())
+        return fail(ErrorKind::NoSuchKey, Cli::tr("no matching locks were held in the recorded period"));
+    if (query.matches.size() > mostExportedKeys)
+        return usage(Cli::tr("more than %1 locks match. Use --match to export them").arg(mostExportedKeys));
+    return {};
+}
+
 class HistoryCommand final : public Command {
 public:
     HistoryCommand();
@@ -163,6 +181,7 @@ public:
 private:
     [[nodiscard]] Result<int> cut(Session& session, Recording& recording, const HistoryQuery& query) const;
     void writeHolds(Session& session, const LockHistory& history) const;
+    void tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const;
     void writeStatistics(Session& session, const LockHistory& history) const;
     [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeActions(Session& session, const HistoryQuery& query) const;
@@ -173,6 +192,7 @@ private:
     QString m_file;
     QString m_out;
     QString m_holder;
+    std::optional<QString> m_name;
     std::optional<qint64> m_since;
     std::optional<qint64> m_until;
     QString m_by = QStringLiteral("lock");
@@ -183,15 +203,18 @@ private:
 };
 
 HistoryCommand::HistoryCommand()
-    : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
+    : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY|PATTERN|NAME]",
         Cli::tr("show who held each lock, when, and how each hold ended"),
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
+            { QStringLiteral("lockscope-cli history nightly-report"),
+                Cli::tr("find the locks of a job by its name, and show what happened to them") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
                 Cli::tr("show which locks were held the longest and which expired without being released") },
             { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
                 Cli::tr("export the last hour of history to attach to a ticket") } } })
 {
+    add(nameOption(m_name));
     add({ "holder", "TEXT",
         Cli::tr("show only this holder (specify a token, a recorded token prefix, a #fingerprint or a host)"),
         text(m_holder) });
@@ -221,7 +244,7 @@ Status HistoryCommand::check()
         return usage(Cli::tr("--actions cannot be used with --incidents, --stats, --holder, --family or --out"));
     if (m_hidesNames && m_out.isEmpty())
         return usage(Cli::tr("--hide-names requires --out"));
-    return {};
+    return checkNameOption(invocation(), m_name);
 }
 
 Result<int> HistoryCommand::cut(Session& session, Recording& recording, const HistoryQuery& query) const
@@ -274,6 +297,32 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
     writeTable(session, rows);
 }
 
+/// Only a trace knows the clients, so the stories of incidents replace the recording's where they exist.
+void HistoryCommand::tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const
+{
+    constexpr qsizetype mostBriefLines = 20;
+    LockStory story = storyOf(history);
+    const QList<RecordedIncident> incidents
+        = recordedIncidents(recordingFile(session), query, invocation().deployment.auditFile)
+              .value_or(QList<RecordedIncident>());
+    for (const RecordedIncident& incident : incidents) {
+        LockStory traced = incident.story;
+        traced.removeIf([&query](const StoryEvent& event) {
+            return !event.isTraced || event.atMs < query.sinceMs || event.atMs > query.untilMs
+                || !query.selects(event.key, event.database, query.families.value(0));
+        });
+        story = mergedStory(story, traced);
+    }
+    if (story.isEmpty())
+        return;
+    session.writeLine(u'\n' + Cli::tr("What happened:"));
+    for (const QStringList lines = storyLines(story, invocation().verbose ? mostStoryEvents : mostBriefLines);
+         const QString& line : lines)
+        session.writeLine(u"   " + line);
+    if (const QString doubleRun = doubleRunText(story); !doubleRun.isEmpty())
+        session.writeLine(doubleRun);
+}
+
 void HistoryCommand::writeStatistics(Session& session, const LockHistory& history) const
 {
     const HistoryGrouping grouping = m_by == QLatin1StringView("lock") ? HistoryGrouping::Lock
@@ -317,6 +366,9 @@ Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& quer
         session.writeLine(pastIncidentTitle(incident));
         for (const auto& [label, text] : pastIncidentLines(incident))
             session.writeLine(u"   " + fitted(label, labelWidth) + u' ' + text);
+        QString label = Cli::tr("Events");
+        for (const QStringList lines = storyLines(incident.story); const QString& line : lines)
+            session.writeLine(u"   " + fitted(std::exchange(label, {}), labelWidth) + u' ' + line);
     }
     if (incidents->isEmpty())
         session.note(Cli::tr("no matching incidents were recorded. Exports and recordings from version 0.3.0 or "
@@ -332,7 +384,7 @@ Status HistoryCommand::writeActions(Session& session, const HistoryQuery& query)
     stored->removeIf([&query](const Announcement& one) {
         return one.receivedMs < query.sinceMs || one.receivedMs > query.untilMs
             || std::ranges::none_of(
-                one.locks, [&](const AnnouncedLock& lock) { return query.accepts(lock.key, one.database, {}); });
+                one.locks, [&](const AnnouncedLock& lock) { return query.selects(lock.key, one.database, {}); });
     });
     for (const Announcement& announcement : std::as_const(*stored)) {
         JsonWriter json;
@@ -362,11 +414,16 @@ Result<int> HistoryCommand::run(Session& session)
         query.key = invocation().key();
     if (const Status resolved = resolveRecordedNames(*recording, query, invocation().isKeyExact); !resolved)
         return fail(resolved.error());
-    if (!m_out.isEmpty())
+    const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name);
+    if (!m_out.isEmpty() && !asked)
         return cut(session, *recording, query);
-    LockHistory history = historyOf(*recording, query);
+    LockHistory history = asked
+        ? searchHistory(session, *recording, *asked, query, invocation().json || !m_out.isEmpty())
+        : historyOf(*recording, query);
     if (recording->wasEnded())
         return fail(ErrorKind::Cancelled);
+    if (!m_out.isEmpty())
+        return selectForExport(query, history).and_then([&] { return cut(session, *recording, query); });
     const Coverage coverage = coverageOf(history, query);
     if (m_incidents || m_actions) {
         return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).map([&] {
@@ -381,6 +438,8 @@ Result<int> HistoryCommand::run(Session& session)
         writeStatistics(session, history);
     else
         writeHolds(session, history);
+    if (asked && !m_statistics && !invocation().json && m_holder.isEmpty())
+        tellStory(session, history, query);
     for (const RecordedTakeover& takeover : history.takeovers)
         session.note(takeoverText(takeover));
     tellOverlaps(session, history);

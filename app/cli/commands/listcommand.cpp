@@ -9,6 +9,7 @@
 #include "cli/options/tablechoice.h"
 #include "cli/output/locklisting.h"
 #include "cli/output/locktext.h"
+#include "cli/session/namehint.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -199,6 +200,8 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(snapshot.status)));
     for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
         session.note(text);
+    if (locks == 0 && !invocation().key().contains('*'))
+        noteNameMatches(session, invocation().key());
     for (const Error& trouble : snapshot.status.troubles)
         session.note(errorNote(trouble));
 }

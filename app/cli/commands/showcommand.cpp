@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
+#include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -220,6 +221,8 @@ Result<int> ShowCommand::run(Session& session)
     if (!seen->exists) {
         // Unlike weighing, a plain look asks whether this server can tell at all.
         const Result<LockInspection> again = session.await(session.deployment().inspect({ invocation().key() }));
+        if (again && !invocation().isKeyExact)
+            noteNameMatches(session, seen->key);
         return again ? fail(ErrorKind::NoSuchKey, displayText(seen->key)) : fail(again.error());
     }
     if (invocation().json) {

@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/error.h"
+#include "locks/evidence/lockstory.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
 
@@ -77,8 +78,6 @@ struct TracedLock {
     qint64 failedAttempts = 0;
     QList<quint64> tokenIds; ///< of all current holders, identified or not; the results apply while one of them holds
     QList<TracedHolder> holders; ///< the identified ones; several for read locks and semaphores
-    /// The latest acquisitions, oldest first, with their time in `lastActiveMs`; only for TraceScope::key.
-    QList<TracedHolder> acquirers;
     QList<TracedWaiter> waiters; ///< at the end of the trace, longest wait first
     qint64 queued = -1; ///< subscribers or queue entries that the server reports for the lock; -1 if unknown
     qint64 leaseMs = -1; ///< the TTL that holders or waiters ask for; -1 if unknown or none
@@ -204,6 +203,7 @@ struct TraceFinding {
     QString evidence; ///< translated plain text
     QString fix; ///< translated plain text
     QList<DeadlockStep> cycle; ///< of a deadlock, or of a Contention finding about an unconfirmed wait cycle
+    LockStory story {}; ///< of the first key; only the worst findings have one
     SteadyTime seenAt = SteadyTime::min(); ///< the end of the report that had it; set only in a hold's evidence
     bool isDataCollision = false; ///< the cause is that the application stores data under the lock's key
 
@@ -254,6 +254,7 @@ struct TraceReport {
     QList<TraceFinding> findings; ///< most severe first
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
     QList<UnmatchedDeletes> unmatchedDeletes; ///< of at most 100 groups on each server
+    LockStory story; ///< of TraceScope::key or TraceScope::query; only in the final report
     QStringList notes; ///< translated limitations of this result
     Coverage coverage; ///< includes the reason for `stop`
 

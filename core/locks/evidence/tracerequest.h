@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/result.h"
+#include "locks/names/lockquery.h"
 
 #include <QHash>
 #include <QStringList>
@@ -67,6 +68,14 @@ struct TraceScope {
     QList<QByteArray> matches; ///< globs; empty: all
     QStringList families; ///< empty: all
     HostNames names;
+    /// The report tells the story of the keys that fit. It does not limit the report.
+    std::optional<LockQuery> query {};
+
+    /// The key that counts as a lock whatever its name, because the operator has named it.
+    [[nodiscard]] std::optional<QByteArray> namedKey() const
+    {
+        return !key && query && query->kind() == LockQuery::Kind::KeyOrName ? query->text() : key;
+    }
 };
 
 struct TraceRequest {

@@ -1,26 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/observedholds.h"
 
-#include "assessment/assessmenttext.h"
 #include "assessment/thresholds.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
+#include "locks/evidence/tracereport.h"
+#include "recording/historytext.h"
+#include "recording/search/recentevents.h"
 
 namespace lockscope {
 
 namespace {
 
-/// Null unless exactly one client acquired the key with this token at about this time.
-const TracedHolder* acquirerOf(const TracedLock& lock, quint64 tokenId, qint64 atMs)
+/// Empty unless exactly one client acquired the key with this token at about this time.
+QString acquirerOf(const LockStory& traced, quint64 tokenId, qint64 atMs)
 {
-    const TracedHolder* found = nullptr;
-    for (const TracedHolder& acquirer : lock.acquirers) {
-        if (acquirer.tokenId != tokenId || Milliseconds(std::abs(acquirer.lastActiveMs - atMs)) > threshold::slack)
+    QString found;
+    for (const StoryEvent& event : traced) {
+        if (event.step != StoryStep::Acquired || event.tokenId != tokenId
+            || Milliseconds(std::abs(event.atMs - atMs)) > threshold::slack)
             continue;
-        if (found && found->client != acquirer.client)
-            return nullptr;
-        found = &acquirer;
+        if (!found.isEmpty() && found != event.client)
+            return {};
+        found = event.client;
     }
     return found;
 }
@@ -37,10 +40,12 @@ ObservedHolds::Hold& ObservedHolds::add(FamilyId family, const QByteArray* token
     Hold& hold = m_holds.emplace_back();
     if (token) {
         hold.tokenId = traceTokenId(*token);
+        hold.tokenPrint = tokenPrintOf(*token);
         hold.fingerprint = tokenFingerprint(*token);
         hold.owner = FamilyRegistry::instance().ownerHints(family, *token);
     }
     hold.fromMs = fromMs;
+    m_changedMs = std::max(m_changedMs, fromMs);
     return hold;
 }
 
@@ -52,13 +57,23 @@ void ObservedHolds::take(const LockEvent& event)
         if (ending && hold.ended == HoldEnd::StillHeld) {
             hold.ended = *ending;
             hold.untilMs = event.atMs;
+            hold.forcedBy = event.forcedBy;
+            hold.isEndCertain = event.certain && !event.inGap;
+        }
+        if (event.kind == LockEventKind::Renewed && hold.ended == HoldEnd::StillHeld
+            && hold.tokenId == traceTokenId(event.token)) {
+            hold.firstRenewalMs = hold.renewals++ == 0 ? event.atMs : hold.firstRenewalMs;
+            hold.lastRenewalMs = event.atMs;
         }
     }
+    m_changedMs = event.atMs;
     const bool isFound = event.kind == LockEventKind::Found;
-    if (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged || (isFound && !isHeld))
-        add(event.family, event.hasToken ? &event.token : nullptr, event.unread ? event.sinceMs : event.atMs)
-            .isFromKnown
-            = !isFound;
+    if (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged || (isFound && !isHeld)) {
+        Hold& hold
+            = add(event.family, event.hasToken ? &event.token : nullptr, event.unread ? event.sinceMs : event.atMs);
+        hold.isFromKnown = !isFound;
+        hold.ttlMs = std::max<qint64>(event.ttlMs, 0);
+    }
 }
 
 void ObservedHolds::take(const LockRecord& record, qint64 nowMs)
@@ -77,16 +92,44 @@ void ObservedHolds::take(const LockRecord& record, qint64 nowMs)
         add(record.family, &holder.token, nowMs).isFromKnown = holder.since > record.firstSeen;
 }
 
-QList<NotedHold> ObservedHolds::holds(qint64 nowMs, const TracedLock* traced) const
+QList<NotedHold> ObservedHolds::holds(qint64 nowMs, const LockStory& traced) const
 {
     QList<NotedHold> holds;
     for (const Hold& observed : m_holds) {
         NotedHold& hold = holds.emplace_back(observed);
         hold.untilMs = hold.ended == HoldEnd::StillHeld ? nowMs : hold.untilMs;
-        if (const TracedHolder* acquirer = traced ? acquirerOf(*traced, observed.tokenId, hold.fromMs) : nullptr)
-            hold.client = clientNameText(acquirer->client);
+        hold.client = acquirerOf(traced, observed.tokenId, hold.fromMs);
     }
     return holds;
+}
+
+LockStory ObservedHolds::story(const std::function<bool(const QList<OwnerHint>&)>& isWanted) const
+{
+    LockStory story;
+    for (const Hold& hold : m_holds) {
+        if (!isWanted(hold.owner))
+            continue;
+        const QString client = holderText({ hold.tokenPrint, hold.owner });
+        story.append({ .step = hold.isFromKnown ? StoryStep::Acquired : StoryStep::Found,
+            .atMs = hold.fromMs,
+            .client = client,
+            .ttlMs = hold.isFromKnown ? hold.ttlMs : 0 });
+        if (hold.renewals > 0) {
+            story.append({ .step = StoryStep::Renewed,
+                .atMs = hold.firstRenewalMs,
+                .untilMs = hold.renewals > 1 ? hold.lastRenewalMs : 0,
+                .count = hold.renewals,
+                .client = client });
+        }
+        if (const StoryStep step = storyStepOf(hold.ended); hold.ended != HoldEnd::StillHeld) {
+            story.append({ .step = step,
+                .atMs = hold.untilMs,
+                .client = client,
+                .other = hold.forcedBy,
+                .isCertain = hold.isEndCertain || step == StoryStep::Ended });
+        }
+    }
+    return story;
 }
 
 } // namespace lockscope

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/evidence/tracereport.h"
+#include "locks/evidence/lockstory.h"
 #include "locks/lockevent.h"
 #include "reports/incidentnote.h"
 
@@ -18,17 +18,29 @@ public:
     /// events. `nowMs`: wall clock.
     void take(const LockRecord& record, qint64 nowMs);
     /// The latest `mostHolds` holds, oldest first. A current hold lasts until `nowMs` (wall clock). `traced`
-    /// is what a trace saw of the key, or null.
-    [[nodiscard]] QList<NotedHold> holds(qint64 nowMs, const TracedLock* traced) const;
+    /// is what a trace saw of the key, and names the clients.
+    [[nodiscard]] QList<NotedHold> holds(qint64 nowMs, const LockStory& traced = {}) const;
+    /// The events of the holds whose owner hints pass `isWanted`, without key and database.
+    [[nodiscard]] LockStory story(const std::function<bool(const QList<OwnerHint>&)>& isWanted) const;
+    /// Of the latest event; wall clock.
+    [[nodiscard]] qint64 changedMs() const { return m_changedMs; }
 
 private:
     struct Hold : NotedHold {
         quint64 tokenId = 0;
+        quint32 tokenPrint = 0;
+        qint64 ttlMs = 0;
+        qint64 renewals = 0;
+        qint64 firstRenewalMs = 0;
+        qint64 lastRenewalMs = 0;
+        QString forcedBy {};
+        bool isEndCertain = true;
     };
 
     Hold& add(FamilyId family, const QByteArray* token, qint64 fromMs);
 
     QList<Hold> m_holds;
+    qint64 m_changedMs = 0;
 };
 
 } // namespace lockscope

@@ -8,6 +8,7 @@
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/diagnosis/storyreport.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
 
@@ -188,6 +189,8 @@ QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& inc
         lines.append({ PastIncidentText::tr("Waiters"), waiters });
     for (const AuditEntry& entry : incident.actions)
         lines.append({ PastIncidentText::tr("Action"), incidentActionText(entry) });
+    if (const QString doubleRun = doubleRunText(incident.story); !doubleRun.isEmpty())
+        lines.append({ PastIncidentText::tr("Overlap"), doubleRun });
     return lines;
 }
 
@@ -266,6 +269,7 @@ void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident,
     for (const QString& rule : incident.alerts)
         json.string(rule);
     json.endArray();
+    writeStory(json, incident.story);
     writeNextSteps(json, steps);
 }
 

@@ -80,7 +80,7 @@ private:
 KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     : m_options(std::move(options))
     , m_isKnown(std::move(isKnown))
-    , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch)
+    , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch, m_options.namedKey)
 {
 }
 
@@ -92,6 +92,8 @@ void KeyClassifier::setRegistry(const FamilyRegistry& registry)
 
 bool KeyClassifier::isMarked(QByteArrayView key) const
 {
+    if (!key.isEmpty() && key == QByteArrayView(m_options.namedKey))
+        return true;
     return !m_options.marks.isEmpty()
         && m_options.marks.entryOf(m_database, QByteArray::fromRawData(key.data(), key.size())) != KeyMarks::Entry();
 }

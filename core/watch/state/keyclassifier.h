@@ -24,6 +24,7 @@ public:
         bool observesRenewals = true; ///< false for a single scan
         KeyMarks marks {};
         const FamilyRegistry* registry = &FamilyRegistry::instance(); ///< outlives the classifier
+        QByteArray namedKey {}; ///< see WatchOptions
     };
     using KnownTest = std::function<bool(const QByteArray& key)>;
     using SlotTest = std::function<bool(const LockStore::Slot&)>;

@@ -80,7 +80,7 @@ LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books
     : m_clock(clock)
     , m_options(std::move(options))
     , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
-                       m_options.marks, m_options.registry },
+                       m_options.marks, m_options.registry, m_options.namedKey },
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)

@@ -27,6 +27,7 @@ public:
         const FamilyRegistry* registry = &FamilyRegistry::instance();
         bool keysMove = false; ///< cluster: a `del` may be a key on its way to another node, so it is asked for
         std::shared_ptr<HoldHistory> holds {}; ///< null: the tracker learns on its own
+        QByteArray namedKey {}; ///< see WatchOptions
     };
     /// What removeByEvent() did.
     enum class Removal : quint8 {

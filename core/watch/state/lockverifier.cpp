@@ -120,7 +120,8 @@ void LockVerifier::setHearing(ListenMode mode)
 
 bool LockVerifier::isLockName(QByteArrayView key) const
 {
-    return m_explicitMatch || hasLockLikeName(key) || m_tracker.registry().isDeclaredName(key);
+    return m_explicitMatch || hasLockLikeName(key) || m_tracker.isMarked(key)
+        || m_tracker.registry().isDeclaredName(key);
 }
 
 void LockVerifier::learnBatching(const KeyEvent& event)

@@ -879,7 +879,7 @@ void PeriodRulesTest::eachPermitIsAHoldOfItsOwn()
         record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(permits));
         observed.take(record, locks.now().wallMs);
     }
-    const QList<NotedHold> holds = observed.holds(locks.now().wallMs, nullptr);
+    const QList<NotedHold> holds = observed.holds(locks.now().wallMs);
     QCOMPARE(holds.size(), 11);
     QCOMPARE(holds[5].untilMs - holds[5].fromMs, 2000);
     QCOMPARE(std::ranges::count(holds, HoldEnd::StillHeld, &NotedHold::ended), 2);

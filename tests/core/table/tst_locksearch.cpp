@@ -13,6 +13,7 @@ private Q_SLOTS:
     void theVeryKeyComesFirst();
     void findsKeysWithBlanksAndBytes();
     void findsHolders();
+    void findsANameInAnySpelling();
     void endsWhenCancelled();
     void countsWhatATeamWantsToKnow();
 };
@@ -85,6 +86,16 @@ void LockSearchTest::findsHolders()
     QCOMPARE(found.holders.size(), size_t(2));
     QCOMPARE(found.holders[0].owner, QStringLiteral("web-3:1"));
     QCOMPARE(found.holders[0].locks, 2U);
+}
+
+void LockSearchTest::findsANameInAnySpelling()
+{
+    SearchedRows rows;
+    rows.add("job-lock:weeklyInvoice").add("weekly-invoice:7").add("weekly");
+    const LockSearch found = rows.find(QStringLiteral("weekly-invoice"));
+    QCOMPARE(found.lockCount, 2U);
+    QCOMPARE(found.locks.back()->key, "job-lock:weeklyInvoice");
+    QCOMPARE(rows.find(QStringLiteral("weekly -invoice")).lockCount, 1U);
 }
 
 void LockSearchTest::endsWhenCancelled()

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/session/session.h"
+
+namespace lockscope::cli {
+
+/// After a command has found nothing under `typed`, searches briefly for it as a name, and notes the keys that match.
+/// Does nothing with `--json` or `--quiet`, because scripts ask for free keys and must not cause scans. The session is
+/// open.
+void noteNameMatches(Session& session, const QByteArray& typed);
+
+} // namespace lockscope::cli

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/search/recentevents.h"
+
+#include "families/familyregistry.h"
+#include "recording/historytext.h"
+
+namespace lockscope {
+
+namespace {
+
+constexpr size_t mostRecentEvents = 2048;
+
+} // namespace
+
+StoryStep storyStepOf(HoldEnd end)
+{
+    switch (end) {
+    case HoldEnd::Released:
+        return StoryStep::Released;
+    case HoldEnd::Expired:
+        return StoryStep::Expired;
+    case HoldEnd::Forced:
+        return StoryStep::Forced;
+    case HoldEnd::Evicted:
+    case HoldEnd::Lost:
+        return StoryStep::Lost;
+    case HoldEnd::HandedOver:
+    case HoldEnd::Unknown:
+    case HoldEnd::StillHeld:
+        break;
+    }
+    return StoryStep::Ended;
+}
+
+void RecentEvents::take(const LockDelta& delta)
+{
+    for (const LockEvent& event : delta.events) {
+        if (event.kind != LockEventKind::Acquired && !holdEndOf(event))
+            continue;
+        if (m_events.size() == mostRecentEvents)
+            m_events.pop_front();
+        m_events.push_back(event);
+        ++m_total;
+    }
+}
+
+QString storyHolderName(FamilyId family, const QByteArray& token)
+{
+    return holderText({ tokenPrintOf(token), FamilyRegistry::instance().ownerHints(family, token) });
+}
+
+LockStory storyOf(const LockEvent& event)
+{
+    const bool isHandover = event.kind == LockEventKind::HolderChanged;
+    const StoryEvent common { .atMs = event.atMs, .database = event.database, .key = event.key };
+    LockStory story;
+    if (const std::optional<HoldEnd> ending = holdEndOf(event)) {
+        StoryEvent& end = story.emplace_back(common);
+        end.step = event.inGap && !isLoss(event) ? StoryStep::Ended : storyStepOf(*ending);
+        if (isHandover ? event.hasPreviousToken : event.hasToken)
+            end.client = storyHolderName(event.family, isHandover ? event.previousToken : event.token);
+        end.other = event.forcedBy;
+        end.isCertain = event.certain || end.step == StoryStep::Ended;
+    }
+    if (isHandover || event.kind == LockEventKind::Acquired) {
+        StoryEvent& start = story.emplace_back(common);
+        start.step = StoryStep::Acquired;
+        start.client = event.hasToken ? storyHolderName(event.family, event.token) : QString();
+        start.ttlMs = std::max<qint64>(event.ttlMs, 0);
+    }
+    return story;
+}
+
+} // namespace lockscope

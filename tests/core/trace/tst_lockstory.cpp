@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/incidentfile.h"
+#include "recording/incidenttracker.h"
+#include "reports/diagnosis/storyreport.h"
+#include "support/assessedlocks.h"
+#include "support/tracedcapture.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace lockscope;
+
+namespace {
+
+constexpr const char* storyKey = "lock:invoice-run";
+
+QByteArray storyToken(int number) { return TracedCapture::token(number); }
+
+MonitorCapture namedWorkers()
+{
+    MonitorCapture capture;
+    capture.command("10.0.0.1:1", { "CLIENT", "SETNAME", "a" });
+    capture.command("10.0.0.2:1", { "CLIENT", "SETNAME", "b" });
+    capture.release("10.0.0.9:1", storyKey, storyToken(-1));
+    return capture;
+}
+
+/// Worker a outlasts its TTL of 8 s by 4 s, while b waits and then takes over.
+MonitorCapture overlappingWorkers()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
+    capture.wait(50);
+    for (int attempt = 0; attempt <= 80; ++attempt, capture.wait(100))
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
+    capture.wait(3900);
+    return capture;
+}
+
+TraceReport storyReportOf(MonitorCapture capture, bool isAsked = true)
+{
+    TraceScope scope;
+    if (isAsked)
+        scope.query = LockQuery::ofArgument("invoiceRun");
+    TraceAnalysis analysis(scope);
+    capture.command("10.9.9.9:1", { "PING" });
+    analysis.addNode({}).feed(capture.take());
+    return analysis.report();
+}
+
+/// `a:acquired b:refused*80`, without the release that made the state known.
+QString stepsOf(const LockStory& story)
+{
+    QStringList steps;
+    for (const StoryEvent& event : story) {
+        if (!event.client.startsWith(u"10.0.0.9"))
+            steps += event.client.section(u' ', 0, 0) + u':' + storyStepName(event.step)
+                + (event.count > 1 ? QString(u'*' + QString::number(event.count)) : QString());
+    }
+    return steps.join(u' ');
+}
+
+} // namespace
+
+/// From MONITOR output to the story of a lock, its text and its incident.
+class LockStoryTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aLateDeleteShowsTheOverlap();
+    void aLateReleaseShowsTheOverlap();
+    void aHealthyLockHasNoOverlap();
+    void anAssumedHolderIsNotNamed();
+    void aMistakeOutlastsLaterHolds();
+    void twoAccountsTellNothingTwice();
+    void anIncidentKeepsTheStoryOfAnotherProcess();
+    void anIncidentHasAStoryWithoutATrace();
+};
+
+void LockStoryTest::aLateDeleteShowsTheOverlap()
+{
+    MonitorCapture capture = overlappingWorkers();
+    capture.command("10.0.0.1:1", { "DEL", storyKey });
+    const LockStory story = storyReportOf(capture).story;
+    QCOMPARE(stepsOf(story), u"a:acquired b:refused*80 a:expired b:acquired a:deleted");
+    QVERIFY(story.last().other.startsWith(u"b "));
+    QCOMPARE(story.last().overlapMs, 4000);
+    QVERIFY2(doubleRunText(story).startsWith(u"The work may have run twice: a "), qPrintable(doubleRunText(story)));
+    QVERIFY(storyLines(story).constLast().contains(u"deleted the lock of b "));
+}
+
+void LockStoryTest::aLateReleaseShowsTheOverlap()
+{
+    MonitorCapture capture = overlappingWorkers();
+    capture.release("10.0.0.1:1", storyKey, storyToken(1), false);
+    capture.release("10.0.0.2:1", storyKey, storyToken(2));
+    const LockStory story = storyReportOf(capture).story;
+    QCOMPARE(stepsOf(story), u"a:acquired b:refused*80 a:expired b:acquired a:used_late b:released");
+    QCOMPARE(story[story.size() - 2].overlapMs, 4000);
+}
+
+void LockStoryTest::aHealthyLockHasNoOverlap()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
+    for (int beat = 0; beat < 5; ++beat) {
+        capture.wait(2000);
+        capture.extend("10.0.0.1:1", storyKey, storyToken(1));
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
+    }
+    capture.release("10.0.0.1:1", storyKey, storyToken(1));
+    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired a:renewed*5 b:refused*5 a:released");
+    for (int hold = 2; hold < 500; ++hold, capture.wait(10)) {
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(hold));
+        capture.release("10.0.0.2:1", storyKey, storyToken(hold));
+    }
+    const LockStory story = storyReportOf(capture).story;
+    QCOMPARE(story.size(), mostStoryEvents);
+    QCOMPARE(storyLines(story).size(), 7);
+    QVERIFY(doubleRunText(story).isEmpty());
+    QVERIFY(storyReportOf(capture, false).story.isEmpty());
+}
+
+void LockStoryTest::anAssumedHolderIsNotNamed()
+{
+    MonitorCapture capture;
+    for (int attempt = 0; attempt < 10; ++attempt, capture.wait(100))
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
+    QCOMPARE(stepsOf(storyReportOf(capture).story), u"10.0.0.2:1:refused*10");
+}
+
+void LockStoryTest::aMistakeOutlastsLaterHolds()
+{
+    MonitorCapture capture = overlappingWorkers();
+    capture.release("10.0.0.1:1", storyKey, storyToken(1), false);
+    for (int hold = 2; hold < 500; ++hold, capture.wait(10)) {
+        capture.release("10.0.0.2:1", storyKey, storyToken(hold));
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(hold + 1));
+    }
+    const LockStory story = storyReportOf(capture, false).findings.value(0).story;
+    QVERIFY2(stepsOf(story).contains(u"a:expired b:acquired a:used_late :gap"), qPrintable(stepsOf(story)));
+    QVERIFY(story.size() <= mostStoredStoryEvents);
+    QVERIFY(storyLines(story, 6).join(u'\n').contains(u"overlap of 4.0 s"));
+}
+
+void LockStoryTest::twoAccountsTellNothingTwice()
+{
+    const auto event = [](StoryStep step, qint64 atMs, const char* client) {
+        return StoryEvent { .step = step, .atMs = atMs, .key = storyKey, .client = QString::fromLatin1(client) };
+    };
+    const LockStory watched { event(StoryStep::Acquired, 1000, "#1"), event(StoryStep::Released, 6010, "#1"),
+        event(StoryStep::Acquired, 7010, "#2"), event(StoryStep::Forced, 8010, "#2"),
+        event(StoryStep::Acquired, 20'000, "#3") };
+    const LockStory traced { event(StoryStep::Found, 5000, "a"), event(StoryStep::Released, 6000, "a"),
+        event(StoryStep::Acquired, 7000, "b"), event(StoryStep::Ended, 8000, "b") };
+    QCOMPARE(stepsOf(mergedStory(watched, traced, 10'000)), u"#1:acquired a:released b:acquired #2:forced #3:acquired");
+}
+
+void LockStoryTest::anIncidentKeepsTheStoryOfAnotherProcess()
+{
+    MonitorCapture capture = overlappingWorkers();
+    capture.release("10.0.0.1:1", storyKey, storyToken(1), false);
+    const TraceFinding finding = storyReportOf(capture, false).findings.value(0);
+    AssessedLocks diagnosis;
+    diagnosis.put(storyKey, storyToken(2), 4000);
+    diagnosis.ledger.add(diagnosis.report({ diagnosis.traced(storyKey, 4000, 0) }, { finding }));
+
+    AssessedLocks recorder;
+    recorder.continueFrom(diagnosis, Milliseconds(1000));
+    recorder.put(storyKey, storyToken(2), 3000);
+    recorder.publish();
+    IncidentTracker tracker;
+    tracker.update(recorder.finder.diagnose(nullptr, recorder.now()));
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("a.incidents.json"));
+    QVERIFY(saveIncidents(file, tracker.incidents(), mostIncidentFileBytes));
+    const LockStory stored = readIncidents(file)->value(0).story;
+    QCOMPARE(stepsOf(stored), u"a:acquired b:refused*80 a:expired b:acquired a:used_late");
+    QCOMPARE(storyLines(stored), storyLines(finding.story));
+}
+
+void LockStoryTest::anIncidentHasAStoryWithoutATrace()
+{
+    AssessedLocks locks;
+    IncidentTracker tracker;
+    LockRecord& lock = locks.put(storyKey, storyToken(1), 3'600'000);
+    lock.acquiredAt = lock.firstSeen = locks.clock.now() - std::chrono::minutes(10);
+    lock.extras.set(&LockExtras::waiters, 3);
+    LockDelta ending;
+    ending.events = { lockEventOf(lock, LockEventKind::Expired, LockEventSource::Notification, locks.clock) };
+    locks.publish();
+    tracker.update(locks.finder.diagnose(nullptr, locks.now()));
+    tracker.take(ending);
+    tracker.update({});
+    const QString holder = u'#' + tokenFingerprint(storyToken(1));
+    QCOMPARE(stepsOf(tracker.incidents().value(0).story), QStringLiteral("%1:found %1:expired").arg(holder));
+}
+
+QTEST_GUILESS_MAIN(LockStoryTest)
+#include "tst_lockstory.moc"
