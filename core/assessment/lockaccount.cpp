@@ -20,6 +20,7 @@ using Totals = LockAccount::Totals;
 constexpr int accountBucketsPerOctave = 4;
 constexpr qsizetype mostShortLeaseKeys = 20;
 constexpr qsizetype mostNotableAges = 3;
+constexpr qsizetype mostScanWrites = 100'000;
 
 void noteReleasedHold(Totals& totals, const HoldSummary& hold)
 {
@@ -185,8 +186,25 @@ Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family
     return totals;
 }
 
+/// Until its first scan is complete, the watch reports a written lock as found, because the write may have been a
+/// renewal. If the hold then ends without any renewal, the write is taken for its acquisition.
+bool LockAccount::wasAcquiredDuringScan(const LockEvent& event)
+{
+    if (event.kind == LockEventKind::Renewed || holdEndOf(event)) {
+        return m_writtenDuringScan.remove(event.id.slot) && event.kind != LockEventKind::Renewed
+            && !event.hold.wasRenewed;
+    }
+    const bool isByWrite = event.source == LockEventSource::Notification || event.source == LockEventSource::Tracking;
+    if (event.kind == LockEventKind::Found && isByWrite && m_writtenDuringScan.size() < mostScanWrites)
+        m_writtenDuringScan.insert(event.id.slot);
+    else if (event.kind == LockEventKind::Found || event.kind == LockEventKind::Acquired)
+        m_writtenDuringScan.remove(event.id.slot);
+    return false;
+}
+
 void LockAccount::take(const LockEvent& event)
 {
+    const bool wasAcquired = wasAcquiredDuringScan(event);
     const std::optional<HoldEnd> ending = holdEndOf(event);
     const bool begins = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
     if ((!ending && !begins) || rules::isIncrement(event)) {
@@ -195,7 +213,7 @@ void LockAccount::take(const LockEvent& event)
         return;
     }
     Totals& totals = add(event.database, event.key, event.family);
-    totals.acquisitions += begins && !isOverwrittenHold(event) ? 1 : 0;
+    totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
     if (ending)
         noteHoldEnding(totals, *ending, event);
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))

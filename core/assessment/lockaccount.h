@@ -6,6 +6,8 @@
 #include "families/lockrole.h"
 #include "locks/evidence/tracereport.h"
 
+#include <QSet>
+
 #include <array>
 
 namespace lockscope {
@@ -109,12 +111,14 @@ public:
     [[nodiscard]] const QMap<LockPlace, ExpiredLeader>& expiredLeaders() const { return m_expiredLeaders; }
 
 private:
+    [[nodiscard]] bool wasAcquiredDuringScan(const LockEvent& event);
     void noteLeader(const LockEvent& event);
     [[nodiscard]] Totals& add(qint32 database, const QByteArray& key, FamilyId family);
 
     QHash<LockPlace, Totals> m_groups; // the group with an empty pattern has all those beyond the limit
     QMap<LockPlace, ExpiredLeader> m_expiredLeaders;
     ExpiryTally m_streaks;
+    QSet<quint32> m_writtenDuringScan; // slots of current holds; see wasAcquiredDuringScan()
 };
 
 } // namespace lockscope

@@ -4,8 +4,8 @@
 #include "assessment/problemreport.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
-#include "recording/search/recentevents.h"
 #include "recording/recordedincident.h"
+#include "recording/search/recentevents.h"
 
 #include <QSet>
 

@@ -35,7 +35,8 @@ class LockExaminer {
 public:
     /// `registry` outlives it; `families`: only these, none: all; `explicitMatch`: the operator named the keys,
     /// or only `namedKey`.
-    LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey = {});
+    LockExaminer(
+        const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey = {});
 
     void setServed(const FamilySet& families) { m_served = families; }
     void setRegistry(const FamilyRegistry& registry) { m_registry = &registry; }
