@@ -63,7 +63,7 @@ KeyPart firstKeyPart(QByteArrayView rest)
     constexpr qsizetype uuidSize = 36;
     constexpr qsizetype shortestDigest = 8;
     if (rest.size() >= uuidSize && isDashedUuid(rest.first(uuidSize)))
-        return { rest.first(uuidSize), "????????-*" };
+        return { rest.first(uuidSize), R"(????????-*)" };
     const QByteArrayView word = rest.first(std::ranges::find_if_not(rest, isKeyWordByte) - rest.begin());
     if (word.isEmpty())
         return { rest.first(1) };

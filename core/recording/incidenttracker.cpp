@@ -2,6 +2,7 @@
 #include "recording/incidenttracker.h"
 
 #include "assessment/holdidentity.h"
+#include "audit/auditplace.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/jobname.h"

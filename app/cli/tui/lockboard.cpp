@@ -2,6 +2,7 @@
 #include "cli/tui/lockboard.h"
 
 #include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -379,7 +380,7 @@ void LockBoard::openProblems()
         lines += line.text;
     m_menuProblems = report.problems;
     m_menuKind = MenuKind::Problems;
-    m_menu.emplace(diagnosisSummary(report), lines);
+    m_menu.emplace(answerText(report), lines);
 }
 
 void LockBoard::openProblem(const Problem& problem)

@@ -5,6 +5,7 @@
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
 #include "deployment/memory/memoryfiles.h"
+#include "locks/status/databasechoice.h"
 
 #include <deque>
 
@@ -13,6 +14,7 @@ namespace lockscope {
 class HoldHistory;
 class LockRecorder;
 struct DeploymentOptions;
+struct ReleaseImpact;
 
 /// What is already known about one deployment: the evidence of earlier commands, the local recording and a shared
 /// recorder. It is the only reader of these sources for a live deployment. Files are read in the background. Engine
