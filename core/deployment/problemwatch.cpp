@@ -19,6 +19,11 @@ constexpr qsizetype mostForegroundGroups = 200;
 ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::Sample& held, const TraceReport* trace)
 {
     ProblemReport report = finder.diagnose(trace, EvidenceMoment::of(SystemClock::instance()));
+    // The Incidents page has the problems that a release has solved.
+    std::erase_if(report.problems, [](const Problem& problem) {
+        return problem.hasEnded() && problem.ending != HoldEnd::Expired && problem.kind != ProblemKind::Lost
+            && problem.kind != ProblemKind::LeaseTooShort;
+    });
     trace = report.wasTraced ? trace : nullptr;
     report.groups = finder.account().groups(held.oldest, trace, report.takenAt);
     for (GroupSummary& group : report.groups)
@@ -67,13 +72,8 @@ void ProblemWatch::take(const LockDelta& delta)
 
 void ProblemWatch::remember(const Recall& recall)
 {
-    // The Incidents page has the problems that a release has solved.
-    std::vector<Problem> problems = recall.problems;
-    std::erase_if(problems, [](const Problem& problem) {
-        return problem.hasEnded() && problem.ending != HoldEnd::Expired && problem.kind != ProblemKind::Lost
-            && problem.kind != ProblemKind::LeaseTooShort;
-    });
-    m_finder.remember(recall.memory, std::move(problems));
+    m_finder.remember(recall.memory, recall.problems);
+    m_recording = recall.recording;
     scheduleUpdate();
 }
 
@@ -82,6 +82,7 @@ void ProblemWatch::clear()
     m_finder = {};
     m_held = {};
     m_memory.follow(nullptr);
+    m_recording.clear();
     m_wasScanned = false;
     m_diagnosis = {};
     m_update.stop();

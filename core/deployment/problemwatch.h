@@ -28,6 +28,7 @@ public:
     [[nodiscard]] const LockAccount& account() const { return m_finder.account(); }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;
+    [[nodiscard]] const QString& recording() const { return m_recording; } ///< as Recall::recording; may be empty
     /// From diagnose() until its trace has ended or was declined.
     [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
 
@@ -50,6 +51,7 @@ private:
     ProblemFinder m_finder;
     HeldGroups m_held;
     MemoryFollower m_memory;
+    QString m_recording;
     ProblemReport m_diagnosis;
     QTimer m_update;
     quint64 m_latestUpdate = 0; // the result of an earlier one is outdated

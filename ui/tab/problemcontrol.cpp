@@ -27,6 +27,7 @@ struct IncidentExport {
     Incident incident;
     QList<ConnectionSpec> specs;
     QString auditFile;
+    QString remembered; ///< the recording that memory uses; empty: the local one
     QString recording {}; ///< of the one incident in `incident.past`; empty: the export is about the present
     QString file {};
     Status historyRead {};
@@ -48,7 +49,7 @@ void addHoldsOfRecorded(Incident& incident, const QString& recording)
 void saveIncident(IncidentExport& job)
 {
     if (job.recording.isEmpty())
-        job.historyRead = addIncidentHistory(job.incident, job.specs, job.auditFile);
+        job.historyRead = addIncidentHistory(job.incident, job.specs, job.auditFile, job.remembered);
     else
         addHoldsOfRecorded(job.incident, job.recording);
     job.saved = saveFile(job.file, incidentFileContents(job.incident, job.file));
@@ -60,7 +61,7 @@ IncidentExport exportOfPresent(const WindowContext& context, const ConnectionCho
     const Deployment* deployment = context.session.deployment();
     return { { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
                  commandTarget(choice), SafetySettings::read().maximumLocksPerAct },
-        choice.masters(), context.auditFile };
+        choice.masters(), context.auditFile, context.session.trace().problems().recording() };
 }
 
 void askForIncidentFile(const WindowContext& context, const IncidentExport& wanted, const QDateTime& time)

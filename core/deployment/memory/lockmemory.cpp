@@ -15,6 +15,15 @@
 
 namespace lockscope {
 
+namespace {
+
+/// By then, the background review of a long watch has compared every hold, even among a million.
+constexpr Milliseconds earlierHoldsLifetime = std::chrono::minutes(10);
+/// A running recorder has then outlasted the first read of each lock, which proves that the holds are the same.
+constexpr Milliseconds holdsRereadTime { 10'000 };
+
+} // namespace
+
 LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     : m_watch(watch)
     , m_holds(options.watch.holds ? options.watch.holds : std::make_shared<HoldHistory>())
@@ -34,7 +43,12 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
         return;
     // A recording that begins with the deployment is named right after this object is made.
     QTimer::singleShot(0, this, [this] { whenLoaded([] {}); });
-    connect(watch, &WatchEngine::passCompleted, this, [this] { useEarlierHolds(watchedServers()); });
+    connect(watch, &WatchEngine::passCompleted, this, [this] {
+        m_holdsNeededUntil = std::min(m_holdsNeededUntil, steadyNow() + holdsRereadTime);
+        useEarlierHolds(watchedServers());
+    });
+    m_holdsExpiry.setSingleShot(true);
+    connect(&m_holdsExpiry, &QTimer::timeout, this, [this] { m_holds->earlier().replace({}); });
 }
 
 LockMemory::~LockMemory()
@@ -76,7 +90,8 @@ void LockMemory::whenLoaded(UniqueFunction<void()> task)
 
 void LockMemory::read(const RecallQuery& query, UniqueFunction<void()> done)
 {
-    m_isStale = false;
+    if (std::exchange(m_isStale, false) && m_holdsNeededUntil != SteadyTime::max())
+        m_holdsNeededUntil = steadyNow() + holdsRereadTime;
     if (m_files.evidence.isEmpty())
         return done();
     m_requests.push_back({ query, std::move(done) });
@@ -89,10 +104,11 @@ void LockMemory::readNext()
     // A window's recorder waits while another process writes the recording.
     const RecorderStatus own = m_recorder ? m_recorder->status() : RecorderStatus();
     m_places.ownRecording = own.isWriting ? own.file : QString();
+    m_places.needsHolds = m_isShort || steadyNow() < m_holdsNeededUntil;
     const auto work = [](Reading& reading) { reading.contents = readMemory(reading.places, reading.query); };
     runInPool<Reading>(this, { m_places, m_requests.front().query }, work, [this](Reading reading) {
         m_contents = std::move(reading.contents);
-        m_hasNewHolds = true;
+        m_hasNewHolds = reading.places.needsHolds;
         if (m_watch && m_watch->isSettled())
             useEarlierHolds(watchedServers());
         m_requests.front().done();
@@ -119,6 +135,8 @@ void LockMemory::useEarlierHolds(const QList<ServerIdentity>& servers)
         std::ranges::move(m_contents.storedHolds, std::back_inserter(holds));
     m_contents.storedHolds = {};
     m_holds->earlier().replace(std::move(holds));
+    if (!m_isShort)
+        m_holdsExpiry.start(earlierHoldsLifetime);
     // A long watch reviews its holds in the background.
     if (m_watch && m_isShort && !m_holds->earlier().isEmpty())
         m_watch->reviewHolds();

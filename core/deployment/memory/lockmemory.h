@@ -75,6 +75,8 @@ private:
     std::vector<UniqueFunction<void()>> m_waiting; // for the requests
     std::vector<SharedLock> m_aged; // to be saved
     QList<ServerIdentity> m_agedServers;
+    SteadyTime m_holdsNeededUntil = SteadyTime::max(); // until the first scan has ended
+    QTimer m_holdsExpiry;
     bool m_isStale = true; // a source has appeared since the latest request
     bool m_hasNewHolds = false; // in m_contents
 };

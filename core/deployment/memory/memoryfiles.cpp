@@ -133,7 +133,7 @@ void MemoryReader::readEvidence()
     if (std::ranges::any_of(QStringList { files.evidence, files.ages, files.events },
             [](const QString& file) { return QFileInfo::exists(file); }))
         addSource(MemorySource::Evidence);
-    if (Result<StoredAges> ages = readAges(files.ages, m_now)) {
+    if (Result<StoredAges> ages = m_places.needsHolds ? readAges(files.ages, m_now) : StoredAges()) {
         m_contents.storedHolds = std::move(ages->holds);
         m_contents.storedServers = ages->servers;
     } else {
@@ -177,6 +177,8 @@ void MemoryReader::readLocalRecording(const QString& file)
         = readAlertState(AlertFiles::beside(standardRecording(m_places.specs))).value_or(AlertState());
     if ((state.isWatched && state.hasFailedSave) || troublesOfRecording(file).unsavedSinceMs > 0)
         addGap(MemoryText::tr("The recorder on this computer cannot save what it sees. Check its disk space"));
+    else if (state.isWatched && !state.isCurrent(m_now.wallMs))
+        addGap(MemoryText::tr("The recorder on this computer has stopped saving what it sees"));
     if (state.isCurrent(m_now.wallMs))
         addAlerts(state.notices);
 }
@@ -192,7 +194,8 @@ bool MemoryReader::readRecording(const Source& source)
     if (!recording)
         return false;
     const RecordedSpan span = recording->span();
-    readHolds(*recording, source);
+    if (m_places.needsHolds)
+        readHolds(*recording, source);
     if (span.lastMs - source.offsetMs < m_sinceMs)
         return false;
     addSource(source.kind);

@@ -27,6 +27,7 @@ struct MemoryPlaces {
     QString ownRecording {}; ///< that this process writes; else empty
     std::optional<RecorderCopy> recorder {};
     LockSelection selection {}; ///< the watched locks
+    bool needsHolds = true; ///< false once a long watch knows the ages by itself
     qint64 startedMs = 0; ///< wall clock; this process has recorded nothing before then
 };
 

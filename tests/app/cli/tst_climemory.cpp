@@ -32,9 +32,11 @@ public:
     /// The age in hours that a command gives for the only lock.
     qint64 hoursBy(const QString& line)
     {
-        const QJsonObject json = run(line + u" --json").lines().value(0);
-        return (line.startsWith(u"diagnose") ? json[u"groups"][0][u"oldest_hold_ms"] : json[u"held_ms"]).toInteger()
-            / 3'600'000;
+        const QJsonObject json = run(line + u" --json").json();
+        const QJsonValue ms = line.startsWith(u"diagnose") ? json[u"groups"][0][u"oldest_hold_ms"]
+            : line.startsWith(u"list")                     ? json[u"locks"][0][u"held_ms"]
+                                                           : json[u"held_ms"];
+        return ms.toInteger(-3'600'000) / 3'600'000;
     }
     /// Holds the lock as if its last access had been 30 hours ago. The TTL is 0 for none.
     void holdSinceYesterday(const QByteArray& key, const QByteArray& ttlMs)
