@@ -7,10 +7,10 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/livedeployment.h"
+#include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
 #include "families/familyregistry.h"
 #include "operations/inspect/inspectionrecord.h"
-#include "recording/agefile.h"
 #include "watch/holds/holdhistory.h"
 
 namespace lockscope {

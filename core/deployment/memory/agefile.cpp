@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "recording/agefile.h"
+#include "deployment/memory/agefile.h"
 
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
