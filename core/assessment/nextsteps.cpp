@@ -37,15 +37,18 @@ bool isReleasable(const SharedLock& lock)
         && !holdsApplicationData(*lock) && (!lock->extras->holders || lock->extras->holders->size() <= 1);
 }
 
+QString possibleDataAdvice()
+{
+    return StepText::tr("The value looks like application data, which a release would delete. If clients lock "
+                        "the key that stores their data, give the lock a key of its own.");
+}
+
 /// Empty unless the value is, or looks like, application data.
 QString dataAdvice(const LockRecord& lock)
 {
     if (holdsApplicationData(lock))
         return dataCollisionFix();
-    if (!mayHoldApplicationData(lock))
-        return {};
-    return StepText::tr("The value looks like application data, which a release would delete. If clients lock "
-                        "the key that stores their data, give the lock a key of its own.");
+    return mayHoldApplicationData(lock) ? possibleDataAdvice() : QString();
 }
 
 /// Whether a watchdog keeps this lock on a short lease. If its holder is dead, the lock expires before an operator
@@ -132,6 +135,14 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
     }
     std::vector<SharedLock> locks;
     std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
+    // A trace that lags behind a busy key may have seen neither its value nor its renewals.
+    const auto isOnlyTraced = [](const SharedLock& lock) { return !lock->id.isValid(); };
+    if (locks.empty() && problem.kind == ProblemKind::Blocking && problem.verdict.liveness == Liveness::Unknown
+        && std::ranges::all_of(problem.locks, isOnlyTraced)) {
+        return { { StepText::tr("The trace has not shown whether the holder is working. Inspect the key's value and "
+                                "TTL, and check whether the holder is still running."),
+            commandForFirstKey("show", problem, target) } };
+    }
     if (locks.empty())
         return { { text, commandForFirstKey("show", problem, target) } };
     // Releasing one lock is enough to break a cycle.
@@ -306,6 +317,24 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
         {} };
 }
 
+/// What replaces the usual steps because of the present state of a remembered hold; empty if nothing does.
+std::optional<NextStep> stepSparingRememberedHold(const Problem& problem, const CommandTarget& target)
+{
+    for (const SharedLock& lock : problem.locks) {
+        const QString show = SuggestedCommand("show").key(lock->key).database(problem.database).text(target);
+        if (holdsApplicationData(*lock))
+            return NextStep { dataCollisionFix(), show };
+        // An incident does not say whether the recorder's trace has found the value to be data.
+        if (lock->hasToken && hasDataValue(*lock) && !rules::isTakenOver(*lock))
+            return NextStep { possibleDataAdvice(), show };
+        // A holder that was reported as silent or gone may have resumed its work.
+        if (problem.kind != ProblemKind::Deadlock && problem.severity != TraceSeverity::Info
+            && assess(*lock).mayStillRenew())
+            return NextStep { traceKindFix(TraceFinding::Kind::Blocking), {} };
+    }
+    return {};
+}
+
 QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, int batchSize)
 {
     const bool hasHolds = problem.isAboutCurrentHolds();
@@ -315,6 +344,11 @@ QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, in
         return {};
     if (problem.rule == Rule::WorkOutlastsTtl)
         return { { traceKindFix(TraceFinding::Kind::WorkOutlastsTtl), {} } };
+    if (const std::optional<NextStep> step = hasHolds ? stepSparingRememberedHold(problem, target) : std::nullopt)
+        return { *step };
+    // A wait cycle can end by a timeout while its holds continue, and an incident does not keep a refusing key's value.
+    problem.certainty = TraceCertainty::Probable;
+    problem.values.mayBeData = true;
     QList<NextStep> steps = nextSteps(problem, target, batchSize);
     // This observation has not seen the waiters and renewals that decide which role could make the lock normal.
     steps.removeIf([](const NextStep& step) { return !step.declaration.isEmpty(); });

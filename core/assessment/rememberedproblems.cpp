@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/rememberedproblems.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/lockrole.h"
 
 #include <QCoreApplication>
+#include <QMultiHash>
 
 #include <algorithm>
 #include <span>
@@ -55,10 +57,29 @@ QString rememberedEndingText(HoldEnd ending)
     }
 }
 
+/// The advice must follow what the observation learns: that the holder is alive, or that the value is data.
+void refreshRememberedHolds(std::vector<Problem>& problems, const LockDelta& delta)
+{
+    QMultiHash<LockId, SharedLock*> holds;
+    for (Problem& problem : problems) {
+        for (SharedLock& lock : problem.locks)
+            holds.insert(lock->id, &lock);
+    }
+    for (size_t i = 0; !holds.isEmpty() && i < delta.changed.size(); ++i) {
+        for (auto [hold, end] = holds.equal_range(delta.changed[i]->id); hold != end; ++hold)
+            **hold = delta.changed[i];
+    }
+    for (Problem& problem : problems) {
+        if (!problem.locks.empty())
+            problem.verdict.holdsData = holdsApplicationData(*problem.locks.front());
+    }
+}
+
 } // namespace
 
 void RememberedProblems::take(const LockDelta& delta)
 {
+    refreshRememberedHolds(m_problems, delta);
     for (Problem& problem : m_problems) {
         for (size_t i = 0; !problem.hasEnded() && i < delta.events.size(); ++i) {
             const LockEvent& event = delta.events[i];

@@ -257,7 +257,8 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
             ++m_doubtfulKeys;
         m_undecidedKeys += !isLock && key.trace.mayProveToBeLock() ? 1 : 0;
         // A script that counts the members of a log or a queue looks like a refused attempt.
-        if (!isLock && key.type == KeyType::String && key.mayBeStalled() && !m_node.isAuxiliary(key))
+        const bool mayRefuse = key.type == KeyType::String || key.collision.isEvident();
+        if (!isLock && mayRefuse && key.mayBeStalled() && !m_node.isAuxiliary(key))
             refusing.push_back(&key);
     }
     addStalledKeys(summaries, refusing);

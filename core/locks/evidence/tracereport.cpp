@@ -57,8 +57,7 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::SeveralHolders, "several_holders", QT_TRANSLATE_NOOP("lockscope::Trace", "Several holders"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
             "Check whether the work runs twice. If it does, restart all but one of these clients. Renew the lock with "
-            "a script "
-            "that checks the token, and stop the work when that check fails.") },
+            "a script that checks the token, and stop the work when that check fails.") },
     { TraceFinding::Kind::MissedWakeup, "missed_wakeup", QT_TRANSLATE_NOOP("lockscope::Trace", "Missed wake-up"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
             "Check that notifications reach the waiting clients, especially through a proxy. Make them retry after a "

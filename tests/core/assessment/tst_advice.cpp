@@ -4,6 +4,8 @@
 #include "families/declared/familyfile.h"
 #include "monitor/normalgroup.h"
 #include "monitor/releaseadvice.h"
+#include "recording/recordedincident.h"
+#include "support/assessedlocks.h"
 #include "support/replay/replay.h"
 
 #include <QRegularExpression>
@@ -78,6 +80,26 @@ void checkSteps(const Problem& problem)
     }
 }
 
+/// Makes the finder remember a warning about this key, as if a recorder had reported it.
+void rememberWarning(AssessedLocks& locks, Rule rule, const QByteArray& key, bool isHeld = true)
+{
+    Problem problem = Problem::of(rule, TraceSeverity::Warning, TraceCertainty::Observed);
+    problem.keys = { key };
+    problem.verdict.liveness = Liveness::Silent;
+    problem.remembered = std::make_shared<const RecordedIncident>();
+    if (isHeld)
+        problem.locks.emplace_back(locks.shown(key));
+    locks.finder.remember({}, { problem });
+}
+
+QString rememberedAdvice(AssessedLocks& locks)
+{
+    locks.publish();
+    ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+    std::erase_if(report.problems, [](const Problem& problem) { return !problem.remembered; });
+    return adviceFor(report);
+}
+
 } // namespace
 
 class AdviceTest : public QObject {
@@ -92,6 +114,11 @@ private Q_SLOTS:
     void anOverwriteIsFixedFirst();
     void aDeadHolderGetsNoRole();
     void anAlertSparesAHolderThatMayBeWorking();
+    void aStalledHolderKeepsItsLock();
+    void anUnreadLockIsInspectedFirst();
+    void aRememberedHolderMayHaveResumed();
+    void rememberedDataIsNeverReleased();
+    void aRememberedDeadlockNeedsACheck();
 
 private:
     [[nodiscard]] const Scenario& scenarioNamed(const QByteArray& name) const
@@ -141,16 +168,29 @@ void AdviceTest::noAdviceDoesHarm()
                     { key, !declarationFor(problem).isEmpty() || knownRoleOf(key, {}).source == RoleSource::Declared });
         }
     }
-    const AdviceStage declared(scenarioNamed(name), declarations);
+    QList<std::pair<Problem, bool>> warnings; // and whether each has to remain
+    for (const Problem& problem : report.problems) {
+        if (problem.severity != TraceSeverity::Info)
+            warnings.append({ problem, declarationFor(problem).isEmpty() });
+    }
+    AdviceStage declared(scenarioNamed(name), declarations);
     for (const auto& [key, isMeant] : std::as_const(keys))
         QVERIFY2((knownRoleOf(key, {}).source == RoleSource::Declared) == isMeant, key.constData());
+    const ProblemReport later = Replay(declared.workload, true).diagnose(report.duration);
+    for (const std::pair<Problem, bool>& warning : std::as_const(warnings)) {
+        const auto isSame = [&warning](const Problem& other) {
+            return other.rule == warning.first.rule && other.keys == warning.first.keys
+                && other.severity != TraceSeverity::Info;
+        };
+        QCOMPARE(std::ranges::any_of(later.problems, isSame), warning.second);
+    }
 }
 
 void AdviceTest::dataIsNeverReleased_data()
 {
     QTest::addColumn<QByteArray>("name");
-    for (const char* name :
-        { "counter-under-the-lock-name", "document-under-the-lock-name", "hash-under-the-lock-name" })
+    for (const char* name : { "counter-under-the-lock-name", "counter-named-like-a-lock",
+             "document-under-the-lock-name", "hash-under-the-lock-name" })
         QTest::newRow(name) << QByteArray(name);
 }
 
@@ -165,7 +205,8 @@ void AdviceTest::dataIsNeverReleased()
     QVERIFY2(problemSummary(problem).contains(u"collides"), qPrintable(problemSummary(problem)));
     QVERIFY(adviceFor(report).startsWith(u"Give the lock a key of its own"));
     QVERIFY(!advisesRelease(adviceFor(report)) && !adviceFor(report).contains(u"[group") && !normalRoleOf(problem));
-    QVERIFY(releaseAdvice(*problem.locks.at(0), problem.verdict).contains(u"keep this data"));
+    for (const SharedLock& lock : problem.locks)
+        QVERIFY(releaseAdvice(*lock, problem.verdict).contains(u"keep this data"));
     replay.watchFor(3min);
     for (const Notice& alert : replay.alerts())
         QVERIFY2(alert.mend.isEmpty(), qPrintable(alert.mend));
@@ -173,11 +214,11 @@ void AdviceTest::dataIsNeverReleased()
 
 void AdviceTest::aLaterCommandKeepsTheWarningAboutData()
 {
-    AdviceStage stage(scenarioNamed("document-under-the-lock-name"));
+    AdviceStage stage(scenarioNamed("counter-named-like-a-lock"));
     Replay first(stage.workload, true);
     QVERIFY(first.diagnose().hasWarnings());
     QByteArray stored = first.evidenceFile();
-    // The application rewrites its document every two minutes, and no later command has a trace.
+    // The application rewrites its counter every two minutes, and no later command has a trace.
     for (int round = 0; round < 3; ++round) {
         stage.workload.runUntil(stage.workload.server().nowMs() + 70'000, [](const QByteArray&) {});
         Replay later(stage.workload, false, stored);
@@ -210,7 +251,7 @@ void AdviceTest::aDeadHolderGetsNoRole()
 
 void AdviceTest::anAlertSparesAHolderThatMayBeWorking()
 {
-    for (const char* name : { "stalled-watchdog", "hung-holder-with-pollers" }) {
+    for (const char* name : { "watchdog-stops", "hung-holder-with-pollers" }) {
         AdviceStage stage(scenarioNamed(name));
         Replay replay(stage.workload, false);
         replay.watchFor(200s);
@@ -218,6 +259,65 @@ void AdviceTest::anAlertSparesAHolderThatMayBeWorking()
         for (const Notice& alert : replay.alerts())
             QVERIFY2(alert.mend.isEmpty(), qPrintable(alert.mend));
     }
+}
+
+void AdviceTest::aStalledHolderKeepsItsLock()
+{
+    AssessedLocks locks;
+    locks.put("lock:export", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", 8000).lease = 30s;
+    TracedLock traced = locks.renewedBy(locks.traced("lock:export", 40'000, 1), "worker", 22'000);
+    traced.holders.first().renewalIntervalMs = 10'000;
+    traced.renewals = 2;
+    locks.ledger.add(locks.report({ traced }));
+    const QString advice = adviceInsteadOfRelease(locks.shown("lock:export"), locks.verdict("lock:export"));
+    QVERIFY2(advice.startsWith(u"No release is needed"), qPrintable(advice));
+}
+
+void AdviceTest::anUnreadLockIsInspectedFirst()
+{
+    AssessedLocks locks;
+    locks.put("lock:sync", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", -1);
+    const TraceReport trace = locks.report({ locks.traced("lock:sync", 20'000, 1) });
+    const QString advice = adviceFor(locks.finder.diagnose(&trace, locks.now()));
+    QVERIFY2(advice.startsWith(u"The trace has not shown") && !advisesRelease(advice), qPrintable(advice));
+}
+
+void AdviceTest::aRememberedHolderMayHaveResumed()
+{
+    AssessedLocks locks;
+    locks.put("lock:report", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", 3'600'000);
+    rememberWarning(locks, Rule::RenewalsStopped, "lock:report");
+    QVERIFY(rememberedAdvice(locks).contains(u"force-release"));
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:report", 3000, 0), "worker", 100) }));
+    const QString advice = rememberedAdvice(locks);
+    QVERIFY2(advice.startsWith(u"The holder may be doing long work") && !advisesRelease(advice), qPrintable(advice));
+}
+
+void AdviceTest::rememberedDataIsNeverReleased()
+{
+    AssessedLocks locks;
+    locks.put("lock:settings", "[1,2,3]", 3'600'000);
+    rememberWarning(locks, Rule::NoHandover, "lock:settings");
+    QString advice = rememberedAdvice(locks);
+    QVERIFY2(
+        advice.startsWith(u"The value looks like application data") && !advisesRelease(advice), qPrintable(advice));
+
+    TracedLock traced = locks.traced("lock:settings", 3000, 0);
+    traced.holdsData = traced.hasDataValue = true;
+    locks.ledger.add(locks.report({ traced }));
+    advice = rememberedAdvice(locks);
+    QVERIFY2(advice.startsWith(u"Give the lock a key of its own") && !advisesRelease(advice), qPrintable(advice));
+
+    rememberWarning(locks, Rule::RefusingKey, "quota:acme", false);
+    QVERIFY(rememberedAdvice(locks).startsWith(u"This key may also be application data"));
+}
+
+void AdviceTest::aRememberedDeadlockNeedsACheck()
+{
+    AssessedLocks locks;
+    locks.put("lock:account:1", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", 3'600'000);
+    rememberWarning(locks, Rule::WaitCycle, "lock:account:1");
+    QVERIFY(rememberedAdvice(locks).startsWith(u"If thread dumps confirm the deadlock"));
 }
 
 QTEST_GUILESS_MAIN(AdviceTest)

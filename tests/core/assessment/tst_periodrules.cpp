@@ -243,7 +243,7 @@ void PeriodRulesTest::aRefusalOutlastsItsClient()
     QCOMPARE(periodProblems(locks), u"warning no_handover lock:a");
     locks.clock.advance(30s);
     locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 0) }));
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), u"warning no_handover lock:a");
 }
 
 void PeriodRulesTest::liveReportsCountEachRefusalOnce()

@@ -199,7 +199,8 @@ void ScenariosTest::addRows(bool onlySteady) const
 void ScenariosTest::checkThatViewsAgree(const Scenario& scenario, const Views& views)
 {
     for (const Problem& problem : views.diagnosis.problems) {
-        if (!problem.isAboutCurrentHolds() || problem.severity == TraceSeverity::Info)
+        // A key that stores data need not be listed as a lock.
+        if (!problem.isAboutCurrentHolds() || problem.severity == TraceSeverity::Info || problem.verdict.holdsData)
             continue;
         const QString kind = problemKindName(problem.kind);
         for (const QByteArray& key : problem.keys) {
