@@ -16,6 +16,16 @@ constexpr qsizetype mostForegroundCandidates = 200;
 /// The same for the groups and the traced locks together.
 constexpr qsizetype mostForegroundGroups = 200;
 
+/// The account has taken the holds beyond the sample for holds that ended in an unknown way, or has never seen them.
+void addUnsampledHolds(GroupSummary& group, qint64 count)
+{
+    const qint64 acquired = std::min(count, group.unknownEndings);
+    group.held += count;
+    group.ongoing += count;
+    group.unknownEndings -= acquired;
+    group.found += count - acquired;
+}
+
 ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::Sample& held, const TraceReport* trace)
 {
     ProblemReport report = finder.diagnose(trace, EvidenceMoment::of(SystemClock::instance()));
@@ -27,7 +37,7 @@ ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::S
     trace = report.wasTraced ? trace : nullptr;
     report.groups = finder.account().groups(held.oldest, trace, report.takenAt);
     for (GroupSummary& group : report.groups)
-        group.held = std::max(group.held, held.counts.value({ group.database, group.glob }));
+        addUnsampledHolds(group, std::max<qint64>(held.counts.value({ group.database, group.glob }) - group.held, 0));
     addGroupResults(report, finder, held.oldest, trace);
     return report;
 }

@@ -479,7 +479,7 @@ bool KeyWaits::unpark(const PeerRef& peer, qint64 nowUs)
             continue;
         addWaitingTime(wait.sinceUs, wait.countedUs, std::min(nowUs, wait.parkedUntilUs));
         // Redisson unsubscribes after it has acquired the lock. Other clients unsubscribe before they try again.
-        if (wait.parkedOn == peer && wait.token.owner != 0)
+        if (wait.parkedOn == peer && wait.token.owner != 0 && nowUs - wait.sinceUs > sameTimestampUs)
             m_departures.add(nowUs - wait.sinceUs);
         endTracedWait(wait);
     }

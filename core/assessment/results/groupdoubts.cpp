@@ -52,6 +52,10 @@ MaybeDoubt failingDoubt(const GroupCase& group, const ErrorTrend::Failure& error
 {
     if (MaybeDoubt rejected = doubtOfTrace(LeadCause::RejectedAttempts, group, &TracedLock::rejectedAttempts))
         return rejected;
+    if (MaybeDoubt failed = doubtOfTrace(LeadCause::RejectedAttempts, group, &TracedLock::wrongTypeCalls)) {
+        failed->lead.errorCode = "WRONGTYPE";
+        return failed;
+    }
     const GroupSummary& seen = group.summary;
     const bool isStalled = (seen.refusals > 0 && seen.acquisitions == 0) || seen.expiries > 0;
     if (errors.count == 0 || seen.role != LockRole::Mutex || seen.releases != 0 || !isStalled)

@@ -25,6 +25,11 @@ QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -
 
 LeadText failingLeadText(const Lead& lead)
 {
+    if (lead.cause == LeadCause::RejectedAttempts && !lead.errorCode.isEmpty()) {
+        return { {}, LeadWords::tr("%n lock commands returned an error.", nullptr, pluralCount(lead.count)),
+            LeadWords::tr("A single error can come from a deployment or a manual command."),
+            LeadWords::tr("Search the application's log for errors of its lock commands or scripts.") };
+    }
     if (lead.cause == LeadCause::RejectedAttempts) {
         return { {},
             LeadWords::tr("The server rejected %n acquisitions, because the TTL was not a positive integer.", nullptr,
