@@ -182,9 +182,13 @@ MaybeDoubt stoppedDoubt(const GroupCase& group, const ProblemReport& report)
 Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
 {
     const HoldEvidence& evidence = evidenceIn(lock);
-    return std::max({ evidence.longestHold, evidence.longestHoldOfGroup,
-        Milliseconds(group.watched ? group.watched->longestReleasedMs : 0),
-        Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0) });
+    const Milliseconds earlier
+        = std::max(evidence.longestHold, Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0));
+    // Nothing ends a stuck hold without a TTL, so only holds that were seen from their start excuse one.
+    if (!lock.hasDeadline() && group.summary.holdMaxMs > 0)
+        return std::max(earlier, Milliseconds(group.summary.holdMaxMs));
+    return std::max(
+        { earlier, evidence.longestHoldOfGroup, Milliseconds(group.watched ? group.watched->longestReleasedMs : 0) });
 }
 
 /// For a library that always renews its locks: whether the remaining TTL shows a recent renewal. Else nothing.
@@ -210,6 +214,11 @@ bool isHoldExcused(const GroupCase& group, const LockRecord& lock, const Lead& h
     return isLongHoldNormal(lock, now) || (group.summary.role == LockRole::Throttle && lock.hasDeadline());
 }
 
+Milliseconds youngestOpenHold(const LockRecord& lock)
+{
+    return lock.hasDeadline() ? threshold::blockingHold : threshold::shortestSilence;
+}
+
 /// The lead that this hold alone would give.
 std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, SteadyTime now)
 {
@@ -231,7 +240,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
     if (facts.mayStillRenew() || lock.state == LockState::Minority)
         return {};
     const Milliseconds old
-        = usual > 0ms ? std::max(threshold::blockingHold, threshold::unusualHoldFactor * usual) : threshold::oldHold;
+        = usual > 0ms ? std::max(youngestOpenHold(lock), threshold::unusualHoldFactor * usual) : threshold::oldHold;
     const std::optional<bool> isFresh = isTtlFresh(lock, asOf);
     // The application may have chosen a shorter TTL than its library's default.
     const bool isOverdue = facts.haveRenewalsStopped || facts.liveness == Liveness::Gone
@@ -248,7 +257,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
 bool mayBeOpenHold(const LockRecord& lock, SteadyTime now)
 {
     return lock.extras->evidence || lock.extras->doubts || lock.extras->rhythm
-        || lock.surelyHeldFor(now) >= threshold::blockingHold;
+        || lock.surelyHeldFor(now) >= youngestOpenHold(lock);
 }
 
 MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)

@@ -21,6 +21,9 @@ struct LeadWords {
 
 QString leadSpan(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
 
+/// Some clients give up after a few milliseconds.
+QString leadWait(qint64 ms) { return ms < 1000 ? LeadWords::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
+
 QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
 
 LeadText failingLeadText(const Lead& lead)
@@ -63,7 +66,7 @@ LeadText unservedLeadText(const Lead& lead)
     }
     return { {},
         LeadWords::tr("%n clients tried repeatedly, and then left without the lock.", nullptr, pluralCount(lead.count))
-            + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(durationText(Milliseconds(lead.durationMs))),
+            + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(leadWait(lead.durationMs)),
         LeadWords::tr("The application may be designed to skip its work after a timeout."),
         LeadWords::tr("Check what the application does when it cannot acquire the lock, and compare its wait limit "
                       "with the length of a hold.") };
@@ -115,7 +118,7 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
     if (lead.total > 0)
         facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
     if (lead.usualMs > 0)
-        facts += LeadWords::tr("Other holds took up to %1.").arg(durationText(Milliseconds(lead.usualMs)));
+        facts += LeadWords::tr("Other holds took up to %1.").arg(leadWait(lead.usualMs));
     facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
                             : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
     return facts.join(u' ');
