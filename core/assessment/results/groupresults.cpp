@@ -218,7 +218,8 @@ const Problem* remarkOf(const ProblemReport& report, const GroupSummary& lead)
 {
     const auto found = std::ranges::find_if(report.problems, [&lead](const Problem& problem) {
         const bool isSameSubject = lead.lead.cause == LeadCause::Remark
-            || (lead.lead.cause == LeadCause::WaitedWhileFree && problem.rule == Rule::WaitersOnFreeLock) || (isAboutOpenHolds(lead.lead.cause)
+            || (lead.lead.cause == LeadCause::WaitedWhileFree && problem.rule == Rule::WaitersOnFreeLock)
+            || (isAboutOpenHolds(lead.lead.cause)
                 && (problem.isAboutCurrentHolds() || problem.rule == Rule::RefusingKey));
         return problem.severity == TraceSeverity::Info && isSameSubject
             && (problem.database == lead.database || lead.pattern.isEmpty())

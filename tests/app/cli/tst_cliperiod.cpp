@@ -146,11 +146,9 @@ void CliPeriodTest::aTraceNamesTheClientOfEachHold()
 void CliPeriodTest::anOldPossibleLockIsALead()
 {
     TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
-    fixture.client.run({ "SET", "job:lock", "0" });
+    fixture.client.run({ "SET", "job:lock", "false" });
     QVERIFY(!runPeriodCommand(fixture, "list").out.contains("job:lock"));
     QVERIFY(runPeriodCommand(fixture, "list --possible").out.contains("job:lock"));
-    // The server keeps no idle time of its own for a key with a small number as its value.
-    fixture.client.run({ "SETRANGE", "job:lock", "0", "0" });
     fixture.client.run(
         { "RESTORE", "job:lock", "0", fixture.client.run({ "DUMP", "job:lock" }).text, "REPLACE", "IDLETIME", "7200" });
     const QByteArray text = runPeriodCommand(fixture, "diagnose --no-trace --duration 1s").out;
