@@ -606,8 +606,9 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     QVERIFY2(namesIn(*panel).contains(u"No problems found."), qPrintable(namesIn(*panel)));
 
     // An old hold without a sign of its holder takes the all-clear away.
-    const QByteArray dump = m_server->cli.ask({ "DUMP", "lock:orders:1" }).text;
-    m_server->cli.ask({ "RESTORE", "lock:cron:export", "64800000", dump, "IDLETIME", "10800" });
+    m_server->cli.ask(
+        { "EVAL", "redis.call('RESTORE', KEYS[2], 64800000, redis.call('DUMP', KEYS[1]), 'IDLETIME', 10800)", "2",
+            "lock:orders:1", "lock:cron:export" });
     const ShellFixture third;
     const auto* doubting = third.shell->openAddress({ m_server->cli.server().spec() })->findChild<ProblemPanel*>();
     QTRY_VERIFY2_WITH_TIMEOUT(
