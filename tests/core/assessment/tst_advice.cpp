@@ -17,21 +17,19 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr qint64 adviceOriginMs = 1'790'000'000'000;
-
 /// A scenario whose clients have run up to the start of Lockscope.
 struct AdviceStage {
     ModelWorkload workload;
 
     explicit AdviceStage(const Scenario& scenario, const QByteArray& moreDeclarations = {})
-        : workload(scenario, adviceOriginMs)
+        : workload(scenario, scenario.originMs)
     {
         const FamilyFileContents declared = parseFamilyFile(scenario.declarations + '\n' + moreDeclarations, {});
         const auto registry = FamilyRegistry::builtIn().withDeclared({}, {}, declared.groups);
         if (!declared.faults.isEmpty() || !registry)
             qFatal("%s has an invalid declaration: %s", scenario.name.constData(), moreDeclarations.constData());
         FamilyRegistry::install(*registry);
-        workload.runUntil(adviceOriginMs, [](const QByteArray&) {});
+        workload.runUntil(scenario.originMs, [](const QByteArray&) {});
     }
 };
 

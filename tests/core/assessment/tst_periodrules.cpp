@@ -123,6 +123,7 @@ private Q_SLOTS:
     void aTraceKnowsTheTurnsThatTheWatchSaw();
     void permanentKeysWithWordsAreOneProblem();
     void aWatchDoesNotCountPermits();
+    void holdsThatBeginDuringTheScanAreAcquisitions();
 };
 
 void PeriodRulesTest::rolesSayWhatIsNormal_data()
@@ -950,6 +951,29 @@ void PeriodRulesTest::permanentKeysWithWordsAreOneProblem()
         locks.put(key, "1001", -1).setIdleSeconds(7200);
     locks.publish();
     QCOMPARE(std::ssize(locks.finder.diagnose(nullptr, locks.now()).problems), 1);
+}
+
+void PeriodRulesTest::holdsThatBeginDuringTheScanAreAcquisitions()
+{
+    LockAccount account;
+    const auto hold = [&account](quint32 slot, LockEventSource source, const QList<LockEventKind>& kinds) {
+        LockEvent event;
+        event.id = { slot, 1 };
+        event.key = "lock:order:" + QByteArray::number(slot);
+        event.source = source;
+        for (const LockEventKind kind : kinds) {
+            event.kind = kind;
+            account.take(event);
+        }
+    };
+    using enum LockEventKind;
+    hold(1, LockEventSource::Tracking, { Found, Released });
+    hold(2, LockEventSource::Tracking, { Found, Renewed, Released });
+    hold(3, LockEventSource::Pass, { Found, Released });
+    hold(4, LockEventSource::Tracking, { Acquired, Evicted });
+    const GroupSummary group = account.groups({}, nullptr, {}).value(0);
+    QCOMPARE(std::tuple(group.acquisitions, group.found, group.releases, group.removed, group.unknownEndings),
+        std::tuple(2, 2, 3, 1, 0));
 }
 
 void PeriodRulesTest::aWatchDoesNotCountPermits()

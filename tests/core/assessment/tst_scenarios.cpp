@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr qint64 originMs = 1'790'000'000'000;
 /// Long enough for every shipped alert rule with a delay of two minutes.
 constexpr Milliseconds alertHorizon = 200s;
 
@@ -25,14 +24,14 @@ struct Stage {
     ModelWorkload workload;
 
     explicit Stage(const Scenario& scenario, qint64 delayMs = 0)
-        : workload(scenario, originMs)
+        : workload(scenario, scenario.originMs)
     {
         const FamilyFileContents declared = parseFamilyFile(scenario.declarations, {});
         const auto registry = FamilyRegistry::builtIn().withDeclared({}, {}, declared.groups);
         if (!declared.faults.isEmpty() || !registry)
             qFatal("%s has an invalid declaration", scenario.name.constData());
         FamilyRegistry::install(*registry);
-        workload.runUntil(originMs + delayMs, [](const QByteArray&) {});
+        workload.runUntil(scenario.originMs + delayMs, [](const QByteArray&) {});
     }
 };
 
@@ -97,18 +96,74 @@ QList<QByteArray> keysOf(const Notice& alert)
     return keys;
 }
 
+/// What really happened to the keys of one group during a diagnosis.
+struct GroupTruth : ModelServer::Changes {
+    qint64 atStart = 0; ///< keys, or their elements
+};
+
+/// By the pattern of the group.
+QHash<QByteArray, GroupTruth> truthAtStart(ModelServer& server)
+{
+    QHash<QByteArray, GroupTruth> truth;
+    std::ignore = server.takeChanges();
+    for (const QByteArrayList keys = server.keys(); const QByteArray& key : keys)
+        truth[groupPatternOf(key)].atStart += std::max<qint64>(qint64(server.sample(key).size), 1);
+    return truth;
+}
+
+void addTrueChanges(QHash<QByteArray, GroupTruth>& truth, ModelServer& server)
+{
+    using Changes = ModelServer::Changes;
+    const QHash<QByteArray, Changes> changes = server.takeChanges();
+    for (auto it = changes.begin(); it != changes.end(); ++it) {
+        GroupTruth& group = truth[groupPatternOf(it.key())];
+        for (const auto count : { &Changes::creations, &Changes::deletions, &Changes::expiries, &Changes::evictions,
+                 &Changes::overwrites, &Changes::partChanges })
+            group.*count += (*it).*count;
+    }
+}
+
+/// The counts of a group that the server's own history contradicts. The sums alone would also agree if `found` and
+/// `unknownEndings` made up for wrong counts.
+QStringList falseCounts(const GroupSummary& group, const GroupTruth& truth)
+{
+    QStringList wrong;
+    const auto check = [&](const char* name, qint64 count, qint64 most) {
+        if (count > most) {
+            wrong += QStringLiteral("%1: %2 is %3, but at most %4")
+                         .arg(displayText(group.pattern), QLatin1StringView(name), QString::number(count),
+                             QString::number(most));
+        }
+    };
+    check("imbalance", std::abs(group.acquisitions + group.found - group.endings() - group.ongoing), 0);
+    check("held", group.held, group.ongoing);
+    // A string can change hands by a write, and a shared lock by its elements.
+    const qint64 handovers = truth.overwrites + truth.partChanges;
+    check("acquisitions", group.acquisitions, truth.creations + handovers);
+    check("releases", group.releases, truth.deletions + handovers - group.overwritten);
+    check("expiries", group.expiries, truth.expiries + truth.partChanges);
+    check("overwritten", group.overwritten, truth.overwrites);
+    check("removed", group.removed, truth.evictions + truth.partChanges);
+    check("found", group.found, truth.atStart + handovers);
+    check("unknown endings", group.unknownEndings, 0);
+    return wrong;
+}
+
 /// What every view says about one run of a scenario.
 struct Views {
     ProblemReport diagnosis;
     QMap<QString, QList<QByteArray>> table;
     QMap<QString, int> metrics;
     QList<Notice> alerts;
+    QHash<QByteArray, GroupTruth> truth;
 
     Views(const Scenario& scenario, bool isTraced)
     {
         Stage stage(scenario);
+        truth = truthAtStart(stage.workload.server());
         Replay replay(stage.workload, isTraced);
         diagnosis = replay.diagnose();
+        addTrueChanges(truth, stage.workload.server());
         table = tableWarnings(replay, diagnosis.takenAt);
         metrics = problemMetrics(replay);
         replay.watchFor(alertHorizon - diagnosis.duration);
@@ -175,6 +230,7 @@ private Q_SLOTS:
 private:
     void addRows(bool onlySteady = false) const;
     static void checkThatViewsAgree(const Scenario& scenario, const Views& views);
+    static void checkThatTheAccountBalances(const Views& views);
 
     QList<Scenario> m_scenarios;
     quint32 m_seed = 0;
@@ -221,6 +277,19 @@ void ScenariosTest::checkThatViewsAgree(const Scenario& scenario, const Views& v
     QCOMPARE(countResults(views.diagnosis).problem > 0, !(reported - QSet { QByteArray() }).isEmpty());
 }
 
+void ScenariosTest::checkThatTheAccountBalances(const Views& views)
+{
+    QStringList wrong;
+    for (const GroupSummary& group : views.diagnosis.groups) {
+        // A group with one key is named after that key.
+        const QByteArray pattern = views.truth.contains(group.pattern) ? group.pattern : groupPatternOf(group.pattern);
+        if (group.acquisitions >= 0)
+            wrong += falseCounts(group, views.truth.value(pattern));
+    }
+    QVERIFY2(wrong.isEmpty(),
+        qPrintable((views.diagnosis.wasTraced ? u"traced: " : u"passive: ") + wrong.join(QStringLiteral("; "))));
+}
+
 void ScenariosTest::everyViewIsAsExpected()
 {
     QFETCH(const qsizetype, index);
@@ -230,8 +299,12 @@ void ScenariosTest::everyViewIsAsExpected()
     const bool showsResults = !scenario.expected.filter(QStringLiteral(" result ")).isEmpty();
     const QStringList actual
         = traced.lines(QStringLiteral("traced"), showsResults) + passive.lines(QStringLiteral("passive"), showsResults);
-    QVERIFY2(actual == scenario.expected,
-        qPrintable(QStringLiteral("the views say:\nexpect ") + actual.join(QStringLiteral("\nexpect "))));
+    // The message of a failure would be cut short.
+    if (actual != scenario.expected)
+        qInfo("the views say:\nexpect %s", qPrintable(actual.join(QStringLiteral("\nexpect "))));
+    QCOMPARE(actual, scenario.expected);
+    checkThatTheAccountBalances(traced);
+    checkThatTheAccountBalances(passive);
     checkThatViewsAgree(scenario, traced);
     checkThatViewsAgree(scenario, passive);
 }

@@ -51,6 +51,9 @@ private Q_SLOTS:
     void aReleaseOfAnotherKeyFails();
     void anotherThreadCannotUnlock();
     void cleanupAfterARefusalIsNoFailedRelease();
+    void aLockThatDidNotStayHeldHasNoFailedRelease();
+    void aPlainWriteNeitherAcquiresNorRenews();
+    void aFailingScriptIsNotRefused();
     void aWriteReplacesTheToken();
     void aHandoverIsNotSeveralHolders();
     void twoHostsOverwriteEachOther();
@@ -324,6 +327,61 @@ void TraceLossesTest::cleanupAfterARefusalIsNoFailedRelease()
     capture.release(Losing::client(2), lostKey, Losing::token(3), false);
     capture.wait(40'000);
     QVERIFY(!capture.report().hasWarnings());
+}
+
+void TraceLossesTest::aLockThatDidNotStayHeldHasNoFailedRelease()
+{
+    // The holder's own data has replaced its token.
+    Losing overwritten;
+    overwritten.setNx(Losing::client(1), lostKey, Losing::token(1), 25'000);
+    overwritten.command(Losing::client(1), { "SET", lostKey, "1999", "EX", "20" });
+    overwritten.release(Losing::client(1), lostKey, Losing::token(1), false);
+    overwritten.wait(30'000);
+    QVERIFY(overwritten.findings(LossKind::FailedRelease).isEmpty());
+    QCOMPARE(overwritten.findings(LossKind::LostLock).size(), 1);
+
+    // A pooled connection carries the late release of an earlier hold, and the current holder is slow too.
+    Losing slow;
+    slow.acquire(Losing::client(1), lostKey, Losing::token(1), 5000);
+    slow.release(Losing::client(1), lostKey, Losing::token(2), false);
+    slow.wait(7000);
+    slow.release(Losing::client(1), lostKey, Losing::token(1), false);
+    QVERIFY(slow.findings(LossKind::FailedRelease).isEmpty());
+    QCOMPARE(slow.findings(LossKind::WorkOutlastsTtl).size(), 1);
+}
+
+void TraceLossesTest::aPlainWriteNeitherAcquiresNorRenews()
+{
+    Losing capture;
+    capture.acquire(Losing::client(1), lostKey, Losing::token(1), 30'000);
+    const TracedGroup before = capture.report().groups.value(0);
+    for (int i = 0; i < 3; ++i) {
+        capture.command(Losing::client(1), { "SET", lostKey, "0", "EX", "60" });
+        capture.wait(1000);
+    }
+    capture.command(Losing::client(1), { "DEL", lostKey });
+    const TraceReport report = capture.report();
+    const TracedGroup after = report.groups.value(0);
+    QCOMPARE(std::tuple(after.acquisitions, after.releases, after.overwritten, after.plainWrites),
+        std::tuple(before.acquisitions, before.releases, 1, 3));
+    QCOMPARE(report.locks.value(0).renewals, 0);
+}
+
+void TraceLossesTest::aFailingScriptIsNotRefused()
+{
+    Losing capture;
+    capture.redissonLock(Losing::client(1), lostKey, losingThread(1), true);
+    capture.redissonUnlock(Losing::client(1), lostKey, losingThread(1));
+    capture.wait(1000);
+    const auto failAtTheHash = [&capture] {
+        capture.script(Losing::client(1), { lostKey }, { "30000", losingThread(1) },
+            { { "exists", lostKey }, { "hexists", lostKey, losingThread(1) } });
+    };
+    failAtTheHash(); // the key is free, so the server has denied the script's write
+    capture.command(Losing::client(2), { "SET", lostKey, "250" });
+    failAtTheHash();
+    const TracedGroup group = capture.report().groups.value(0);
+    QCOMPARE(std::tuple(group.refusals, group.failedCommands), std::tuple(0, 1));
 }
 
 void TraceLossesTest::aWriteReplacesTheToken()

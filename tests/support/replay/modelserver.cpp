@@ -1,168 +1,161 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/replay/modelserver.h"
 
-#include <QTimeZone>
+#include "redis/serverfacts.h"
+#include "redis/servertroubles.h"
 
-#include <limits>
+#include <QTimeZone>
 
 namespace lockscope::replay {
 
-ModelServer::ModelServer(qint64 nowMs)
-    : m_nowMs(nowMs)
-    , m_parser([this](const MonitorLine& line) { onLine(line); },
-          [](const MonitorLine*) { qFatal("a scenario contains a line that is not MONITOR output"); })
+namespace {
+
+/// The quoted words of a line. The product's parser drops the arguments that a trace does not need.
+QByteArrayList modelWordsOf(const QByteArray& line)
 {
+    static const QByteArray escapes = "nrtab";
+    QByteArrayList words;
+    const char* const end = line.constData() + line.size();
+    for (const char* at = line.constData() + line.indexOf("] \"") + 2; at < end && *at == '"'; at += 2) {
+        std::string word;
+        for (++at; at < end && *at != '"'; ++at) {
+            if (*at != '\\') {
+                word += *at;
+            } else if (*++at == 'x') {
+                word += char(QByteArray(at + 1, 2).toInt(nullptr, 16));
+                at += 2;
+            } else {
+                word += escapes.contains(*at) ? "\n\r\t\a\b"[escapes.indexOf(*at)] : *at;
+            }
+        }
+        words += QByteArray::fromStdString(word);
+    }
+    if (words.isEmpty())
+        qFatal("a scenario contains a line that is not MONITOR output: %s", line.constData());
+    return words;
 }
 
-QDateTime ModelServer::wallNow() const { return QDateTime::fromMSecsSinceEpoch(m_nowMs, QTimeZone::utc()); }
+} // namespace
 
-void ModelServer::advanceTo(qint64 nowMs)
+QDateTime ModelServer::wallNow() const { return QDateTime::fromMSecsSinceEpoch(nowMs(), QTimeZone::utc()); }
+
+QByteArray ModelServer::run(const QByteArray& monitorOutput)
 {
-    m_nowMs = nowMs;
-    if (nextExpiryMs() > nowMs)
-        return;
-    for (const QByteArrayList names = keys(); const QByteArray& key : names) {
-        if (const qint64 expiresMs = m_keys.value(key).expiresMs; expiresMs != 0 && expiresMs <= nowMs)
-            remove(key, KeyVerb::Expired);
+    QByteArray shown;
+    for (const QByteArrayList lines = monitorOutput.split('\n'); const QByteArray& line : lines) {
+        if (line.isEmpty() || line == "OK")
+            continue;
+        QByteArrayList arguments = modelWordsOf(line);
+        const QByteArray name = arguments.takeFirst().toLower();
+        const qsizetype addressAt = line.indexOf(' ', line.indexOf('[')) + 1;
+        const QByteArray address = line.mid(addressAt, line.indexOf("] \"") - addressAt);
+        if (name.startsWith('!')) {
+            runEvent(address, name, arguments);
+            continue;
+        }
+        if (address != "lua")
+            noteClient(address, name, arguments);
+        execute(name, arguments);
+        shown += line + '\n';
+    }
+    serveBlockedClients();
+    return shown;
+}
+
+void ModelServer::runEvent(const QByteArray& address, const QByteArray& name, const QByteArrayList& arguments)
+{
+    if (name == "!evict")
+        evict(arguments.value(0));
+    else if (name == "!error")
+        m_errors[arguments.value(0)] += arguments.value(1, "1").toLongLong();
+    else if (name == "!age")
+        age(arguments.value(0), 1000 * arguments.value(1).toLongLong());
+    else if (name == "!disconnect")
+        disconnect(address);
+    else if (name == "!info")
+        m_info = arguments.join("\r\n") + "\r\n";
+    else
+        qFatal("unknown event: %s", name.constData());
+}
+
+void ModelServer::noteClient(const QByteArray& address, const QByteArray& name, const QByteArrayList& arguments)
+{
+    static const QSet<QByteArray> blocking { "blmove", "blpop", "brpop", "brpoplpush", "bzpopmin" };
+    Client& client = m_clients[address];
+    client.connectedMs = client.connectedMs == 0 ? nowMs() : client.connectedMs;
+    client.activeMs = nowMs();
+    client.lastCommand = name;
+    client.blockedWith = blocking.contains(name) ? arguments : QByteArrayList();
+    const QByteArray first = arguments.value(0).left(8).toLower();
+    if (name == "client" && first == "setname") {
+        client.name = arguments.value(1);
+    } else if (name == "client" && first == "setinfo" && arguments.value(1).toLower() == "lib-name") {
+        client.library = arguments.value(2);
+    } else if (name == "subscribe" || name == "ssubscribe") {
+        client.channels += QSet(arguments.begin(), arguments.end());
+    } else if (name == "unsubscribe" || name == "sunsubscribe") {
+        client.channels -= arguments.isEmpty() ? QSet(client.channels) : QSet(arguments.begin(), arguments.end());
+    } else if (name == "psubscribe" || name == "punsubscribe") {
+        client.hasPatterns = name == "psubscribe";
+    } else if (name == "eval" || (name == "script" && first == "load")) {
+        m_scripts += arguments.value(name == "eval" ? 0 : 1);
     }
 }
 
-qint64 ModelServer::nextExpiryMs() const
+/// A client stays blocked until it gets an element or sends its next command.
+void ModelServer::serveBlockedClients()
 {
-    qint64 next = std::numeric_limits<qint64>::max();
-    for (const Key& key : m_keys)
-        next = key.expiresMs == 0 ? next : std::min(next, key.expiresMs);
-    return next;
+    for (Client& client : m_clients) {
+        const QByteArrayList& arguments = client.blockedWith;
+        if (arguments.isEmpty())
+            continue;
+        const bool moves = client.lastCommand == "blmove" || client.lastCommand == "brpoplpush";
+        const QByteArrayList sources = arguments.first(moves ? 1 : arguments.size() - 1);
+        const auto source = std::ranges::find_if(sources, [this](const QByteArray& key) { return find(key); });
+        if (source == sources.end())
+            continue;
+        execute(client.lastCommand.mid(1), moves ? arguments : QByteArrayList { *source });
+        client.blockedWith.clear();
+    }
 }
 
-void ModelServer::disconnect(const QByteArray& address) { m_clients.remove(address); }
-
-const ModelServer::Key* ModelServer::find(const QByteArray& key) const
+QByteArrayList ModelServer::channels() const
 {
-    const auto found = m_keys.constFind(key);
-    return found == m_keys.cend() ? nullptr : &*found;
+    QSet<QByteArray> all;
+    for (const Client& client : m_clients)
+        all += client.channels;
+    QByteArrayList sorted = all.values();
+    std::ranges::sort(sorted);
+    return sorted;
 }
 
-KeySample ModelServer::sample(const QByteArray& key) const
+qint32 ModelServer::waiters(const WaiterSource& source) const
 {
-    const Key* stored = find(key);
-    KeySample result { key, {}, -2 };
-    result.serverMs = m_nowMs;
-    if (!stored)
-        return result;
-    result.value = stored->value;
-    result.ttlMs = stored->expiresMs == 0 ? -1 : stored->expiresMs - m_nowMs;
-    result.type = stored->fields.isEmpty() ? KeyType::String : KeyType::Hash;
-    for (auto it = stored->fields.begin(); it != stored->fields.end(); ++it)
-        result.elements.push_back({ it.key(), *it });
-    result.size = result.elements.size();
-    return result;
-}
-
-qint32 ModelServer::readIdleSeconds(const QByteArray& key)
-{
-    const auto found = m_keys.find(key);
-    if (found == m_keys.end())
-        return -1;
-    return qint32(m_nowMs / 1000 - std::max(found->usedMs, std::exchange(found->readMs, m_nowMs)) / 1000);
-}
-
-qint32 ModelServer::subscribers(const QByteArray& channel) const
-{
-    return qint32(std::ranges::count_if(
-        m_clients, [&channel](const Client& client) { return client.channels.contains(channel); }));
+    const bool isChannel = source.kind == WaiterSource::Kind::Channel;
+    const QByteArray& channel = isChannel ? source.name : source.channel;
+    const auto subscribers = std::ranges::count_if(
+        m_clients, [&channel](const Client& client) { return client.channels.contains(channel); });
+    return std::max(qint32(subscribers), isChannel ? 0 : qint32(sample(source.name).size));
 }
 
 std::vector<ListedClient> ModelServer::clients() const
 {
     std::vector<ListedClient> listed;
     for (auto it = m_clients.begin(); it != m_clients.end(); ++it) {
-        listed.push_back({ it.key(), it->name, {}, it->lastCommand, 0, (m_nowMs - it->connectedMs) / 1000,
-            (m_nowMs - it->activeMs) / 1000 });
+        listed.push_back({ it.key(), it->name, it->library, it->lastCommand, 0, (nowMs() - it->connectedMs) / 1000,
+            (nowMs() - it->activeMs) / 1000, 0, !it->blockedWith.isEmpty(), it->hasPatterns });
     }
     return listed;
 }
 
-void ModelServer::noteClient(const MonitorLine& line, const QByteArrayList& arguments)
+ErrorCounts ModelServer::errors(qint64 uptimeSeconds) const
 {
-    Client& client = m_clients[QByteArray(line.client.data(), qsizetype(line.client.size()))];
-    client.connectedMs = client.connectedMs == 0 ? m_nowMs : client.connectedMs;
-    client.activeMs = m_nowMs;
-    client.lastCommand = line.verb == MonitorVerb::Set ? "set" : line.verb == MonitorVerb::Script ? "evalsha" : "get";
-    if (line.verb == MonitorVerb::Client && arguments.value(0).toLower() == "setname")
-        client.name = arguments.value(1);
-    else if (line.verb == MonitorVerb::Subscribe)
-        client.channels.insert(arguments.value(0));
-    else if (line.verb == MonitorVerb::Unsubscribe)
-        client.channels.remove(arguments.value(0));
+    QByteArray info;
+    for (auto it = m_errors.begin(); it != m_errors.end(); ++it)
+        info += "errorstat_" + it.key() + ":count=" + QByteArray::number(*it) + "\r\n";
+    return { uptimeSeconds, info.isEmpty() ? m_errors : factsIn(info).errorReplies, m_scripts.size() };
 }
 
-void ModelServer::onLine(const MonitorLine& line)
-{
-    QByteArrayList arguments;
-    for (const std::string_view argument : line.arguments)
-        arguments.append(QByteArray(argument.data(), qsizetype(argument.size())));
-    if (!line.client.empty())
-        noteClient(line, arguments);
-    const QByteArray key = arguments.value(0);
-    switch (line.verb) {
-    case MonitorVerb::Set:
-    case MonitorVerb::SetNx:
-    case MonitorVerb::GetSet:
-        set(arguments, line.verb == MonitorVerb::SetNx);
-        break;
-    case MonitorVerb::Del:
-        remove(key, KeyVerb::Deleted);
-        break;
-    case MonitorVerb::Expire:
-    case MonitorVerb::PExpire:
-        setTtl(key, arguments.value(1).toLongLong() * (line.verb == MonitorVerb::Expire ? 1000 : 1));
-        break;
-    case MonitorVerb::HIncrBy: {
-        QByteArray& field = m_keys[key].fields[arguments.value(1)];
-        field = QByteArray::number(field.toLongLong() + arguments.value(2).toLongLong());
-        m_events.append({ key, KeyVerb::ElementSet });
-        break;
-    }
-    default:
-        break;
-    }
-    // These commands leave the idle time as it is.
-    const bool isAccess
-        = line.verb != MonitorVerb::Ttl && line.verb != MonitorVerb::Exists && line.verb != MonitorVerb::Inspect;
-    if (const auto found = m_keys.find(key); found != m_keys.end() && isAccess)
-        found->usedMs = m_nowMs;
-}
-
-void ModelServer::set(const QByteArrayList& arguments, bool onlyIfFree)
-{
-    qint64 ttlMs = 0;
-    for (qsizetype i = 2; i < arguments.size(); ++i) {
-        const QByteArray option = arguments[i].toLower();
-        onlyIfFree = onlyIfFree || option == "nx";
-        if (option == "px" || option == "ex")
-            ttlMs = arguments.value(i + 1).toLongLong() * (option == "ex" ? 1000 : 1);
-    }
-    if (onlyIfFree && m_keys.contains(arguments.first()))
-        return;
-    m_keys.insert(arguments.first(), { .value = arguments.value(1) });
-    m_events.append({ arguments.first(), KeyVerb::Set });
-    if (ttlMs > 0)
-        setTtl(arguments.first(), ttlMs);
-}
-
-void ModelServer::setTtl(const QByteArray& key, qint64 ttlMs)
-{
-    if (const auto found = m_keys.find(key); found != m_keys.end()) {
-        found->expiresMs = m_nowMs + ttlMs;
-        m_events.append({ key, KeyVerb::ExpireSet });
-    }
-}
-
-void ModelServer::remove(const QByteArray& key, KeyVerb verb)
-{
-    if (m_keys.remove(key) > 0)
-        m_events.append({ key, verb });
-}
+QList<Error> ModelServer::troubles() const { return m_info.isEmpty() ? QList<Error>() : serverTroubles(m_info, {}); }
 
 } // namespace lockscope::replay

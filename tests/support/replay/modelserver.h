@@ -2,73 +2,60 @@
 #pragma once
 
 #include "base/clock.h"
-#include "locks/keysample.h"
-#include "trace/monitorparser.h"
+#include "families/model/lockfamily.h"
+#include "locks/status/watchstatus.h"
+#include "support/replay/modelkeyspace.h"
 #include "trace/tracepeer.h"
-#include "watch/listening/keyevent.h"
 
-#include <QMap>
 #include <QSet>
 
 namespace lockscope::replay {
 
-/// The state that MONITOR output leaves in database 0 of a Redis server: strings, hashes, subscriptions and clients.
-/// It is also the clock of a replay.
-class ModelServer final : public Clock {
+/// The state that MONITOR output leaves in a Redis server: database 0, clients, subscriptions and error counts. It is
+/// also the clock of a replay.
+class ModelServer final : public Clock, public ModelKeyspace {
 public:
-    struct Key {
-        QByteArray value {};
-        QMap<QByteArray, QByteArray> fields {}; ///< not empty for a hash
-        qint64 expiresMs = 0; ///< 0: no TTL
-        qint64 usedMs = 0; ///< the last access by an application
-        qint64 readMs = 0; ///< the last read by Lockscope, which resets the idle time before Redis 7.2
-    };
-
-    explicit ModelServer(qint64 nowMs);
+    explicit ModelServer(qint64 nowMs) { advanceTo(nowMs); }
     Q_DISABLE_COPY_MOVE(ModelServer)
     ~ModelServer() override = default;
 
-    [[nodiscard]] SteadyTime now() const override { return SteadyTime(Milliseconds(m_nowMs)); }
+    [[nodiscard]] SteadyTime now() const override { return SteadyTime(Milliseconds(nowMs())); }
     [[nodiscard]] QDateTime wallNow() const override;
-    [[nodiscard]] qint64 nowMs() const { return m_nowMs; }
-    /// Expires the keys that are due.
-    void advanceTo(qint64 nowMs);
-    [[nodiscard]] qint64 nextExpiryMs() const;
 
-    void execute(QByteArrayView monitorOutput) { m_parser.feed(monitorOutput); }
-    void disconnect(const QByteArray& address);
-    void evict(const QByteArray& key) { remove(key, KeyVerb::Evicted); }
+    /// Runs whole lines of MONITOR output, and returns them without the lines of events, whose names begin with `!`.
+    /// The README of tests/scenarios lists those.
+    [[nodiscard]] QByteArray run(const QByteArray& monitorOutput);
+    void disconnect(const QByteArray& address) { m_clients.remove(address); }
 
-    [[nodiscard]] const Key* find(const QByteArray& key) const;
-    [[nodiscard]] QByteArrayList keys() const { return m_keys.keys(); }
-    [[nodiscard]] KeySample sample(const QByteArray& key) const;
-    /// Returns OBJECT IDLETIME, and then resets it as a read of the value does.
-    qint32 readIdleSeconds(const QByteArray& key);
-    [[nodiscard]] qint32 subscribers(const QByteArray& channel) const;
+    /// The channels that have subscribers.
+    [[nodiscard]] QByteArrayList channels() const;
+    /// The subscribers or queue entries of a lock.
+    [[nodiscard]] qint32 waiters(const WaiterSource& source) const;
     [[nodiscard]] std::vector<ListedClient> clients() const;
-    /// The keyspace notifications since the last call.
-    [[nodiscard]] QList<std::pair<QByteArray, KeyVerb>> takeNotifications() { return std::exchange(m_events, {}); }
+    /// What the product reads from INFO.
+    [[nodiscard]] ErrorCounts errors(qint64 uptimeSeconds) const;
+    [[nodiscard]] QList<Error> troubles() const;
 
 private:
     struct Client {
         QByteArray name {};
+        QByteArray library {};
         QByteArray lastCommand {};
+        QByteArrayList blockedWith {}; ///< the arguments of `lastCommand` while it blocks
         qint64 connectedMs = 0;
         qint64 activeMs = 0;
         QSet<QByteArray> channels {};
+        bool hasPatterns = false;
     };
 
-    void onLine(const MonitorLine& line);
-    void noteClient(const MonitorLine& line, const QByteArrayList& arguments);
-    void set(const QByteArrayList& arguments, bool onlyIfFree);
-    void setTtl(const QByteArray& key, qint64 ttlMs);
-    void remove(const QByteArray& key, KeyVerb verb);
+    void runEvent(const QByteArray& address, const QByteArray& name, const QByteArrayList& arguments);
+    void noteClient(const QByteArray& address, const QByteArray& name, const QByteArrayList& arguments);
+    void serveBlockedClients();
 
-    qint64 m_nowMs;
-    MonitorParser m_parser;
-    QMap<QByteArray, Key> m_keys;
     QMap<QByteArray, Client> m_clients;
-    QList<std::pair<QByteArray, KeyVerb>> m_events;
+    QMap<QByteArray, qint64> m_errors;
+    QSet<QByteArray> m_scripts;
+    QByteArray m_info;
 };
 
 } // namespace lockscope::replay

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/replay/modelwatch.h"
 
+#include "families/heuristics/plainfamily.h"
 #include "locks/evidence/clientlist.h"
-#include "support/monitorcapture.h"
 #include "support/nodestatuses.h"
 #include "watch/state/lockannotations.h"
 
@@ -28,6 +28,11 @@ void ModelWatch::read(const QByteArray& key, const ChangeHints& hints)
     KeyReading reading;
     reading.outcome = m_server.find(key) ? KeyReading::Outcome::Present : KeyReading::Outcome::Missing;
     reading.sample = m_server.sample(key);
+    if (reading.sample.type == KeyType::Other)
+        reading.outcome = KeyReading::Outcome::OtherType;
+    if (const QByteArray telling = m_tracker.registry().tellingKey(reading.sample);
+        !telling.isEmpty() && (reading.sample.type == KeyType::List || hasLockLikeName(key)))
+        reading.sample.hasTellingKey = m_server.find(telling) != nullptr;
     reading.sentAt = reading.receivedAt = m_server.now();
     if (!m_tracker.knows(key))
         reading.idleSeconds = m_server.readIdleSeconds(key);
@@ -106,8 +111,9 @@ void ModelWatch::review()
                 = m_followed.insert_or_assign(lock->key, Followed { lock->token, { m_server.now(), false } }).first;
         followPolling(lock, followed->second.polling);
         followConnection(lock, followed->second.link);
-        if (lock->type == KeyType::Hash)
-            setWaiters(m_tracker.store(), lock->id, m_server.subscribers(MonitorCapture::redissonChannel(lock->key)));
+        if (const WaiterSource source = m_tracker.registry().family(lock->family).waiters(lock->key);
+            source.kind != WaiterSource::Kind::None)
+            setWaiters(m_tracker.store(), lock->id, m_server.waiters(source));
     }
     m_tracker.reviewAllHolds();
 }
@@ -119,6 +125,7 @@ LockDelta ModelWatch::takeDelta()
     m_tracker.takeEvents(delta);
     delta.status = statusOfNodes({ true });
     delta.status.nodes.first().identity.runId = "model";
+    delta.status.troubles = m_server.troubles();
     delta.status.locks = m_tracker.store().size();
     delta.status.possible = m_tracker.possible().count();
     delta.status.possibleSample = m_tracker.possibleSample();

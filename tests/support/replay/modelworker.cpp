@@ -66,7 +66,11 @@ bool ModelWorker::attempt(const QByteArray& key, const ModelServer& server, Moni
 {
     const bool isFree = !server.find(key);
     const auto ttlMs = int(m_settings.time("ttl"));
-    if (isRedisson()) {
+    if (isRedisson() && !isFree && server.find(key)->type != KeyType::Hash) {
+        out.script(m_address, { key }, { QByteArray::number(ttlMs), m_token },
+            { { "exists", key }, { "hexists", key, m_token } });
+        out.command(m_address, { "!error", "WRONGTYPE" });
+    } else if (isRedisson()) {
         out.redissonLock(m_address, key, m_token, isFree, ttlMs);
         if (std::exchange(m_isSubscribed, !isFree) == isFree)
             out.command("10.1." + m_address.mid(5),
@@ -116,10 +120,16 @@ void ModelWorker::renew(const ModelServer& server, MonitorCapture& out)
 void ModelWorker::release(const ModelServer& server, MonitorCapture& out) const
 {
     const QByteArray how = m_settings.text("release", "script");
+    if (m_settings.has("writes"))
+        out.command(m_address, { "SET", m_key, m_settings.text("writes"), "EX", "20" });
+    if (how == "denied" || how == "check")
+        out.release(m_address, m_key, m_token, false);
+    if (how == "denied")
+        out.command(m_address, { "!error", "ERR" });
     if (how == "script" && isRedisson())
         out.redissonUnlock(m_address, m_key, m_token, holds(server));
     else if (how == "script")
-        out.release(m_address, m_key, m_token, holds(server));
+        out.release(m_address, m_key, m_token, holds(server) && !m_settings.has("writes"));
     if (how == "get-del")
         out.command(m_address, { "GET", m_key });
     if (how == "del" || (how == "get-del" && holds(server)))

@@ -12,6 +12,7 @@ constexpr qint64 longestScenarioPastMs = 86'400'000;
 ModelWorkload::ModelWorkload(const Scenario& scenario, qint64 originMs)
     : m_server(originMs - longestScenarioPastMs)
     , m_commands(scenario.commands)
+    , m_duration(scenario.duration)
     , m_endMs(originMs + never)
 {
     for (const Settings& settings : scenario.workers) {
@@ -38,17 +39,6 @@ ModelWorkload::ModelWorkload(const Scenario& scenario, qint64 originMs)
     }
 }
 
-void ModelWorkload::send(const TimedCommand& command)
-{
-    const QByteArray& verb = command.words.first();
-    if (verb == "!evict")
-        m_server.evict(command.words.value(1));
-    else if (verb == "!error")
-        ++m_errors[command.words.value(1)];
-    else
-        m_out.command(command.client, command.words);
-}
-
 /// Performs one action that is due, if there is one.
 QByteArray ModelWorkload::act()
 {
@@ -63,7 +53,7 @@ QByteArray ModelWorkload::act()
     if (worker != m_workers.end()) {
         worker->act(m_server, m_out);
     } else if (command != m_commands.end()) {
-        send(*command);
+        m_out.command(command->client, command->words);
         command->atMs += command->atMs + command->everyMs > command->untilMs ? never : command->everyMs;
     }
     return m_out.take();
@@ -82,9 +72,7 @@ void ModelWorkload::runUntil(qint64 untilMs, const std::function<void(const QByt
         if (nextMs > untilMs)
             break;
         observe({}); // the expiries
-        const QByteArray output = act();
-        m_server.execute(output);
-        observe(output);
+        observe(m_server.run(act()));
     }
     m_out.wait(double(untilMs - m_out.nowMs()));
     m_out.command("127.0.0.1:1", { "PING" }); // as a trace does, to advance the time of the stream

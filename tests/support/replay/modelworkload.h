@@ -16,21 +16,20 @@ public:
     [[nodiscard]] ModelServer& server() { return m_server; }
     /// When the capture ends; far in the future without one.
     [[nodiscard]] qint64 endMs() const { return m_endMs; }
-    /// How many commands have failed with each error code.
-    [[nodiscard]] const QMap<QByteArray, qint64>& errors() const { return m_errors; }
+    /// The limit of a diagnosis, if the scenario sets one.
+    [[nodiscard]] std::optional<Milliseconds> duration() const { return m_duration; }
     /// Calls `observe` with the MONITOR output after each action and expiry, and at `untilMs`.
     void runUntil(qint64 untilMs, const std::function<void(const QByteArray&)>& observe);
 
 private:
     [[nodiscard]] QByteArray act();
-    void send(const TimedCommand& command);
 
     ModelServer m_server;
     MonitorCapture m_out;
     std::vector<ModelWorker> m_workers;
     QList<TimedCommand> m_commands; // in server time
     QList<std::pair<qint64, QByteArray>> m_captured; // whole commands, with the lines of their scripts
-    QMap<QByteArray, qint64> m_errors;
+    std::optional<Milliseconds> m_duration;
     qint64 m_endMs;
 };
 

@@ -2,12 +2,26 @@
 #include "support/replay/replay.h"
 
 #include "assessment/evidencejson.h"
+#include "trace/tracekeyreader.h"
 
 namespace lockscope::replay {
 
 namespace {
 
 constexpr qint64 replayStepMs = 500;
+
+TraceReading modelReading(ModelServer& server, const TraceReadRequest& request)
+{
+    const ModelServer::Key* key = server.find(request.key);
+    TraceReading reading { 0, server.sample(request.key), key != nullptr, true, server.readIdleSeconds(request.key) };
+    if (request.member.isEmpty())
+        return reading;
+    reading.member = request.member;
+    reading.exists = key && key->fields.contains(request.member);
+    reading.sample.value = reading.exists && key->type == KeyType::Hash ? key->fields.value(request.member) : "";
+    reading.idleSeconds = -1;
+    return reading;
+}
 
 } // namespace
 
@@ -34,25 +48,26 @@ void Replay::startTrace()
         m_trace->addSeed({ lock->key, lock->database, lock->type, lock->family, traceTokenId(lock->token),
             lock->surelyHeldFor(m_server.now()).count(), lock->idleSeconds() < 0 ? -1 : lock->idleSeconds() * 1000 });
     }
+    seedLocksOfChannels(m_server.channels(), 0, *m_trace);
     readForTrace();
 }
 
 void Replay::readForTrace()
 {
     constexpr size_t keysPerRound = 500;
-    for (const TraceReadRequest& request : m_trace->takeReadRequests(keysPerRound)) {
-        m_trace->applyReading({ 0, m_server.sample(request.key), m_server.find(request.key) != nullptr, true,
-                                  m_server.readIdleSeconds(request.key) },
-            m_trace->nowUs());
-    }
+    for (const TraceReadRequest& request : m_trace->takeReadRequests(keysPerRound))
+        m_trace->applyReading(modelReading(m_server, request), m_trace->nowUs());
 }
 
 void Replay::reportTrace(bool isFinal)
 {
     m_trace->setClients(m_server.clients());
-    for (const SharedLock& lock : m_watch.locks()) {
-        if (lock->type == KeyType::Hash)
-            m_trace->setQueued(0, lock->key, m_server.subscribers(MonitorCapture::redissonChannel(lock->key)));
+    for (const auto& [id, key] : m_trace->settledKeys()) {
+        if (key.family == FamilyId::None || (key.trace.state() != TracedLock::State::Held && key.queued <= 0))
+            continue;
+        if (const WaiterSource source = m_trace->registry().family(key.family).waiters(key.key);
+            source.kind != WaiterSource::Kind::None)
+            m_trace->setQueued(0, key.key, m_server.waiters(source));
     }
     TraceReport report = m_analysis.report(isFinal, m_server.nowMs());
     m_ledger.add(report);
@@ -65,7 +80,7 @@ void Replay::publish()
     const EvidenceLedger::Finder find = [this](const LockPlace& place) { return m_watch.find(place.second); };
     m_ledger.review(find);
     LockDelta delta = m_watch.takeDelta();
-    delta.status.nodes.first().errors = { (m_server.nowMs() - m_startMs) / 1000, m_workload.errors() };
+    delta.status.nodes.first().errors = m_server.errors((m_server.nowMs() - m_startMs) / 1000);
     m_ledger.apply(delta, find);
     if (m_period)
         m_period->take(delta);
@@ -98,7 +113,8 @@ void Replay::step()
 ProblemReport Replay::diagnose(Milliseconds shortest)
 {
     const qint64 leftMs = (m_workload.endMs() - m_startMs) / 1000 * 1000;
-    m_period.emplace(std::min(std::max(defaultDiagnosisDuration, shortest), Milliseconds(leftMs)), m_server);
+    const Milliseconds limit = m_workload.duration().value_or(defaultDiagnosisDuration);
+    m_period.emplace(std::min(std::max(limit, shortest), Milliseconds(leftMs)), m_server);
     publish();
     if (m_isTraced)
         startTrace();

@@ -62,6 +62,11 @@ void addScenarioLine(Scenario& scenario, const QByteArray& line, const QDir& fol
     } else if (verb == "capture") {
         scenario.capture = scenarioFile(folder.filePath(QString::fromUtf8(words.value(0))));
         scenario.captureStartMs = settings.time("at");
+        const QByteArray firstUs
+            = scenario.capture.left(scenario.capture.indexOf(' ')).replace("OK\n", "").replace('.', "");
+        scenario.originMs = firstUs.toLongLong() / 1000 - scenario.captureStartMs;
+    } else if (verb == "duration") {
+        scenario.duration = Milliseconds(scenarioTime(words.value(0)));
     } else if (verb == "declare") {
         scenario.declarations += rest + '\n';
     } else if (verb == "flags") {

@@ -6,6 +6,8 @@
 #include <QHash>
 #include <QStringList>
 
+#include <optional>
+
 namespace lockscope::replay {
 
 /// The `name=value` words of a line.
@@ -39,6 +41,9 @@ struct Scenario {
     QList<TimedCommand> commands;
     QByteArray capture; ///< MONITOR output
     qint64 captureStartMs = 0;
+    /// The server time of time 0. A capture keeps its own times, because values and scores refer to them.
+    qint64 originMs = 1'790'000'000'000;
+    std::optional<Milliseconds> duration; ///< the limit of a diagnosis; empty for the default
     QByteArray declarations; ///< as in families.conf
     QByteArrayList flags;
     QStringList expected;
