@@ -11,6 +11,8 @@
 #include "locks/jobstate.h"
 #include "locks/names/namewords.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <span>
 
@@ -263,9 +265,14 @@ bool mayBeOpenHold(const LockRecord& lock, SteadyTime now)
 MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
 {
     std::vector<std::pair<Lead, const LockRecord*>> open;
+    QSet<QByteArray> hashes;
     for (const LockRecord* lock : group.holds) {
-        if (std::optional<Lead> lead = mayBeOpenHold(*lock, now) ? leadOfHold(group, *lock, now) : std::nullopt)
+        // The watch and the trace can each have a record of one key.
+        if (std::optional<Lead> lead = mayBeOpenHold(*lock, now) ? leadOfHold(group, *lock, now) : std::nullopt;
+            lead && (lock->id.isValid() || !hashes.contains(lock->key)))
             open.emplace_back(std::move(*lead), lock);
+        if (lock->type == KeyType::Hash && !open.empty() && open.back().second == lock)
+            hashes += lock->key;
     }
     if (open.empty())
         return {};

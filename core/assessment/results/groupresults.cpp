@@ -97,8 +97,16 @@ std::deque<SharedLock> addTraceToCases(
         if (isCurrent && lock.state == TracedLock::State::Held && lock.hasActivity())
             unlisted.insert({ lock.database, lock.key }, { &group, &lock });
     }
-    for (size_t i = 0; !unlisted.isEmpty() && i < held.size(); ++i)
-        unlisted.remove({ held[i]->database, held[i]->key });
+    // Where the fields of one hash are separate locks, the watch's record may not be about the hold that was traced.
+    for (size_t i = 0; !unlisted.isEmpty() && i < held.size(); ++i) {
+        const auto found = unlisted.constFind({ held[i]->database, held[i]->key });
+        const HoldEvidence& evidence = evidenceIn(*held[i]);
+        const bool isKnown = found != unlisted.cend()
+            && (held[i]->type != KeyType::Hash
+                || (evidence.isTraced() && evidence.refusals >= found->second->refusalsOnHold));
+        if (isKnown)
+            unlisted.erase(found);
+    }
     std::deque<SharedLock> records;
     for (const auto& [group, lock] : std::as_const(unlisted)) {
         if (group->warnedKeys.isEmpty()) {

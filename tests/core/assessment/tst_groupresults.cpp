@@ -78,6 +78,7 @@ private Q_SLOTS:
     void rememberedExpiriesAreALead();
     void memoryKnowsTheUsualHold();
     void aMissingJobIsNeverExcused();
+    void theTraceKnowsAnOldFieldOfABusyHash();
     void anAllClearNeedsAGroup();
     void theReportBeginsWithItsAnswerAndHasThreeLeads();
     void keysAndCommandsStayWhole();
@@ -142,6 +143,22 @@ void GroupResultsTest::aMissingJobIsNeverExcused()
         doubts.job = state;
         putIdleLock(locks, key, 10min).extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
         QCOMPARE(resultWords(resultsOf(locks, { key })), state == JobState::Missing ? u"job_record" : u"expected");
+    }
+}
+
+void GroupResultsTest::theTraceKnowsAnOldFieldOfABusyHash()
+{
+    for (const qint64 heldMs : { 65'000, 1000 }) {
+        AssessedLocks locks;
+        locks.put("huey.results.shop", "shop.lock.sync", -1).type = KeyType::Hash;
+        const std::vector<SharedLock> held { locks.shown("huey.results.shop") };
+        TracedLock field = locks.traced("huey.results.shop", heldMs, 0);
+        field.failedAttempts = field.refusalsOnHold = 1;
+        const TraceReport trace = locks.report({ field });
+        ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+        report.groups = locks.finder.account().groups(held, &trace, report.takenAt);
+        addGroupResults(report, locks.finder, held, &trace);
+        QCOMPARE(resultWords(report), heldMs > 1000 ? u"open_hold" : u"expected");
     }
 }
 

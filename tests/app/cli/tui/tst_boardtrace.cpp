@@ -50,6 +50,7 @@ private Q_SLOTS:
     void needsConsentAndForce();
     void showsResultsWhileTheTokenHolds();
     void diagnosesAndListsProblems();
+    void aDiagnosisShowsItsLeads();
     void diagnosesTheDemoLikeTheWindow();
     void disconnectsBeforeSuspending();
 };
@@ -104,6 +105,27 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY(board.shows("blocking") && board.shows("1 blocked"));
     QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
     QCOMPARE(board.quit(), 0);
+}
+
+void BoardTraceTest::aDiagnosisShowsItsLeads()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "SET", "lock:export", ContendedLock::token });
+    const QByteArray dump = fixture.client.run({ "DUMP", "lock:export" }).text;
+    fixture.client.run({ "RESTORE", "lock:export", "64800000", dump, "REPLACE", "IDLETIME", "7200" });
+    fixture.cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    PseudoTerminal terminal(100, 30);
+    const std::unique_ptr<QProcess> process
+        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, fixture.cli.environment());
+    QVERIFY(terminal.waitForScreen(QStringLiteral("lock:export")));
+    terminal.type("d");
+    QVERIFY(terminal.waitForScreen(QStringLiteral("y start")));
+    terminal.type("y");
+    QVERIFY(terminal.waitForScreen(QStringLiteral("No problem was proven")));
+    QVERIFY2(terminal.waitForScreen(QStringLiteral("Unverified  lock:export  The lock has been held for at least 2 h")),
+        qPrintable(terminal.picture().text()));
+    terminal.type("q");
+    QCOMPARE(CliFixture::finish(*process).status, 0);
 }
 
 void BoardTraceTest::diagnosesTheDemoLikeTheWindow()
