@@ -13,6 +13,7 @@
 #include "families/leasedefaults.h"
 #include "families/model/valuekind.h"
 #include "families/suggestedgroup.h"
+#include "locks/jobstate.h"
 #include "locks/names/keypattern.h"
 #include "locks/names/namewords.h"
 
@@ -205,7 +206,8 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         steps.append({ StepText::tr("Trace the lock to identify its holder and waiters."),
             commandForFirstKey("diagnose", problem, target) });
     }
-    if (problem.verdict.mayStillRenew())
+    const auto hasJob = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Found; };
+    if (problem.verdict.mayStillRenew() || std::ranges::all_of(problem.locks, hasJob))
         return steps + QList<NextStep> { { traceKindFix(TraceFinding::Kind::Blocking), {} } };
     return steps
         + releaseSteps(problem,

@@ -2,6 +2,7 @@
 #include "assessment/observationperiod.h"
 
 #include "assessment/results/groupresults.h"
+#include "assessment/rules/multilocks.h"
 #include "assessment/thresholds.h"
 #include "families/lockrole.h"
 
@@ -118,6 +119,7 @@ ProblemReport ObservationPeriod::problems() const
 {
     ProblemReport result = m_finder.diagnose(trace(), EvidenceMoment::of(m_clock));
     result.duration = elapsed();
+    rules::addMultiLockParts(result.problems, m_locks);
     if (m_key)
         std::erase_if(result.problems,
             [this](const Problem& problem) { return !problem.keys.isEmpty() && !problem.keys.contains(*m_key); });

@@ -264,7 +264,8 @@ void LockRelease::follow()
     for (const qsizetype index : m_review.releasedIndexes()) {
         const ReleaseCandidate& candidate = m_review.at(index);
         const ForceReleaseResult& result = *candidate.result;
-        FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place };
+        FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place,
+            result.target.family };
         const QByteArrayList released = m_review.holdersAt(index);
         for (const LockHolder& holder : candidate.found.holders) {
             if (!released.isEmpty() && !released.contains(holder.token))

@@ -67,7 +67,7 @@ std::optional<LibraryRole> libraryRoleOf(const FamilyRegistry& registry, QByteAr
             return key.endsWith(":runtime") ? LibraryRole { LockRole::Mutex } : known.role;
     }
     // BullMQ's deduplication key lasts until its job has finished.
-    if (key.startsWith("bull:") && key.contains(":de:") && !key.endsWith(":lock"))
+    if ((key.startsWith("bull:") || key.startsWith("{bull}:")) && key.contains(":de:") && !key.endsWith(":lock"))
         return LibraryRole { LockRole::QueuedJob };
     if (ofFamily)
         return LibraryRole { *ofFamily };

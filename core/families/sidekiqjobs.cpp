@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/sidekiqjobs.h"
 
-#include "families/familyregistry.h"
 #include "redis/link/connection.h"
 
 #include <algorithm>
@@ -42,7 +41,7 @@ public:
     void readNext()
     {
         if (m_sources.empty())
-            return m_handler({ m_hasQueues ? std::optional(m_ids) : std::nullopt, m_commands });
+            return m_handler({ m_hasSeenSidekiq ? std::optional(m_ids) : std::nullopt, m_commands });
         if (m_commands >= mostJobCommands || m_bytes > mostJobBytes)
             return m_handler({ std::nullopt, m_commands });
         ++m_commands;
@@ -101,7 +100,7 @@ private:
     void takeElement(Kind kind, QByteArrayView bytes)
     {
         m_bytes += bytes.size();
-        m_hasQueues = m_hasQueues || kind == Kind::QueueNames;
+        m_hasSeenSidekiq = m_hasSeenSidekiq || kind == Kind::QueueNames || kind == Kind::ProcessNames;
         if (kind == Kind::QueueNames) {
             m_sources.push_front({ Kind::Queue, "queue:" + bytes.toByteArray() });
         } else if (kind == Kind::ProcessNames) {
@@ -122,23 +121,10 @@ private:
     QSet<QByteArray> m_ids;
     qsizetype m_bytes = 0;
     int m_commands = 0;
-    bool m_hasQueues = false;
+    bool m_hasSeenSidekiq = false;
 };
 
 } // namespace
-
-std::optional<QByteArray> sidekiqNamespaceOf(const LockRecord& record)
-{
-    // A lock with a TTL may outlive its job on purpose, as with `until_expired`.
-    if (record.hasDeadline() || record.type != KeyType::Hash || !record.hasToken || record.mode != LockMode::Exclusive
-        || FamilyRegistry::instance().name(record.family) != QLatin1StringView("sidekiq-unique-jobs")
-        || record.key.endsWith(":RUN:LOCKED"))
-        return {};
-    if (const qsizetype at = record.key.indexOf("uniquejobs:"); at >= 0)
-        return record.key.first(at);
-    // PREFIX:DIGEST:LOCKED. A longer prefix may or may not begin with a namespace.
-    return record.key.count(':') == 2 ? std::optional(QByteArray()) : std::nullopt;
-}
 
 void readSidekiqJobs(Connection& connection, const QByteArray& prefix, UniqueFunction<void(SidekiqJobs)> handler)
 {

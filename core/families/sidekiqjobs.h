@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/uniquefunction.h"
-#include "locks/lockrecord.h"
 
+#include <QByteArray>
 #include <QSet>
 
 #include <optional>
@@ -14,13 +14,9 @@ namespace lockscope {
 
 class Connection;
 
-/// The prefix of Sidekiq's own keys, if this is a lock that sidekiq-unique-jobs keeps until one job has run. No value
-/// for other locks, or if the key does not tell the prefix. Any thread.
-[[nodiscard]] std::optional<QByteArray> sidekiqNamespaceOf(const LockRecord& record);
-
 struct SidekiqJobs {
     /// Of all scheduled, retrying, queued and running jobs. No value if they could not all be read, exceed 8 MB or
-    /// 500 commands, or if Sidekiq has never had a queue here.
+    /// 500 commands, or if Sidekiq has neither a queue nor a process here.
     std::optional<QSet<QByteArray>> ids {};
     int commands = 0; ///< that were sent
 };

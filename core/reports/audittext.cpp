@@ -149,6 +149,8 @@ QByteArray restoreResultToJson(const RestoreResult& result)
     json.field("outcome", restoreOutcomeName(result.outcome));
     json.fieldOrNull("token_fingerprint", result.tokenFingerprint);
     writeNumberOrNull(json, "ttl_ms", result.ttlMs, result.ttlMs >= 0);
+    if (!result.caution.isEmpty())
+        json.field("caution", result.caution);
     if (!result.nodes.isEmpty())
         writeNodes(json, auditNodes(result));
     QByteArray text = json.take();

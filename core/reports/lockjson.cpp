@@ -6,6 +6,7 @@
 #include "base/async/workahead.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/libraryhabits.h"
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "locks/fencing.h"
@@ -130,8 +131,27 @@ void writeVerdict(JsonWriter& json, const LockRecord& record, SteadyTime now)
     const Assessment verdict = assess(record, now);
     json.field("liveness", livenessName(verdict.liveness));
     json.field("problem", verdict.problem ? std::optional(problemKindName(*verdict.problem)) : std::nullopt);
-    const QLatin1StringView bound = heldBoundName(verdict.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast);
+    const bool isExact = verdict.isWaiterCountExact
+        && (record.extras->waiters < 0 || evidenceIn(record).isTraced()
+            || storesEveryWaiter(record.family, record.key));
+    const QLatin1StringView bound = heldBoundName(isExact ? HeldBound::Exact : HeldBound::AtLeast);
     json.field("waiters_bound", record.extras->waiters < 0 ? std::nullopt : std::optional(bound));
+}
+
+/// Only for a lock that is stored in several keys.
+void writeLockParts(JsonWriter& json, FamilyId family, const QByteArray& key)
+{
+    const QByteArrayList parts
+        = family == FamilyId::None ? QByteArrayList() : FamilyRegistry::instance().family(family).parts(key);
+    if (parts.isEmpty())
+        return;
+    json.beginArray("parts");
+    for (const QByteArray& part : parts) {
+        json.beginObject();
+        json.bytes("key", part);
+        json.endObject();
+    }
+    json.endArray();
 }
 
 void writeQueue(JsonWriter& json, std::optional<qint64> waiters, std::optional<qint64> fence)
@@ -223,6 +243,7 @@ void writeLockFields(
     const bool isPast = past != nullptr;
     writeWhere(json, record.key, record.database, common.nodeName(record.node));
     writeNature(json, record.family, record.confidence, typeName(record.type), record.mode);
+    writeLockParts(json, record.family, record.key);
     writeHolderToken(json, isPast, record.hasToken, record.token);
     const auto left = record.hasDeadline() ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt;
     const auto passed = std::chrono::duration_cast<Milliseconds>(now.steady - record.verifiedAt);
@@ -262,6 +283,7 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
 {
     writeWhere(json, seen.key, seen.database, seen.node.toUtf8());
     writeNature(json, seen.family, seen.confidence, seen.type, seen.mode);
+    writeLockParts(json, seen.family, seen.key);
     writeToken(json, "token", seen.hasToken, seen.token);
     const auto ttl = ttlOrNull(seen.ttlMs);
     writeHolders(json, seen.holders, seen.holderCount, ttl, 0);

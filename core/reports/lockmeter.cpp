@@ -2,6 +2,7 @@
 #include "reports/lockmeter.h"
 
 #include "assessment/assessment.h"
+#include "assessment/rules/expiryevidence.h"
 #include "audit/auditplace.h"
 #include "base/version.h"
 #include "families/familyregistry.h"
@@ -64,6 +65,19 @@ struct LockMeter::Present {
     std::array<quint64, lockStateCount> byState {};
     Milliseconds oldest { 0 }; ///< the greatest age of its locks
     qint64 waiters = -1; ///< -1: nobody knows
+    Milliseconds oldestUnexpected { 0 }; ///< of the locks whose role does not explain a long hold
+    quint64 unexpectedWithoutTtl = 0; ///< likewise
+
+    void countUnlessExpected(const LockRecord& lock, SteadyTime now)
+    {
+        const Milliseconds age = lock.heldFor(now);
+        const bool lacksTtl = lock.state == LockState::NoTtl;
+        // The role is looked up last, because few locks can change the result.
+        if ((age <= oldestUnexpected && !lacksTtl) || isLongHoldNormal(lock, now))
+            return;
+        oldestUnexpected = std::max(oldestUnexpected, age);
+        unexpectedWithoutTtl += lacksTtl ? 1 : 0;
+    }
 };
 
 size_t LockMeter::placeOf(FamilyId family)
@@ -92,7 +106,10 @@ void LockMeter::count(const LockEvent& event)
     counts.acquisitions += isAcquisition ? 1 : 0;
     m_unreadHolds += isAcquisition && event.unread ? 1 : 0;
     counts.releases += event.kind == LockEventKind::Released ? 1 : 0;
-    counts.expiries += holdEndOf(event) == HoldEnd::Expired ? 1 : 0;
+    if (holdEndOf(event) == HoldEnd::Expired) {
+        ++counts.expiries;
+        counts.unexpectedExpiries += rules::isExpiryIntended(event, event.hold) ? 0 : 1;
+    }
     if (isLoss(event)) {
         ++counts.losses;
         ++m_lossesByCause[size_t(event.loss)];
@@ -126,8 +143,10 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
         if (const Assessment verdict = mayHaveProblem(*lock) ? assess(*lock, now) : Assessment();
             verdict.problem && verdict.severity != TraceSeverity::Info)
             ++problems[size_t(*verdict.problem)];
-        if (lock->state != LockState::Minority)
+        if (lock->state != LockState::Minority) {
             family.oldest = std::max(family.oldest, lock->heldFor(now));
+            family.countUnlessExpected(*lock, now);
+        }
         if (lock->extras->waiters >= 0)
             family.waiters = std::max<qint64>(family.waiters, 0) + lock->extras->waiters;
     });
@@ -150,6 +169,7 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
         if (present[i].waiters >= 0)
             writer.sample(double(present[i].waiters), { { "family", m_counts[i].family } });
     }
+    writeUnexpected(writer, present);
     const auto writeCounter = [&](const char* name, const char* help, quint64 Counts::*field) {
         writer.begin(Kind::Counter, name, help);
         for (const Counts& counts : m_counts)
@@ -166,6 +186,21 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
         if (std::none_of(m_counts.begin(), m_counts.end(), isCounted))
             writer.sample(0, { { "family", family } });
     }
+}
+
+/// For alerts: without the holds and expiries that are normal for a lock's role.
+void LockMeter::writeUnexpected(MetricsWriter& writer, std::span<const Present> present) const
+{
+    writer.begin(Kind::Gauge, "lockscope_oldest_unexpected_hold_seconds",
+        "Age of the oldest lock whose role does not explain a long hold.");
+    for (size_t i = 0; i < m_counts.size(); ++i)
+        writer.sample(secondsOf(present[i].oldestUnexpected), { { "family", m_counts[i].family } });
+    writer.begin(Kind::Gauge, "lockscope_unexpected_no_ttl_locks", "Locks whose role does not explain a missing TTL.");
+    for (size_t i = 0; i < m_counts.size(); ++i)
+        writer.sample(double(present[i].unexpectedWithoutTtl), { { "family", m_counts[i].family } });
+    writer.begin(Kind::Counter, "lockscope_unexpected_expiries", "Total expiries of locks that should be released.");
+    for (const Counts& counts : m_counts)
+        writer.sample(double(counts.unexpectedExpiries), { { "family", counts.family } });
 }
 
 void LockMeter::writeEndings(MetricsWriter& writer) const

@@ -10,6 +10,7 @@
 #include "reports/metricswriter.h"
 
 #include <array>
+#include <span>
 
 namespace lockscope {
 
@@ -51,6 +52,7 @@ private:
         quint64 acquisitions = 0;
         quint64 releases = 0;
         quint64 expiries = 0;
+        quint64 unexpectedExpiries = 0; ///< of locks that are meant to be released
         quint64 losses = 0;
     };
     struct Present;
@@ -58,6 +60,7 @@ private:
     [[nodiscard]] size_t placeOf(FamilyId family);
     void count(const LockEvent& event);
     void writeFamilies(MetricsWriter& writer);
+    void writeUnexpected(MetricsWriter& writer, std::span<const Present> present) const;
     void writeEndings(MetricsWriter& writer) const;
     void writeWatch(MetricsWriter& writer) const;
     static void writeAlerts(MetricsWriter& writer, const AlertJudge& judge);

@@ -215,16 +215,20 @@ void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTr
 
 void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& node)
 {
+    const auto addSeeds = [&node, database](const Result<ReplyView>& reply) {
+        if (!reply)
+            return;
+        QByteArrayList channels;
+        for (const ReplyView channel : *reply)
+            channels += channel.toByteArray();
+        seedLocksOfChannels(channels, database, node);
+    };
     for (const char* start : { lockChannelStart, semaphoreChannelStart }) {
-        connection.send({ "PUBSUB", "CHANNELS", QByteArray(QByteArray(start) + '*') },
-            [&node, database](const Result<ReplyView>& reply) {
-                if (!reply)
-                    return;
-                QByteArrayList channels;
-                for (const ReplyView channel : *reply)
-                    channels += channel.toByteArray();
-                seedLocksOfChannels(channels, database, node);
-            });
+        const QByteArray pattern = QByteArray(start) + '*';
+        connection.send({ "PUBSUB", "CHANNELS", pattern }, addSeeds);
+        // In a cluster, Redisson uses sharded subscriptions if the server has them.
+        if (connection.spec().memberOf == Topology::Cluster)
+            connection.send({ "PUBSUB", "SHARDCHANNELS", pattern }, addSeeds);
     }
 }
 

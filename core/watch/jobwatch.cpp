@@ -2,6 +2,7 @@
 #include "watch/jobwatch.h"
 
 #include "assessment/thresholds.h"
+#include "families/libraryhabits.h"
 #include "locks/jobstate.h"
 #include "redis/link/connection.h"
 #include "watch/state/lockannotations.h"
@@ -61,8 +62,7 @@ void JobWatch::collectLocks()
     for (quint32 index = 0; index < store.slotCount(); ++index) {
         store.prefetch(index + LockStore::prefetchDistance);
         const LockStore::Slot& slot = store.slot(index);
-        const std::optional<QByteArray> prefix
-            = m_tracker.owns(slot) ? sidekiqNamespaceOf(slot.record()) : std::nullopt;
+        const std::optional<QByteArray> prefix = m_tracker.owns(slot) ? jobStorePrefixOf(slot.record()) : std::nullopt;
         if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl
             || (m_pending.size() >= mostJobNamespaces && !m_pending.contains(*prefix)))
             continue;

@@ -26,20 +26,20 @@ groups:
           summary: "{{ or $labels.deployment $labels.instance }}: the lock metrics may be incomplete"
           description: "The first scan is still running, changes were missed, or some keys are not readable. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockWithoutTtl
-        expr: sum by (instance, deployment, uri, family) (lockscope_locks{state="no_ttl"}) > 0
+        expr: sum by (instance, deployment, uri, family) (lockscope_unexpected_no_ttl_locks) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} {{ $labels.family }} locks have no TTL"
           description: "If a holder crashes, other clients wait forever. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --filter state:no_ttl"
       - alert: LockHeldLong
-        expr: lockscope_oldest_hold_seconds > 3600
+        expr: lockscope_oldest_unexpected_hold_seconds > 3600
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: a {{ $labels.family }} lock has been held for {{ $value | humanizeDuration }}"
           description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LocksExpireUnderTheirHolders
-        expr: increase(lockscope_expiries_total[10m]) > 10
+        expr: increase(lockscope_unexpected_expiries_total[10m]) > 10
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $labels.family }} locks are expiring while held"

@@ -9,9 +9,12 @@ tests:
       - {series: 'lockscope_complete{instance="a"}', values: '1x30'}
       - {series: 'lockscope_recording{instance="a"}', values: '1x30'}
       - {series: 'lockscope_locks{instance="a",family="plain",state="held"}', values: '500x30'}
-      - {series: 'lockscope_oldest_hold_seconds{instance="a",family="plain"}', values: '60x30'}
-      - {series: 'lockscope_expiries_total{instance="a",family="plain"}', values: '7x30'}
+      - {series: 'lockscope_oldest_unexpected_hold_seconds{instance="a",family="plain"}', values: '60x30'}
+      - {series: 'lockscope_unexpected_expiries_total{instance="a",family="plain"}', values: '7x30'}
       - {series: 'lockscope_losses_total{instance="a",family="plain"}', values: '0x30'}
+      - {series: 'lockscope_oldest_hold_seconds{instance="a",family="redbeat"}', values: '7200x30'}
+      - {series: 'lockscope_locks{instance="a",family="sidekiq-unique-jobs",state="no_ttl"}', values: '1x30'}
+      - {series: 'lockscope_expiries_total{instance="a",family="shedlock"}', values: '0+12x30'}
       - {series: 'lockscope_waiters{instance="a",family="plain"}', values: '3x30'}
     alert_rule_test:
       - {eval_time: 30m, alertname: LockscopeAway}
@@ -28,8 +31,8 @@ tests:
       - {series: 'up{job="lockscope",instance="b"}', values: '0x30'}
       - {series: 'lockscope_up{instance="c"}', values: '0x30'}
       - {series: 'lockscope_complete{instance="c"}', values: '0x30'}
-      - {series: 'lockscope_locks{instance="d",family="plain",state="no_ttl"}', values: '2x30'}
-      - {series: 'lockscope_oldest_hold_seconds{instance="d",family="plain"}', values: '7200x30'}
+      - {series: 'lockscope_unexpected_no_ttl_locks{instance="d",family="plain"}', values: '2x30'}
+      - {series: 'lockscope_oldest_unexpected_hold_seconds{instance="d",family="plain"}', values: '7200x30'}
       - {series: 'lockscope_losses_total{instance="d",family="plain"}', values: '0x25 1x5'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -42,8 +45,8 @@ tests:
           - {labels: '{alertname="LocksLost"}', value: 1}
   - interval: 1m
     input_series:
-      - {series: 'lockscope_locks{instance="e",deployment="orders",family="plain",state="no_ttl"}', values: '2x30'}
-      - {series: 'lockscope_locks{instance="e",deployment="billing",family="plain",state="no_ttl"}', values: '0x30'}
+      - {series: 'lockscope_unexpected_no_ttl_locks{instance="e",deployment="orders",family="plain"}', values: '2x30'}
+      - {series: 'lockscope_unexpected_no_ttl_locks{instance="e",deployment="billing",family="plain"}', values: '0x30'}
     alert_rule_test:
       - eval_time: 29m
         alertname: LockWithoutTtl
@@ -54,8 +57,8 @@ tests:
               description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --connection "orders" --filter state:no_ttl'
   - interval: 1m
     input_series:
-      - {series: 'lockscope_locks{instance="f",uri="redis://db-1",family="plain",state="no_ttl"}', values: '2x30'}
-      - {series: 'lockscope_locks{instance="g",family="plain",state="no_ttl"}', values: '2x30'}
+      - {series: 'lockscope_unexpected_no_ttl_locks{instance="f",uri="redis://db-1",family="plain"}', values: '2x30'}
+      - {series: 'lockscope_unexpected_no_ttl_locks{instance="g",family="plain"}', values: '2x30'}
     alert_rule_test:
       - eval_time: 29m
         alertname: LockWithoutTtl

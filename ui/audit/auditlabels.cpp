@@ -21,7 +21,9 @@ Tone auditOutcomeTone(const QString& outcome)
     return outcome == QLatin1StringView("refused") ? Tone::Danger : Tone::Warning;
 }
 
-QString restoreOutcomeText(const RestoreResult& result)
+namespace {
+
+QString bareRestoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
@@ -59,6 +61,14 @@ QString restoreOutcomeText(const RestoreResult& result)
     }
     return QCoreApplication::translate(
         "lockscope::Audit", "Outcome unknown: the reply was lost, and the command is not retried. Check the lock.");
+}
+
+} // namespace
+
+QString restoreOutcomeText(const RestoreResult& result)
+{
+    const QString text = bareRestoreOutcomeText(result);
+    return result.caution.isEmpty() ? text : QString(text + u' ' + result.caution);
 }
 
 QString undoReason(const QString& reason)

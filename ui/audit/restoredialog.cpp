@@ -137,7 +137,8 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
     else if (!plan)
         m_message->showError(plan.error());
     else
-        m_message->showMessage(m_possible ? Tone::Info : Tone::Warning, restoreOutcomeText(*plan));
+        m_message->showMessage(
+            m_possible && plan->caution.isEmpty() ? Tone::Info : Tone::Warning, restoreOutcomeText(*plan));
     if (!plan && plan.error().kind == ErrorKind::Usage && m_elsewhere->isHidden())
         offerElsewhere();
     updateButtons();
@@ -176,7 +177,7 @@ void RestoreDialog::showResult(const Result<RestoreResult>& result)
     if (!result) {
         m_message->showError(result.error());
     } else {
-        const bool well = result->outcome == RestoreOutcome::Restored;
+        const bool well = result->outcome == RestoreOutcome::Restored && result->caution.isEmpty();
         QStringList details = result->error ? QStringList { errorMessage(*result->error) } : QStringList();
         for (const AuditNodeResult& node : auditNodes(*result))
             details += displayText(node.node.toUtf8()) + QStringLiteral(": ")

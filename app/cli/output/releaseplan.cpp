@@ -369,6 +369,8 @@ QByteArray restoreText(const RestoreResult& result)
     if (result.afterwards)
         text += QStringLiteral("; ")
             + (result.afterwards->exists ? Cli::tr("the key now exists") : Cli::tr("the key does not exist"));
+    if (!result.caution.isEmpty())
+        text += QStringLiteral("\n  ") + result.caution;
     return text.toUtf8() + '\n';
 }
 

@@ -2,6 +2,7 @@
 #include "assessment/rules/rules.h"
 
 #include "assessment/assessment.h"
+#include "families/libraryhabits.h"
 #include "locks/jobstate.h"
 
 namespace lockscope::rules {
@@ -12,6 +13,9 @@ std::optional<RuleFinding> noTtl(const Hold& hold)
     const HoldFacts& facts = hold.facts;
     const SteadyTime oldFrom = oldWithoutTtlFrom(hold.record);
     if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive || hold.keepsClientsOut())
+        return {};
+    // A job may run for hours without touching its lock.
+    if (jobStateOf(hold.record) != JobState::Missing && jobStorePrefixOf(hold.record))
         return {};
     // Reading a key resets its idle time on some servers, so an earlier command may know a greater age.
     const bool isOld = facts.heldFor >= oldFrom - hold.record.heldSince();

@@ -114,6 +114,18 @@ QByteArray storedDeadlineGuard(LockAct act, qint64 unitMs)
         + (act == LockAct::Shorten ? " and left <= want" : "") + " then return {'unneeded', shown, left} end\nend\n";
 }
 
+/// Gives each holder the TTL that remains until the time in its value, and removes the holders whose time has passed.
+void applyValueDeadlines(std::vector<LockHolder>& holders, const KeySample& sample, qint64 unitMs)
+{
+    for (LockHolder& holder : holders) {
+        const KeyElement* field = findElement(sample, holder.token);
+        const double end = (field ? field->value : sample.value).toDouble() * double(unitMs);
+        if (isEpochMs(end))
+            holder.ttlMs = std::max<qint64>(qint64(end) - sample.serverMs, 0);
+    }
+    std::erase_if(holders, [](const LockHolder& holder) { return holder.ttlMs == 0; });
+}
+
 bool isTimeGroup(const QString& group)
 {
     return group == QLatin1StringView("time") || group == QLatin1StringView("time_s")
@@ -315,13 +327,8 @@ LockReading DeclaredFamily::read(const KeySample& sample) const
             scaled.elements.push_back({ member.name, {}, member.score * double(m_declared.scoreUnitMs) });
         reading.holders = membersBeforeDeadline(scaled, m_declared.mode);
     }
-    if (m_declared.valueUnitMs > 0 && !reading.holders.empty()) {
-        const double end = sample.value.toDouble() * double(m_declared.valueUnitMs);
-        if (isEpochMs(end))
-            reading.holders.front().ttlMs = qint64(end) - sample.serverMs;
-        if (isEpochMs(end) && reading.holders.front().ttlMs <= 0)
-            reading.holders.clear();
-    }
+    if (m_declared.valueUnitMs > 0)
+        applyValueDeadlines(reading.holders, sample, m_declared.valueUnitMs);
     reading.held = !reading.holders.empty();
     return reading;
 }
@@ -439,9 +446,9 @@ ReleaseRecipe DeclaredFamily::releaseRecipe() const
 ActRecipe DeclaredFamily::actRecipe(LockAct act) const
 {
     const bool isPlain = keyType() == KeyType::String && m_declared.holder == HolderPlace::Value;
-    if (m_declared.valueUnitMs > 0 && (act == LockAct::TakeOver || act == LockAct::HandBack))
+    if (isPlain && m_declared.valueUnitMs > 0 && (act == LockAct::TakeOver || act == LockAct::HandBack))
         return { {}, leaseActExplanation(act), expiryIsTheToken };
-    if (m_declared.valueUnitMs > 0 && (act == LockAct::Shorten || act == LockAct::AddTtl))
+    if (isPlain && m_declared.valueUnitMs > 0 && (act == LockAct::Shorten || act == LockAct::AddTtl))
         return { stringActScript(act, {}, {}, storedDeadlineGuard(act, m_declared.valueUnitMs)),
             leaseActExplanation(act) };
     if (isPlain || (!needsTtl(act) && act != LockAct::HandBack))

@@ -80,7 +80,7 @@ struct FamilyDeclaration {
     bool deletesKey = false; ///< hash: the whole key is the lock, and the release of the last holder deletes it
     bool countInValue = false; ///< of holders in fields
     qint64 scoreUnitMs = 0; ///< sorted set: scores are deadlines in this unit; 0: they mean nothing
-    qint64 valueUnitMs = 0; ///< string: the value is the deadline, in this unit; 0: it is not
+    qint64 valueUnitMs = 0; ///< the value of the string or of a holder's field is the deadline, in this unit; 0: no
     QList<QByteArray> ignoredFields {}; ///< hash: fields that name no holder
     std::optional<bool> hasTtl {}; ///< what it must be; no value: both
     QList<DeclaredConfidence> confidences { { 0.9F } }; ///< the last that fits counts

@@ -680,7 +680,8 @@ void FamilySection::finishHolder()
         break;
     }
     if (m_family.valueUnitMs > 0)
-        onlyFor("deadline", m_family.type == KeyType::String, "type = string (value-ms, value-s)");
+        onlyFor("deadline", m_family.type == KeyType::String || m_family.holder == HolderPlace::Fields,
+            "type = string or holder = fields (value-ms, value-s)");
     else
         onlyFor("deadline", m_family.type == KeyType::SortedSet, "type = zset");
     onlyFor("ignore", m_family.holder == HolderPlace::Fields, "type = hash, holder = fields");

@@ -68,7 +68,10 @@ public:
     }
     [[nodiscard]] JobSource jobSource(const KeySample& sample) const override
     {
-        return { .key = withoutSuffix(sample.key, bullSuffix), .type = KeyType::Hash, .field = "name" };
+        return { .key = withoutSuffix(sample.key, bullSuffix),
+            .type = KeyType::Hash,
+            .field = "name",
+            .startField = "processedOn" };
     }
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {
@@ -96,8 +99,8 @@ std::unique_ptr<LockFamily> makeBullMqFamily()
     return std::make_unique<BullFamily>(StringFamily::Description {
         .name = "bullmq",
         .facts = { "BullMQ (Node.js, Python)", "`bull:QUEUE:JOB:lock`: string, beside the job's hash",
-            "`WORKER:COUNTER`: the worker's UUID", "30 s by default, renewed every 15 s", bullAfterwards, bullDanger,
-            LockAct::Shorten },
+            "`WORKER:COUNTER`: the worker's UUID", "30 s by default, renewed after 15 s and then every 7.5 s",
+            bullAfterwards, bullDanger, LockAct::Shorten },
         .recognise = recogniseBullMq,
         .sizes = { 34, maximumTokenBytes },
         .ownerHints = hintsOfBullMq,

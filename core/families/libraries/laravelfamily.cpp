@@ -25,8 +25,18 @@ constexpr const char* laravelTokenOnly
 
 constexpr const char* laravelVersion = "Laravel, and the script in the Redis documentation";
 
+constexpr const char* laravelScheduleFlag = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that is named like the mutex of Laravel's scheduler and contains a serialized true");
+
+/// What `Cache::add(name, true)` stores. The scheduler of Laravel 8 has no token.
+constexpr QByteArrayView laravelTrue = "b:1;";
+
 Recognition recogniseLaravel(const KeySample& sample)
 {
+    if (sample.value.size() < 16) {
+        const bool isMutex = sample.value == laravelTrue && sample.key.contains("framework/schedule-");
+        return isMutex ? Recognition { 0.93F, laravelScheduleFlag } : Recognition {};
+    }
     if (!isAlphanumeric(sample.value))
         return {};
     // Names that an application gets from Laravel, whatever it is called: APP_database_ for the connection,
@@ -52,22 +62,32 @@ Recognition recogniseLaravel(const KeySample& sample)
                                        : Recognition { 0.2F, laravelTokenOnly };
 }
 
+class LaravelFamily final : public StringFamily {
+public:
+    using StringFamily::StringFamily;
+
+    [[nodiscard]] bool isSharedToken(QByteArrayView token) const override
+    {
+        return token == laravelTrue || StringFamily::isSharedToken(token);
+    }
+};
+
 } // namespace
 
 std::unique_ptr<LockFamily> makeLaravelFamily()
 {
-    return std::make_unique<StringFamily>(StringFamily::Description {
+    return std::make_unique<LaravelFamily>(StringFamily::Description {
         .name = "laravel",
         .facts = { "Laravel cache locks, unique jobs, overlapping jobs, scheduler, funnel (PHP)",
             "`PREFIX:NAME`; `laravel_unique_job:…`, `laravel-queue-overlap:…`, `framework/schedule-…`, slots of "
             "`Redis::funnel`: string",
-            "16 random letters and digits, 20 for a funnel slot, or a custom owner",
-            "set by the application, none by default for unique jobs; `refresh` is available since 13.16",
+            "16 random letters and digits, 20 for a funnel slot, or a custom owner; none in the scheduler of version 8",
+            "set by the application, none by default for unique jobs; recent versions have `refresh`",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
                 "the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes "
                 "the key when it finishes, even if another client holds the lock") },
         .recognise = recogniseLaravel,
-        .sizes = { 16, 20 },
+        .sizes = { laravelTrue.size(), 20 },
         .fingerprints = { { "647c65a442733a1aa440f99908d249d13b4d6c4a", "release", laravelVersion } },
     });
 }

@@ -20,23 +20,26 @@ constexpr const char* redissonFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", 
 
 // The fair lock differs from the others only by its queue: without one this is the unlock of the plain reentrant lock.
 // The deadlines of waiters were written by the clients' clocks and are compared with the server's, as nobody else's is
-// at hand.
+// at hand. A waiter that receives no message is dead, has not subscribed yet or listens on another cluster node. It
+// loses its place, which is safe: if it is alive, it tries again and rejoins the queue.
 constexpr const char* redissonReleaseBody
     = R"(local fields = redis.call('HLEN', KEYS[1]) == 1 and redis.call('HKEYS', KEYS[1]) or {}
 local holder = fields[1] or ''
 if #fields ~= 1 or (ARGV[2] ~= '1' and holder ~= ARGV[1]) then return {'changed', holder} end
 local clock = redis.call('TIME')
 local now = clock[1] * 1000 + math.floor(clock[2] / 1000)
-local fair = KEYS[2] ~= KEYS[1]
-local head = fair and redis.call('LINDEX', KEYS[2], 0)
-while head do
-    local deadline = tonumber(redis.call('ZSCORE', KEYS[3], head))
-    if not deadline or deadline > now then break end
-    redis.call('LPOP', KEYS[2])
-    redis.call('ZREM', KEYS[3], head)
-    head = redis.call('LINDEX', KEYS[2], 0)
+local waiters = KEYS[2] ~= KEYS[1] and redis.call('LRANGE', KEYS[2], 0, 999) or {}
+local dead = 0
+for _, waiter in ipairs(waiters) do
+    local deadline = tonumber(redis.call('ZSCORE', KEYS[3], waiter))
+    if (not deadline or deadline > now) and wake(ARGV[3] .. ':' .. waiter, '0') > 0 then break end
+    dead = dead + 1
 end
-wake(head and (ARGV[3] .. ':' .. head) or ARGV[3], '0')
+if dead == #waiters then wake(ARGV[3], '0') end
+for i = 1, dead do
+    redis.call('LPOP', KEYS[2])
+    redis.call('ZREM', KEYS[3], waiters[i])
+end
 redis.call('DEL', KEYS[1])
 return {'released', holder}
 )";
@@ -146,6 +149,8 @@ public:
     }
 
     [[nodiscard]] bool createsFreshKey() const override { return true; }
+    [[nodiscard]] bool formsMultiLocks() const override { return true; }
+    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
@@ -167,8 +172,8 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead "
-                "waiters from a fair lock's queue and wakes the next waiter, as Redisson does. The fencing counter is "
-                "kept. The holder keeps running, and its unlock() will fail.") };
+                "waiters (timed out or no longer subscribed) from the head of a fair lock's queue, and wakes the next "
+                "waiter. The fencing counter is kept. The holder keeps running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

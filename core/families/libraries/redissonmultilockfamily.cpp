@@ -151,6 +151,8 @@ public:
         return { WaiterSource::Kind::Channel, redissonLockChannel(key) };
     }
 
+    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
+
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override

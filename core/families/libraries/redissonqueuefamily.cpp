@@ -82,6 +82,8 @@ public:
         return { WaiterSource::Kind::List, key };
     }
 
+    [[nodiscard]] QByteArray nextHolderKey(const QByteArray& key) const override { return lockOfRedissonQueue(key); }
+
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override
     {
         if (event == QByteArrayView("rpush") || event == QByteArrayView("lpush"))

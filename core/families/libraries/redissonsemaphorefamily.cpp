@@ -110,6 +110,12 @@ public:
         return needsTtl(act) ? ActRecipe { {}, leaseActExplanation(act), redissonSemaphoreNoHolder }
                              : LockFamily::actRecipe(act);
     }
+
+    [[nodiscard]] const char* restoreObstacle() const override
+    {
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Restore", "a returned permit cannot be taken back, because another client may be using it");
+    }
 };
 
 } // namespace

@@ -7,6 +7,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -65,6 +67,13 @@ public:
         for (const QByteArray& sibling : siblingsOf(key))
             keys.append({ sibling, siblingRole });
         return keys;
+    }
+    [[nodiscard]] QList<QByteArray> parts(const QByteArray& key) const override
+    {
+        // A larger majority than the default has additional keys. A release does not reach them, so they stay apart.
+        QList<QByteArray> keys = releaseKeys(key);
+        std::ranges::sort(keys);
+        return keys.size() == usualKeys ? keys : QList<QByteArray>();
     }
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {

@@ -165,6 +165,15 @@ public:
         return { .key = withoutSuffix(sample.key, lockedSuffix) + ":INFO", .type = KeyType::String, .field = "worker" };
     }
 
+    [[nodiscard]] std::optional<QByteArray> jobStorePrefix(const QByteArray& key) const override
+    {
+        if (const qsizetype at = key.indexOf(family); at >= 0)
+            return key.first(at);
+        // PREFIX:DIGEST. A longer prefix may or may not begin with a namespace.
+        const QByteArray digest = withoutSuffix(withoutSuffix(key, lockedSuffix), ":RUN");
+        return digest.count(':') == 1 ? std::optional(QByteArray()) : std::nullopt;
+    }
+
     [[nodiscard]] QByteArray lockKeyOf(const QByteArray& name) const override
     {
         const QByteArray digest = withoutSuffix(name, ":RUN");

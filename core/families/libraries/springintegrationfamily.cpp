@@ -26,7 +26,11 @@ constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token, and publishes the key name on the lock registry's channel to wake "
     "waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every "
-    "possible channel. The holder detects the loss at its next renewal.");
+    "possible channel. The holder detects the loss at its next renewal. Other threads of the holder's process wait "
+    "inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.");
+constexpr const char* springExpiryWakesNobody = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "Changes the TTL if the key still holds this token. An expiry does not wake PUB_SUB_LOCK waiters: they retry only "
+    "after expireAfter (60 s by default). To wake them at once, release the lock instead.");
 
 // pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
 constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2
@@ -57,10 +61,18 @@ public:
         return { WaiterSource::Kind::None, {}, byPattern };
     }
     [[nodiscard]] bool reusesToken() const override { return true; } // the registry's client ID
+    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = compareAndDeleteScript(springPublish);
         return { source, springIntegrationExplanation };
+    }
+    [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
+    {
+        ActRecipe recipe = StringFamily::actRecipe(act);
+        if (act == LockAct::Shorten || act == LockAct::AddTtl)
+            recipe.explanation = springExpiryWakesNobody;
+        return recipe;
     }
     [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
     {

@@ -8,10 +8,17 @@ namespace lockscope {
 namespace {
 
 // Whether the waiters use classic or sharded subscriptions cannot be seen from here: one message too many only makes
-// them try once more. pcall, because servers before 7.0 do not know SPUBLISH.
+// them try once more. pcall, because servers before 7.0 do not know SPUBLISH. A user who lacks that
+// permission is refused only if a sharded subscriber would miss the message. Returns the number of receivers.
 constexpr const char* wakeFunction = R"(local function wake(channel, payload)
-    redis.call('PUBLISH', channel, payload)
-    redis.pcall('SPUBLISH', channel, payload)
+    local receivers = redis.call('PUBLISH', channel, payload)
+    local sharded = redis.pcall('SPUBLISH', channel, payload)
+    if type(sharded) == 'number' then return receivers + sharded end
+    local known, allowed = pcall(redis.acl_check_cmd, 'SPUBLISH', channel, payload)
+    if known and not allowed and (redis.pcall('PUBSUB', 'SHARDNUMSUB', channel)[2] or 0) > 0 then
+        error({ err = "NOPERM this user has no permissions to run the 'spublish' command" })
+    end
+    return receivers
 end
 )";
 

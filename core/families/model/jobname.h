@@ -17,9 +17,14 @@ class Connection;
 /// only a leading member is found.
 [[nodiscard]] QString jobNameIn(const QByteArray& json, const QByteArray& member);
 
-/// Sends at most one command. Calls `handler` exactly once, possibly before returning. The name is empty if the source
-/// has none or cannot be read.
-void readJobName(Connection& connection, const JobSource& source, UniqueFunction<void(QString)> handler);
+/// What a library stores about the job that holds a lock.
+struct StoredJob {
+    QString name {}; ///< empty if the source has none or cannot be read
+    qint64 startedMs = 0; ///< when the current run began, by the worker's clock, in ms since the epoch; 0: unknown
+};
+
+/// Sends at most one command. Calls `handler` exactly once, possibly before returning.
+void readStoredJob(Connection& connection, const JobSource& source, UniqueFunction<void(StoredJob)> handler);
 
 /// `hints` with the hint `job_name`, unless `job` is empty.
 [[nodiscard]] QList<OwnerHint> withJobName(QList<OwnerHint> hints, const QString& job);

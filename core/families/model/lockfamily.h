@@ -77,6 +77,7 @@ struct JobSource {
     QByteArray key {};
     KeyType type = KeyType::Hash; ///< Hash: `field` is a field. String: `field` is a member of a JSON object.
     QByteArray field {};
+    QByteArray startField {}; ///< Hash: the field with the start of the current run, in ms since the epoch
 };
 
 /// What a notification says of a lock of a family, before anything is read.
@@ -144,6 +145,16 @@ public:
     [[nodiscard]] virtual WaiterSource waiters(const QByteArray& key) const;
     /// `sample` was recognised. Nowhere by default.
     [[nodiscard]] virtual JobSource jobSource(const KeySample& /*sample*/) const { return {}; }
+    /// The prefix of the keys in which the job that holds this lock can be looked up; no value if it cannot be.
+    [[nodiscard]] virtual std::optional<QByteArray> jobStorePrefix(const QByteArray& /*key*/) const { return {}; }
+    /// All keys that store copies of this one lock, including `key`, the preferred one first. Empty by default.
+    [[nodiscard]] virtual QList<QByteArray> parts(const QByteArray& /*key*/) const { return {}; }
+    /// Whether locks with the same holder and expiry time may be the parts of a multi-lock.
+    [[nodiscard]] virtual bool formsMultiLocks() const { return false; }
+    /// The key in which the next holder appears after a release of `key`.
+    [[nodiscard]] virtual QByteArray nextHolderKey(const QByteArray& key) const { return key; }
+    /// Whether a holder's watchdog stops permanently once a renewal has found the lock missing.
+    [[nodiscard]] virtual bool stopsRenewingLostLock() const { return false; }
     /// The key of the lock that the library's logs call `name`, if that is another key. Empty by default.
     [[nodiscard]] virtual QByteArray lockKeyOf(const QByteArray& /*name*/) const { return {}; }
     /// Whether the key also stores application data, so that an access to it need not concern the lock.

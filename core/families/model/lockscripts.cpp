@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockscripts.h"
 
+#include "families/model/releasescripts.h"
+
 #include <cstring>
 #include <utility>
 
@@ -23,7 +25,7 @@ return {1, last})");
 namespace {
 
 /// Does it only while KEYS[1] holds ARGV[1].
-QByteArray whileHeld(const char* act)
+QByteArray whileHeld(const QByteArray& act)
 {
     return QByteArray(R"(local holder = redis.pcall('GET', KEYS[1])
 if not holder then return 0 end
@@ -49,10 +51,16 @@ const LuaScript& releaseScript()
     return script;
 }
 
+const LuaScript& wakingReleaseScript()
+{
+    static const LuaScript script(whileHeld(springWakeUpScript() + "return redis.call('DEL', KEYS[1])"));
+    return script;
+}
+
 KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)
 {
     KeptLease lease { key, token, {}, until };
-    for (const LuaScript* script : { &extendScript(), &releaseScript() }) {
+    for (const LuaScript* script : { &extendScript(), &releaseScript(), &wakingReleaseScript() }) {
         for (const auto& [name, text] : { std::pair("EVALSHA", script->sha1()), std::pair("EVAL", script->source()) }) {
             QList<QByteArray> words { name, text, "1", key, token };
             if (script == &extendScript())

@@ -31,7 +31,15 @@ constexpr const char* wakeSleepers = R"(if not string.match(shown, '^%d+$') then
         redis.pcall('LPUSH', ARGV[5], '1')
         redis.pcall('PEXPIRE', ARGV[5], 1000)
     end
-    for i = 6, #shown == 36 and #ARGV or 0 do redis.pcall('PUBLISH', ARGV[i], KEYS[1]) end
+    for i = 6, #ARGV do announce(ARGV[i]) end
+end
+)";
+
+// Spring's waiters sleep behind any token. Most users have no Spring channels, so denials stay out of the ACL log where
+// the server can predict them (Redis 7).
+constexpr const char* announceToSpring = R"(local function announce(channel)
+    local known, allowed = pcall(redis.acl_check_cmd, 'PUBLISH', channel, KEYS[1])
+    if allowed or not known then redis.pcall('PUBLISH', channel, KEYS[1]) end
 end
 )";
 
@@ -61,7 +69,23 @@ bool isTokenOfSeveralKeys(QByteArrayView token)
         || (token.size() == base64Length && isBase64Url(token) && QByteArrayView("AQgw").contains(token.back()));
 }
 
-QByteArray sharedFormReleaseScript() { return compareAndDeleteScript(wakeSleepers, countGuard(3)); }
+QByteArray sharedFormReleaseScript()
+{
+    return compareAndDeleteScript(QByteArray(announceToSpring).append(wakeSleepers), countGuard(3));
+}
+
+QByteArray springWakeUpScript()
+{
+    return announceToSpring + ("local most = " + QByteArray::number(mostChannels)) + R"(
+for colon in string.gmatch(KEYS[1], '():') do
+    if colon == 1 or most == 0 then break end
+    local channel = string.sub(KEYS[1], 1, colon - 1) .. '-channel'
+    announce(channel .. ':' .. KEYS[1])
+    announce(channel)
+    most = most - 1
+end
+)";
+}
 
 QByteArray sharedFormActScript(LockAct act) { return stringActScript(act, {}, {}, countGuard(4)); }
 
@@ -99,12 +123,10 @@ QList<QByteArrayList> listWakeUps(const QByteArray& list, const QByteArray& valu
 
 QList<QByteArrayList> sharedFormWakeUps(const QByteArray& key, const QByteArray& token, bool mayBeBlocked)
 {
-    constexpr qsizetype uuidLength = 36;
     if (isDecimal(token))
         return {};
     const QByteArray list = mayBeBlocked ? pythonSignalList(key) : QByteArray();
-    return (list.isEmpty() ? QList<QByteArrayList>() : listWakeUps(list, "1", 1000))
-        + (token.size() == uuidLength ? springWakeUps(key) : QList<QByteArrayList>());
+    return (list.isEmpty() ? QList<QByteArrayList>() : listWakeUps(list, "1", 1000)) + springWakeUps(key);
 }
 
 } // namespace lockscope

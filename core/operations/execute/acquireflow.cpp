@@ -155,7 +155,10 @@ void AcquireFlow::cancel()
 
 void AcquireFlow::begin()
 {
-    if (m_request.fence && m_masters.size() > 1)
+    if (m_typeConflict) {
+        report(fail(*m_typeConflict));
+        drain();
+    } else if (m_request.fence && m_masters.size() > 1)
         count();
     else
         attempt();
@@ -228,6 +231,9 @@ void AcquireFlow::onTried(const std::vector<RoundAnswer>& answers)
         return undo(answers, leaseOver(m_masters.size()));
     if (m_isCancelled)
         return undo(answers, makeError(ErrorKind::Cancelled));
+    // On a slow link, this try left before the type was known.
+    if (m_typeConflict)
+        return undo(answers, *m_typeConflict);
     report(grantFrom(answers, validity));
     drain();
 }
@@ -297,6 +303,32 @@ void AcquireFlow::onPatienceOver()
     tryAgainOrReport();
 }
 
+/// Clients that keep this lock in a hash or another structure would fail on our string instead of waiting for it.
+void AcquireFlow::checkHolderType()
+{
+    if (m_error.kind != ErrorKind::Taken || std::exchange(m_isTypeAsked, true))
+        return;
+    for (Connection* master : m_masters) {
+        master->send({ "TYPE", m_request.key }, [self = QPointer(this)](const Result<ReplyView>& reply) {
+            if (self && reply)
+                self->onHolderType(reply->bytes());
+        });
+    }
+}
+
+void AcquireFlow::onHolderType(QByteArrayView type)
+{
+    if (type == "none")
+        m_isTypeAsked = false;
+    if (const KeyType known = keyTypeByName(type); known == KeyType::String || known == KeyType::Other)
+        return;
+    m_typeConflict = makeError(ErrorKind::NotSupported,
+        OperationText::tr("the holder's library stores this lock as a %1, but acquire writes a string, so that "
+                          "library's clients would fail with WRONGTYPE instead of waiting. To keep them out, take the "
+                          "lock over from its holder")
+            .arg(QString::fromLatin1(type)));
+}
+
 void AcquireFlow::tryAgainOrReport()
 {
     m_patience.stop();
@@ -309,6 +341,7 @@ void AcquireFlow::tryAgainOrReport()
     if (left > 0ms && mayChange(m_error.kind)) {
         m_state = State::Pausing;
         m_staleTries = 0;
+        checkHolderType();
         const Milliseconds pause(QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
         return m_pause.start(std::min(pause, left));
     }

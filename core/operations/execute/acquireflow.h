@@ -50,6 +50,8 @@ private:
     void undo(const std::vector<RoundAnswer>& answers, Error error);
     void onReleased(const QByteArray& token, std::optional<qint64> answer);
     void onPatienceOver();
+    void checkHolderType();
+    void onHolderType(QByteArrayView type);
     void tryAgainOrReport();
     [[nodiscard]] Error unsettled(Error error) const;
     void report(Result<AcquireGrant> result);
@@ -63,6 +65,8 @@ private:
     const bool m_isOwnToken; // the token is ours alone: releasing it can hurt nobody
     bool m_isCancelled = false;
     bool m_isStale = false; // the last try came with a fencing number that somebody else has had meanwhile
+    bool m_isTypeAsked = false; // of the key that made us wait
+    std::optional<Error> m_typeConflict; // that key is no string
     int m_staleTries = 0;
     qint64 m_fence = 1; // of the current try; of one server a guess, until its counter is known
     Error m_error; // of the last try

@@ -329,7 +329,7 @@ void LockTarget::releasePlain(const ReleaseRequest& request, Handler<void> handl
 {
     QuorumRound::Question question;
     question.ask = [request](Connection& master, ReplyHandler answered) {
-        runScript(master, releaseScript(), { request.key }, { request.token }, std::move(answered));
+        runScript(master, wakingReleaseScript(), { request.key }, { request.token }, std::move(answered));
     };
     question.timeout = releaseTimeout;
     question.grace = lastAnswers;

@@ -75,6 +75,7 @@ private:
     void recognise();
     void readHolders();
     void takeHolders(const LockReading& lock);
+    void takeAge(qint64 sinceMs);
     void readAround();
     void ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index = 0);
     void answered();
@@ -302,8 +303,15 @@ void Inspection::takeHolders(const LockReading& lock)
     m_seen.holders = listedHolders(record);
     if (m_seen.hasToken)
         m_seen.owner = m_registry.ownerHints(m_seen.family, m_seen.token);
+    takeAge(lock.sinceMs);
+}
+
+/// `sinceMs`: the acquisition time that the library stores, or 0.
+void Inspection::takeAge(qint64 sinceMs)
+{
+    LockRecord record;
     record.firstSeen = m_seen.at;
-    setAge(record, ageEvidenceOf(lock.sinceMs, m_seen.owner, m_sample.serverMs, m_seen.idleSeconds));
+    setAge(record, ageEvidenceOf(sinceMs, m_seen.owner, m_sample.serverMs, m_seen.idleSeconds));
     m_seen.heldBound = record.heldBound(m_seen.at);
     const qint64 heldMs = record.heldFor(m_seen.at).count();
     m_seen.heldMs = heldMs == 0 && m_seen.heldBound == HeldBound::AtLeast ? -1 : heldMs;
@@ -337,8 +345,10 @@ void Inspection::readAround()
         });
     }
     ++m_awaited;
-    readJobName(m_connection, family.jobSource(m_sample), [self = shared_from_this()](const QString& job) {
-        self->m_seen.owner = withJobName(self->m_seen.owner, job);
+    readStoredJob(m_connection, family.jobSource(m_sample), [self = shared_from_this()](const StoredJob& job) {
+        self->m_seen.owner = withJobName(self->m_seen.owner, job.name);
+        if (job.startedMs > 0)
+            self->takeAge(job.startedMs);
         self->answered();
     });
     const WaiterSource source = family.waiters(m_seen.key);

@@ -57,6 +57,12 @@ qint64 NextHolderWatch::elapsedMs() const
     return std::chrono::duration_cast<Milliseconds>(m_clock.now() - m_request.since).count();
 }
 
+QByteArray NextHolderWatch::watchedKey(qsizetype index) const
+{
+    const FollowRequest::Lock& lock = m_request.locks.at(index);
+    return actingFamily(m_registry, lock.family).nextHolderKey(lock.key);
+}
+
 void NextHolderWatch::look()
 {
     m_awaited = 1; // until all is asked
@@ -64,7 +70,7 @@ void NextHolderWatch::look()
         if (m_next.at(i).kind != NextHolder::Kind::Nobody)
             continue;
         ++m_awaited;
-        m_connection.send({ "EXISTS", m_next.at(i).key }, [self = QPointer(this), i](const Result<ReplyView>& reply) {
+        m_connection.send({ "EXISTS", watchedKey(i) }, [self = QPointer(this), i](const Result<ReplyView>& reply) {
             if (!self)
                 return;
             self->m_next[i].error = reply ? std::nullopt : std::optional(reply.error());
@@ -79,7 +85,7 @@ void NextHolderWatch::onExists(qsizetype index, bool exists)
     if (!exists)
         return answered();
     inspectLock(
-        m_connection, m_clock, m_next.at(index).key,
+        m_connection, m_clock, watchedKey(index),
         [self = QPointer(this), index](const Result<LockInspection>& seen) {
             if (self)
                 self->onSeen(index, seen);

@@ -34,6 +34,7 @@ private:
     void answered();
     void finish();
     [[nodiscard]] qint64 elapsedMs() const;
+    [[nodiscard]] QByteArray watchedKey(qsizetype index) const;
 
     Connection& m_connection;
     const Clock& m_clock;

@@ -279,6 +279,7 @@ struct FollowRequest {
         QList<QByteArray> others; ///< tokens that held it besides and still may
         qint64 auditId = 0; ///< the entry that keeps the answer; 0: none
         LockLocation place {};
+        FamilyId family = FamilyId::None; ///< of the released lock
     };
     QList<Lock> locks;
     Milliseconds window { 1000 }; ///< how long at most

@@ -25,4 +25,13 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     return *obstacle == '\0' ? QString() : text(obstacle);
 }
 
+QString restoreCaution(FamilyId family)
+{
+    if (family == FamilyId::None || !FamilyRegistry::instance().family(family).stopsRenewingLostLock())
+        return {};
+    return QCoreApplication::translate("lockscope::Restore",
+        "The holder stops renewing the lock if it attempted a renewal while the lock was gone. The restored lock then "
+        "expires even if the holder is still working. Check that renewals resume, or stop the holder.");
+}
+
 } // namespace lockscope

@@ -51,6 +51,7 @@ struct RestoreResult {
     bool isOneHolder = false; ///< one holder is added to the key, and the rest of the key is left as it is
     QString reason {}; ///< that was given for the action to undo
     bool isTtlChange = false; ///< only the TTL is restored; KeyExists then means that the hold has changed or ended
+    QString caution {}; ///< Possible, Restored: why the restore may not protect the holder; translated; may be empty
 };
 /// What each master of a quorum said to a restore, as the audit log keeps it.
 [[nodiscard]] QList<AuditNodeResult> auditNodes(const RestoreResult& result);

@@ -359,6 +359,10 @@ void RestoreTask::complete()
 
 void RestoreTask::finish(Result<RestoreResult> result)
 {
+    const bool isBack
+        = result && (result->outcome == RestoreOutcome::Possible || result->outcome == RestoreOutcome::Restored);
+    if (isBack && !m_ttlChange && result->ttlMs >= 0)
+        result->caution = restoreCaution(FamilyRegistry::instance().byName(m_old.entry.family.toUtf8()));
     m_answer.finish(std::move(result));
     Q_EMIT finished();
     deleteLater();

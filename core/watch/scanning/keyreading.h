@@ -48,6 +48,7 @@ struct KeyReading {
     qint32 idleSeconds = -1; ///< OBJECT IDLETIME before this read; -1: not asked for, refused or meaningless
     qint32 probedIdleSeconds = -1; ///< the same for a known lock, where it is no evidence of the age
     QString job; ///< LockExtras::job
+    qint64 jobStartedMs = 0; ///< StoredJob::startedMs
     KeySample sample; ///< beside the key meaningful only where it is Present
     SteadyTime sentAt {}; ///< the round that brought the TTL
     SteadyTime receivedAt {};

@@ -266,7 +266,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         look.deadline = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
         m_classifier.countPossible(slot->record().key, verdictAt(slot->record().confidence));
         update(*slot, look);
-    } else if (!m_classifier.classify(look, slot ? &slot->record() : nullptr)) {
+    } else if (!m_classifier.classify(look, slot ? &slot->record() : nullptr) || isListedByOtherPart(look)) {
         if (slot)
             removeGone(*slot, reading, hints);
         else if (look.match.id != FamilyId::None)
@@ -317,6 +317,19 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     m_deadlines.set(slot, look.deadline);
 }
 
+/// Of the keys that store copies of one lock, the first one read represents the lock. In a cluster, each key needs a
+/// release of its own and therefore stays in the table.
+bool LockTracker::isListedByOtherPart(const LockLook& look)
+{
+    const KeySample& sample = look.reading.sample;
+    if (m_options.keysMove || sample.type != KeyType::String || look.match.id == FamilyId::None)
+        return false;
+    return std::ranges::any_of(registry().family(look.match.id).parts(sample.key), [&](const QByteArray& part) {
+        const LockStore::Slot* other = part == sample.key ? nullptr : find(part);
+        return other && other->record().hasToken && other->record().token == sample.value;
+    });
+}
+
 QString LockTracker::ownerOf(const LockRecord& record) const
 {
     if (!record.hasToken)
@@ -337,7 +350,8 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     record.extras.set(&LockExtras::owner, ownerText(withJobName(hints, look.reading.job)));
     record.renewals = 0;
     record.firstSeen = look.reading.receivedAt;
-    AgeEvidence age = ageEvidenceOf(look.lock.sinceMs, hints, sample.serverMs, m_idleTimes.take(look.reading));
+    const qint64 sinceMs = look.lock.sinceMs > 0 ? look.lock.sinceMs : look.reading.jobStartedMs;
+    AgeEvidence age = ageEvidenceOf(sinceMs, hints, sample.serverMs, m_idleTimes.take(look.reading));
     age.idleDoubt
         = idleTimeDoubt({ age.idleSeconds, sample.serverMs, sample.type == KeyType::String ? sample.value.size() : -1,
                             registry().family(record.family).createsFreshKey() },

@@ -153,6 +153,7 @@ private:
     void examineAllAnew();
     /// Whether a key that is not in the table yet has become a lock just now.
     [[nodiscard]] bool isAcquired(const LockLook& look) const;
+    [[nodiscard]] bool isListedByOtherPart(const LockLook& look);
     void insert(const LockLook& look);
     void reexamine(LockStore::Slot& slot, LockLook& look);
     void update(LockStore::Slot& slot, const LockLook& look);

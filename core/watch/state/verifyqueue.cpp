@@ -585,9 +585,10 @@ void VerifyQueue::finishWithJob(quint32 index)
         return finish(index, KeyReading::Outcome::Present);
     const JobSource source = m_planner->jobSource(entry.reading);
     m_budget.charge(source.key.isEmpty() ? 0 : 1);
-    readJobName(m_connection, source, [this, index, ticket = entry.ticket](const QString& job) {
+    readStoredJob(m_connection, source, [this, index, ticket = entry.ticket](const StoredJob& job) {
         if (Entry* const asked = awaited(index, ticket)) {
-            asked->reading.job = job;
+            asked->reading.job = job.name;
+            asked->reading.jobStartedMs = job.startedMs;
             finish(index, KeyReading::Outcome::Present);
         }
     });

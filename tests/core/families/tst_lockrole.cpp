@@ -57,6 +57,7 @@ void LockRoleTest::librariesKnowTheirRoles()
     QCOMPARE(roleText("redbeat::lock", "redbeat"), u"leader/family");
     QCOMPARE(roleText("uniquejobs:0c:LOCKED", "sidekiq-unique-jobs"), u"queued_job/family");
     QCOMPARE(roleText("bull:mail:de:weekly", "plain"), u"queued_job/family");
+    QCOMPARE(roleText("{bull}:mail:de:weekly", "plain"), u"queued_job/family");
     QCOMPARE(roleText("uniquejobs:0c:RUN:LOCKED", "sidekiq-unique-jobs"), u"mutex/family");
     QCOMPARE(roleText("app_cache_:laravel_unique_job:Mail", "laravel"), u"queued_job/family");
     QCOMPARE(roleText(QByteArray("framework/schedule-" + digest), "laravel"), u"mutex/family");

@@ -13,6 +13,7 @@ class LockMeterTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void locksAreCountedByFamilyAndState();
+    void alertMetricsRespectRoles();
     void eventsAreCounted_data();
     void eventsAreCounted();
     void anIncompletePictureSaysSo_data();
@@ -73,7 +74,7 @@ void LockMeterTest::locksAreCountedByFamilyAndState()
     meter.take(late);
     text = textOf(meter);
     QVERIFY2(text.contains("\nlockscope_locks{family=\"plain\",state=\"held\"} 1\n"), text.constData());
-    QVERIFY(!text.contains("no_ttl"));
+    QVERIFY(!text.contains("state=\"no_ttl\""));
     QVERIFY(text.contains("\nlockscope_waiters{family=\"plain\"} 4\n"));
     QVERIFY(text.contains("\nlockscope_problem_locks{kind=\"blocking\"} 1\n"));
 
@@ -83,6 +84,30 @@ void LockMeterTest::locksAreCountedByFamilyAndState()
     text = textOf(meter);
     QVERIFY2(text.contains("\nlockscope_locks{family=\"plain\",state=\"held\"} 0\n"), text.constData());
     QVERIFY(text.contains("\nlockscope_oldest_hold_seconds{family=\"plain\"} 0\n"));
+}
+
+void LockMeterTest::alertMetricsRespectRoles()
+{
+    LockDelta delta;
+    LockRecord leader = lock(1, "redbeat");
+    leader.deadline = m_clock.now() + 1500s;
+    delta.changed = { leader, lock(2, "sidekiq-unique-jobs", LockState::NoTtl), lock(3, "plain", LockState::NoTtl) };
+    for (const char* family : { "shedlock", "plain" }) {
+        LockEvent& event = delta.events.emplace_back();
+        event.kind = LockEventKind::Expired;
+        event.family = FamilyRegistry::instance().byName(family);
+    }
+    LockMeter meter(m_clock);
+    meter.take(delta);
+    m_clock.advance(90s);
+    const QByteArray text = textOf(meter);
+    for (const char* sample :
+        { R"(oldest_hold_seconds{family="redbeat"} 90)", R"(oldest_unexpected_hold_seconds{family="redbeat"} 0)",
+            R"(oldest_unexpected_hold_seconds{family="plain"} 90)",
+            R"(unexpected_no_ttl_locks{family="sidekiq-unique-jobs"} 0)",
+            R"(unexpected_no_ttl_locks{family="plain"} 1)", R"(expiries_total{family="shedlock"} 1)",
+            R"(unexpected_expiries_total{family="shedlock"} 0)", R"(unexpected_expiries_total{family="plain"} 1)" })
+        QVERIFY2(text.contains(QByteArray("\nlockscope_" + QByteArray(sample) + '\n')), sample);
 }
 
 void LockMeterTest::eventsAreCounted_data()
@@ -114,7 +139,8 @@ void LockMeterTest::eventsAreCounted()
     meter.take(delta);
     const QByteArray text = textOf(meter);
     QVERIFY2(text.contains(QByteArray('\n' + counter + " 2\n")), text.constData());
-    QCOMPARE(text.count("_total{family=\"plain\"} 2\n") + text.count("lockscope_gaps_total 2\n"), 1);
+    QCOMPARE(text.count("_total{family=\"plain\"} 2\n") + text.count("lockscope_gaps_total 2\n"),
+        kind == LockEventKind::Expired ? 2 : 1); // the expiry of a mutex is also unexpected
     QVERIFY(text.contains("\nlockscope_events_missed_total 7\n"));
 }
 

@@ -184,7 +184,8 @@ void LostAnswersTest::acquireBehindARefusalIsNotRetried()
 {
     // Taken, taken, and the third SET is lost: the wait does not go on.
     Script script = ScriptedServer::handshake();
-    script.expect("SET").send("$-1\r\n").expect("SET").send("$-1\r\n").expect("SET").close();
+    script.expect("SET").send("$-1\r\n").expect("TYPE").send("+string\r\n");
+    script.expect("SET").send("$-1\r\n").expect("SET").close();
     connectTo({ script, answering("EVALSHA", ":1\r\n") });
     AcquireRequest waiting = request();
     waiting.wait = 60s;

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "locks/changes/lockmirror.h"
+
+namespace lockscope::rules {
+
+/// Adds the remaining parts of a multi-lock to each problem that a release could solve. Waiters acquire the parts in
+/// order, so only the first part shows a problem, and releasing it alone moves them on to the next. Visits all of
+/// `locks` once, but only if a problem concerns a library that has multi-locks. No I/O; any thread.
+void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks);
+
+} // namespace lockscope::rules
