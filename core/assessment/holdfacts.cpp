@@ -143,9 +143,11 @@ Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime
     const Milliseconds lease = currentLease(facts, record, now);
     if (facts.lastSign != unknownTime) {
         const bool isRegular = facts.renewalInterval > 0ms;
-        const Milliseconds usual = isRegular ? facts.renewalInterval * 3 / 2 + threshold::slack
-            : lease > 0ms                    ? std::min(lease, threshold::longestSignValidity)
-                                             : threshold::longestSignValidity;
+        // A later reading reveals a renewal only once the deadline has moved by the slack, so a sign must outlast that.
+        const Milliseconds usual = isRegular
+            ? std::max(facts.renewalInterval * 3 / 2, threshold::slack) + threshold::slack
+            : lease > 0ms ? std::min(lease, threshold::longestSignValidity)
+                          : threshold::longestSignValidity;
         // An estimated sign is more recent if the holder requests the same TTL as the other clients.
         const SteadyTime probable = facts.isLastSignEstimated ? inferredWriteTime(record, now) : unknownTime;
         return elapsedSince(std::max(facts.lastSign, probable), now) <= usual ? Liveness::Alive : Liveness::Unknown;

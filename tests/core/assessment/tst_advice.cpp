@@ -113,6 +113,7 @@ private Q_SLOTS:
     void aDeadHolderGetsNoRole();
     void anAlertSparesAHolderThatMayBeWorking();
     void aStalledHolderKeepsItsLock();
+    void aFrequentRenewerStaysAliveBetweenCommands();
     void anUnreadLockIsInspectedFirst();
     void aRememberedHolderMayHaveResumed();
     void rememberedDataIsNeverReleased();
@@ -269,6 +270,20 @@ void AdviceTest::aStalledHolderKeepsItsLock()
     locks.ledger.add(locks.report({ traced }));
     const QString advice = adviceInsteadOfRelease(locks.shown("lock:export"), locks.verdict("lock:export"));
     QVERIFY2(advice.startsWith(u"No release is needed"), qPrintable(advice));
+}
+
+void AdviceTest::aFrequentRenewerStaysAliveBetweenCommands()
+{
+    AssessedLocks locks;
+    locks.put("lock:export", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", 300'000);
+    TracedLock traced = locks.renewedBy(locks.traced("lock:export", 40'000, 1), "worker", 0);
+    traced.holders.first().renewalIntervalMs = 50;
+    traced.renewals = 800;
+    locks.ledger.add(locks.report({ traced }));
+    // The deadline has moved too little to prove a renewal, and the reading is 300 ms old.
+    locks.edit("lock:export").deadline += 900ms;
+    locks.clock.advance(1200ms);
+    QCOMPARE(locks.verdict("lock:export").liveness, Liveness::Alive);
 }
 
 void AdviceTest::anUnreadLockIsInspectedFirst()
