@@ -232,7 +232,11 @@ void LockAccount::noteLeader(const LockEvent& event)
             found->succeededMs = event.atMs;
         return;
     }
-    if (event.hold.wasShortened || knownRoleOf(event.key, event.family).role != LockRole::Leader)
+    const KnownRole known = knownRoleOf(event.key, event.family);
+    const Totals* totals = totalsOf(event.database, event.key);
+    const bool actsAsLeader = known.source == RoleSource::Observed && event.hold.wasRenewed && isLeaderName(event.key)
+        && (!totals || totals->releases < threshold::mostLeaderTerms);
+    if (event.hold.wasShortened || (known.role != LockRole::Leader && !actsAsLeader))
         return;
     if (m_expiredLeaders.size() >= mostGroups) {
         m_expiredLeaders.removeIf([&event](const auto& entry) {

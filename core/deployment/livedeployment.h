@@ -20,6 +20,8 @@ struct DeploymentOptions {
     bool hasWindow = false;
     /// Snapshots also give the remembered age of a hold that has probably continued. Not for selecting locks.
     bool presumesAges = false;
+    /// Snapshots give a remembered age only if it is proven, because locks are selected by their age.
+    bool needsProvenAges = false;
     qint64 createdMs = 0; ///< wall clock; set by LiveDeployment::create(), before it can record anything
 };
 

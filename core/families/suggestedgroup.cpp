@@ -79,6 +79,12 @@ KeyPart firstKeyPart(QByteArrayView rest)
     return letters + digits == word.size() ? KeyPart { word.first(letters) } : KeyPart { word, "*[0-9]*" };
 }
 
+/// A `*` at the end of a pattern would also match longer keys, such as `lock:mail:1:send` for `lock:mail:1`.
+QByteArray closingWildcardOf(const KeyPart& part)
+{
+    return std::ranges::all_of(part.bytes, isDigit) ? QByteArray("[0-9]") : QByteArray(part.bytes.size(), '?');
+}
+
 QList<KeyPart> keyPartsOf(QByteArrayView key)
 {
     QList<KeyPart> parts;
@@ -127,7 +133,7 @@ QByteArray declarablePatternOf(const QByteArray& key)
     QByteArray pattern;
     for (const KeyPart& part : parts) {
         if (hasPurpose && hasWord && !part.wildcard.isEmpty())
-            pattern += part.wildcard;
+            pattern += &part == &parts.constLast() ? closingWildcardOf(part) : part.wildcard.toByteArray();
         else
             appendLiteralKeyPart(pattern, part.bytes);
         hasWord = hasWord || (part.wildcard.isEmpty() && isKeyWordByte(part.bytes.front()));
@@ -139,8 +145,13 @@ QString declarationOfKeys(const QByteArrayList& keys, LockRole role, QByteArrayV
 {
     QByteArrayList patterns;
     for (const QByteArray& key : keys) {
-        if (const QByteArray pattern = declarablePatternOf(key); !patterns.contains(pattern))
-            patterns += pattern;
+        const QByteArray pattern = declarablePatternOf(key);
+        if (patterns.contains(pattern))
+            continue;
+        patterns += pattern;
+        // A glob cannot repeat a character class, so numbers of several digits need a second pattern.
+        if (pattern.endsWith("[0-9]"))
+            patterns += pattern + "*[0-9]";
         if (patterns.size() > mostSuggestedPatterns)
             return {};
     }

@@ -2,14 +2,14 @@
 #include "recording/incidenttracker.h"
 
 #include "assessment/holdidentity.h"
-#include "audit/auditplace.h"
-#include "base/text/bytetext.h"
-#include "families/familyregistry.h"
-#include "families/model/jobname.h"
-
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
+#include "audit/auditplace.h"
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "families/familyregistry.h"
 #include "families/lockrole.h"
+#include "families/model/jobname.h"
 #include "recording/incidenthold.h"
 
 #include <algorithm>
@@ -18,7 +18,13 @@ namespace lockscope {
 
 namespace {
 
-QString fingerprintOfHold(const LockRecord& lock) { return lock.hasToken ? tokenFingerprint(lock.token) : QString(); }
+/// A remembered lock has its fingerprint in place of the token.
+QString fingerprintOfHold(const LockRecord& lock)
+{
+    if (!lock.hasToken)
+        return {};
+    return isFingerprint(lock.token) ? QString::fromLatin1(lock.token.sliced(1)) : tokenFingerprint(lock.token);
+}
 
 void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
 {
@@ -319,7 +325,16 @@ IncidentTracker::Open* IncidentTracker::findCommonStop(const Problem& problem)
 /// A problem of the same hold has returned after its waiters were absent or could not be seen.
 IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
 {
-    if (!problem.isAboutCurrentHolds() || problem.locks.size() != 1)
+    if (!problem.isAboutCurrentHolds()) {
+        // The mistake of a job that runs once a minute returns with each run, and keeps its start.
+        const auto same = std::ranges::find_if(m_ended, [&, group = groupOfKeys(problem.keys)](const auto& incident) {
+            return incident.holds.isEmpty() && incident.rule == ruleName(problem.rule)
+                && incident.database == problem.database && problem.startedAtMs > 0
+                && problem.startedAtMs < incident.lastSeenMs && groupOfKeys(incident.keys) == group;
+        });
+        return same == m_ended.end() ? nullptr : &reopen(same - m_ended.begin());
+    }
+    if (problem.locks.size() != 1)
         return nullptr;
     const LockRecord& lock = *problem.locks.front();
     const auto ended = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {

@@ -100,7 +100,9 @@ RecordedSpan Recording::span(const Clock& clock)
         if (!segment.isDamaged)
             firstMs = std::min(firstMs, segment.startMs);
     }
-    return { firstMs, lastMs, !segments.back().isClosed() && std::abs(nowMs - lastMs) < liveToleranceMs };
+    const bool isOpen = !segments.back().isClosed();
+    const bool isLive = isOpen && std::abs(nowMs - lastMs) < liveToleranceMs;
+    return { firstMs, lastMs, isLive, isOpen && !isLive };
 }
 
 qint64 Recording::coveredUntil(const Segment& segment, const std::vector<Segment>& all)

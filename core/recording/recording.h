@@ -33,6 +33,7 @@ struct RecordedSpan {
     qint64 firstMs = 0; ///< wall clock; 0: nothing was recorded
     qint64 lastMs = 0;
     bool isLive = false; ///< it is being written at this moment
+    bool wasInterrupted = false; ///< its writer has stopped without closing it
 };
 
 /// Reads a recording, also while somebody writes it. Blocks; one thread at a time. What is damaged costs the rest of

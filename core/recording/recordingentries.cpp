@@ -16,6 +16,12 @@ namespace lockscope {
 
 namespace {
 
+/// A lock without a TTL that was written again counts as renewed, so that a reader does not trust its age.
+quint32 recordedRenewals(const LockRecord& lock)
+{
+    return std::max<quint32>(lock.renewals, lock.ageDoubt == AgeDoubt::Rewritten && !lock.hasDeadline() ? 1 : 0);
+}
+
 // These numbers are in files: none is ever given another meaning.
 enum EntryTag : quint8 {
     TimeTag = 1,
@@ -102,7 +108,7 @@ quint64 changedFields(const LockRecord& now, const LockRecord& before)
     note(now.packedIdle != before.packedIdle || now.isAcquiredAtEarliest != before.isAcquiredAtEarliest, AgeField);
     note(now.verifiedAt != before.verifiedAt, VerifiedField);
     note(now.lease != before.lease, LeaseField);
-    note(now.renewals != before.renewals, RenewalsField);
+    note(recordedRenewals(now) != recordedRenewals(before), RenewalsField);
     note(now.extras->waiters != before.extras->waiters, WaitersField);
     note(now.extras->holders != before.extras->holders || now.extras->holderCount != before.extras->holderCount,
         HoldersField);
@@ -400,7 +406,7 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
     if (fields & LeaseField)
         m_out.number(quint64(std::max<qint64>(record.lease.count(), 0)));
     if (fields & RenewalsField)
-        m_out.number(record.renewals);
+        m_out.number(recordedRenewals(record));
     if (fields & WaitersField)
         m_out.signedNumber(record.extras->waiters);
     extras(record, fields, now);

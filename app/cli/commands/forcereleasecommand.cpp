@@ -545,6 +545,7 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
 
 Result<int> ForceReleaseCommand::run(Session& session)
 {
+    invocation().deployment.needsProvenAges = !m_unprovenAge;
     if (const Status possible = checkBefore(); !possible)
         return fail(possible.error());
     const Result<Selection> selection = takesMany() ? selectMany(session) : selectNamed(session);

@@ -32,6 +32,7 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     , m_hasWindow(options.hasWindow)
     , m_isShort(!watch || !options.watch.follow || options.watch.probesEagerly)
     , m_presumesAges(options.presumesAges)
+    , m_needsProvenAges(options.needsProvenAges)
     , m_evidence(watch, m_files.evidence)
     , m_places { .specs = options.specs, .auditFile = options.auditFile, .startedMs = options.createdMs }
 {
@@ -134,7 +135,7 @@ void LockMemory::useEarlierHolds(const QList<ServerIdentity>& servers)
     if (isSameDeployment(m_contents.storedServers, servers))
         std::ranges::move(m_contents.storedHolds, std::back_inserter(holds));
     m_contents.storedHolds = {};
-    m_holds->earlier().replace(std::move(holds));
+    m_holds->earlier().replace(std::move(holds), m_needsProvenAges);
     if (!m_isShort)
         m_holdsExpiry.start(earlierHoldsLifetime);
     // A long watch reviews its holds in the background.

@@ -67,6 +67,7 @@ private:
     const bool m_hasWindow;
     const bool m_isShort; // a command that ends after one look
     const bool m_presumesAges;
+    const bool m_needsProvenAges;
     EvidenceKeeper m_evidence;
     std::shared_ptr<const LockRecorder> m_recorder;
     MemoryPlaces m_places;

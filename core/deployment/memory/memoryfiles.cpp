@@ -103,6 +103,7 @@ private:
     bool readRecording(const Source& source);
     void readHolds(Recording& recording, const Source& source);
     void readGroups(const Source& source);
+    void addRecordedGaps(const LockHistory& history, const Source& source, bool isExpected);
     void readIncidentsOf(const Source& source, bool isLive);
     void addAlerts(const QList<Notice>& notices);
 
@@ -223,8 +224,11 @@ void MemoryReader::readHolds(Recording& recording, const Source& source)
     const ListenMode mode = past.snapshot.status.listening;
     const bool isPrompt = !past.gap && (mode == ListenMode::Notifications || mode == ListenMode::Tracking);
     const SteadyTime watchedUntil = isPrompt ? pastTime(recordedMs) + shift - threshold::slack : unknownTime;
-    for (const SharedLock& lock : past.snapshot.locks)
-        m_contents.recordedHolds.push_back(liveHoldOf(*lock, shift, watchedUntil));
+    for (const SharedLock& lock : past.snapshot.locks) {
+        // Without a TTL, each write may have been a new acquisition.
+        if (lock->hasDeadline() || lock->renewals == 0)
+            m_contents.recordedHolds.push_back(liveHoldOf(*lock, shift, watchedUntil));
+    }
 }
 
 void MemoryReader::readGroups(const Source& source)
@@ -242,16 +246,34 @@ void MemoryReader::readGroups(const Source& source)
     if (recording->wasEnded())
         return addGap(MemoryText::tr("The recording is too large to read the activity of the lock groups"), false);
     m_contents.memory.groups = recordedGroups(history, query.sinceMs, query.untilMs, -source.offsetMs);
+    const bool isExpected = source.kind == MemorySource::Recorder || recording->span().wasInterrupted;
+    addRecordedGaps(history, source, isExpected);
+}
+
+/// `isExpected`: a recorder should be running now.
+void MemoryReader::addRecordedGaps(const LockHistory& history, const Source& source, bool isExpected)
+{
+    const auto timeText = [&](qint64 atMs) {
+        return wallTimeText(std::max(atMs - source.offsetMs, m_sinceMs)).section(u'.', 0, -2);
+    };
+    const bool isRequested = m_query.sinceMs.has_value();
+    const RecordedGap* lastClosed = nullptr;
     for (const RecordedGap& gap : history.gaps) {
-        const QString time = wallTimeText(std::max(gap.sinceMs - source.offsetMs, m_sinceMs)).section(u'.', 0, -2);
+        const QString time = timeText(gap.sinceMs);
+        const bool isBlind = gap.reason == GapReason::NotRecorded || gap.reason == GapReason::LinkLost;
         if (gap.reason == GapReason::Damaged)
             addGap(MemoryText::tr("A part of the recording is damaged, from %1").arg(time));
         else if (gap.reason == GapReason::Storage)
             addGap(MemoryText::tr("The recorder could not write its recording, from %1").arg(time));
-        else if (gap.reason == GapReason::NotRecorded && gap.untilMs == 0)
-            addGap(
-                MemoryText::tr("Nothing has been recorded since %1").arg(time), source.kind == MemorySource::Recorder);
+        else if (isBlind && gap.untilMs == 0)
+            addGap(MemoryText::tr("Nothing has been recorded since %1").arg(time), isExpected || isRequested);
+        else if (isBlind && (isRequested || gap.sinceMs >= history.firstMs))
+            lastClosed = &gap;
     }
+    if (lastClosed)
+        addGap(MemoryText::tr("Nothing was recorded from %1 to %2")
+                   .arg(timeText(lastClosed->sinceMs), timeText(lastClosed->untilMs)),
+            isRequested && lastClosed->sinceMs >= history.firstMs);
 }
 
 void MemoryReader::readIncidentsOf(const Source& source, bool isLive)

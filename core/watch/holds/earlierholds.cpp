@@ -58,15 +58,34 @@ void takeEarlierRenewals(LockRecord& lock, const LockRecord& earlier)
     lock.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(std::move(rhythm)));
 }
 
-void takeEarlierAge(LockRecord& lock, const LockRecord& earlier, TokenScope scope)
+/// Whether a release and a new acquisition could not have gone unnoticed during the earlier hold. Some clients write
+/// one random token for each hold, so only an unchanged TTL tells their holds apart.
+bool provesEarlierAge(const LockRecord& lock, const LockRecord& earlier, const HoldIdentity& current)
+{
+    if (current.scope == TokenScope::Timed || current.storedMs > 0)
+        return true;
+    if (lock.isAgeProven() && lock.surelyHeldSince() <= earlier.surelyHeldSince() + threshold::slack)
+        return true;
+    return identifiesHold(current.scope) && lock.hasDeadline() && lock.renewals == 0 && earlier.renewals == 0;
+}
+
+/// A selection takes `firstSeen` as proven unless the doubt is AgeDoubt::Rewritten. Without a TTL, that doubt tells
+/// the rules that a new write was seen, so the age becomes an unchecked idle time.
+void markAgeUnproven(LockRecord& lock, SteadyTime ownFirstSeen, bool isPresumed)
+{
+    const SteadyTime since = lock.surelyHeldSince();
+    const bool isIdleTime = !isPresumed && !lock.hasDeadline();
+    lock.acquiredAt = unknownTime;
+    lock.firstSeen = isIdleTime ? ownFirstSeen : since;
+    lock.setIdleSeconds(isIdleTime ? std::chrono::ceil<std::chrono::seconds>(ownFirstSeen - since).count() : -1);
+    lock.ageDoubt = isIdleTime ? AgeDoubt::Unchecked : AgeDoubt::Rewritten;
+}
+
+void takeEarlierAge(LockRecord& lock, const LockRecord& earlier)
 {
     // A recording does not say whether an idle time was reliable, but the server is the same.
     if (earlier.ageDoubt != AgeDoubt::Unchecked || lock.idleSeconds() <= 1)
         lock.ageDoubt = earlier.ageDoubt;
-    // Without a TTL, a watch can miss that a recurring token was released and written again.
-    if (!lock.hasDeadline() && !identifiesHold(scope) && lock.ageDoubt == AgeDoubt::None
-        && earlier.surelyHeldSince() + threshold::slack < lock.surelyHeldSince())
-        lock.ageDoubt = AgeDoubt::Unchecked;
     lock.firstSeen = earlier.firstSeen;
     lock.packedIdle = earlier.packedIdle;
     if (earlier.acquiredAt != unknownTime) {
@@ -77,34 +96,31 @@ void takeEarlierAge(LockRecord& lock, const LockRecord& earlier, TokenScope scop
     takeEarlierRenewals(lock, earlier);
 }
 
-/// `mayPresume`: also for a hold that has probably continued.
-bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, bool mayPresume)
+bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges accepted)
 {
     if (!lock.hasToken || !knowsMoreOfAge(earlier, lock) || !hasFingerprint(lock.token, earlier.token))
         return false;
     const HoldIdentity current = holdIdentityOf(lock);
     const HoldIdentity before = earlierIdentityOf(earlier, current);
-    Sameness sameness = compareHolds(before, current);
+    const Sameness sameness = compareHolds(before, current);
     if (sameness == Sameness::Different || (sameness == Sameness::CannotTell && !hasProbablyContinued(before, current)))
         return false;
-    // An age that was presumed once stays presumed.
-    if (earlier.ageDoubt == AgeDoubt::Rewritten)
-        sameness = Sameness::CannotTell;
-    if (sameness == Sameness::CannotTell && !mayPresume)
+    // Without a TTL, an age that was presumed once stays presumed. With a TTL, it stays unproven.
+    const bool isDoubted = earlier.ageDoubt == AgeDoubt::Rewritten;
+    const bool isPresumed = sameness == Sameness::CannotTell || (isDoubted && !lock.hasDeadline());
+    const bool isProven = !isPresumed && !isDoubted && provesEarlierAge(lock, earlier, current);
+    if (isPresumed ? accepted != RememberedAges::Presumed : !isProven && accepted == RememberedAges::Proven)
         return false;
-    takeEarlierAge(lock, earlier, current.scope);
-    if (sameness == Sameness::CannotTell) {
-        lock.firstSeen = lock.surelyHeldSince();
-        lock.setIdleSeconds(-1);
-        lock.acquiredAt = unknownTime;
-        lock.ageDoubt = AgeDoubt::Rewritten;
-    }
+    const SteadyTime ownFirstSeen = lock.firstSeen;
+    takeEarlierAge(lock, earlier);
+    if (!isProven)
+        markAgeUnproven(lock, ownFirstSeen, isPresumed);
     return true;
 }
 
 } // namespace
 
-void EarlierHolds::replace(std::vector<LockRecord> holds)
+void EarlierHolds::replace(std::vector<LockRecord> holds, bool needsProof)
 {
     decltype(m_holds) table;
     for (size_t i = 0; i < holds.size() && table.size() < mostHolds; ++i) {
@@ -114,6 +130,7 @@ void EarlierHolds::replace(std::vector<LockRecord> holds)
     }
     const std::lock_guard guard(m_mutex);
     m_holds.swap(table);
+    m_restored = needsProof ? RememberedAges::Proven : RememberedAges::OfSameHold;
     m_isEmpty = m_holds.isEmpty();
     m_pending = m_holds.size();
 }
@@ -135,7 +152,7 @@ bool EarlierHolds::restore(LockRecord& lock)
         if (std::exchange(earlier->wasCompared, true))
             continue;
         --m_pending;
-        hasChanged = takeEarlierHold(lock, earlier->lock, false) || hasChanged;
+        hasChanged = takeEarlierHold(lock, earlier->lock, m_restored) || hasChanged;
     }
     return hasChanged;
 }
@@ -145,10 +162,11 @@ bool EarlierHolds::recognize(LockRecord& lock, bool mayPresume) const
     const std::lock_guard guard(m_mutex);
     // A presumed age must not help to identify the hold for the next source.
     const LockRecord own = lock;
+    const RememberedAges accepted = mayPresume ? RememberedAges::Presumed : m_restored;
     bool hasChanged = false;
     for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
         LockRecord aged = own;
-        if (takeEarlierHold(aged, earlier->lock, mayPresume) && (!hasChanged || knowsMoreOfAge(aged, lock))) {
+        if (takeEarlierHold(aged, earlier->lock, accepted) && (!hasChanged || knowsMoreOfAge(aged, lock))) {
             lock = std::move(aged);
             hasChanged = true;
         }

@@ -10,6 +10,9 @@
 
 namespace lockscope {
 
+/// Which earlier ages a lock takes. Each value includes those before it.
+enum class RememberedAges : quint8 { Proven, OfSameHold, Presumed };
+
 /// The holds that earlier commands and recorders have seen, so that a new watch does not reset their ages.
 /// compareHolds() decides which hold an earlier record belongs to. Thread-safe.
 class EarlierHolds {
@@ -18,7 +21,8 @@ public:
 
     /// Each record has the token's fingerprint in place of the token, and times of the steady clock. Its `verifiedAt`
     /// is the last time at which the hold is known to have lasted. A key may occur once for each source.
-    void replace(std::vector<LockRecord> holds);
+    /// With `needsProof`, an unproven earlier age does not replace the age that a lock has by itself.
+    void replace(std::vector<LockRecord> holds, bool needsProof = false);
     /// Gives `lock` the age and renewals of its hold, and returns whether that changed it. Only the first call for a
     /// key after replace() compares the holds.
     [[nodiscard]] bool restore(LockRecord& lock);
@@ -37,6 +41,7 @@ private:
 
     mutable std::mutex m_mutex;
     QMultiHash<std::pair<qint32, QByteArray>, Earlier> m_holds; // by database and key
+    RememberedAges m_restored = RememberedAges::OfSameHold;
     std::atomic<bool> m_isEmpty = true;
     std::atomic<qsizetype> m_pending = 0;
 };

@@ -213,7 +213,7 @@ void PeriodRulesTest::aLeakedLookingLockCanBeDeclared()
     declarations.sort();
     QCOMPARE(declarations.join(u'\n').remove(QRegularExpression(QStringLiteral("-[0-9a-f]{6}"))),
         u"[group lock-digest]\nkey = lock:digest\nrole = throttle\n"
-        "[group lock-export]\nkey = lock:export:[0-9]*\nrole = queued_job");
+        "[group lock-export]\nkey = lock:export:[0-9]\nkey = lock:export:[0-9]*[0-9]\nrole = queued_job");
 }
 
 void PeriodRulesTest::aSharedAddressIsMentioned()
@@ -646,7 +646,7 @@ void PeriodRulesTest::aDeclarationCoversEveryKeyAndNoOthers()
 {
     for (const char* key : { "lock:oauth2-refresh", "lock:s3:sync", "lock:4711", "mutex:1:2", "20261228" })
         QCOMPARE(declarablePatternOf(key), key);
-    QCOMPARE(declarablePatternOf("lock:v2:tenant:7:5f0c1d2e"), "lock:v2:tenant:[0-9]*:*[0-9]*");
+    QCOMPARE(declarablePatternOf("lock:v2:tenant:7:5f0c1d2e"), R"(lock:v2:tenant:[0-9]*:????????)");
     QStringList sections;
     for (const char* key : { "lock:\xe5\x90\x8c", "lock:\xe6\x8a\xa5", "lock:{acme}:poll", "lock:acme:poll" })
         sections += groupDeclaration(key, LockRole::Leader);

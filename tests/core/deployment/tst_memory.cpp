@@ -84,6 +84,7 @@ private Q_SLOTS:
     void theSameHoldNeverGetsYounger();
     void aNewHoldInheritsNoProvenAge();
     void aPresumedAgeStaysUnproven();
+    void aTokenThatMayRecurProvesNoAge();
     void anOldHoldKeepsItsRenewals();
     void anIncidentReleasesOnlyItsOwnHold();
     void anIncidentWhoseLockIsGoneHasEnded();
@@ -151,10 +152,30 @@ void MemoryTest::aPresumedAgeStaysUnproven()
     EarlierHolds earlier;
     earlier.replace({ storedAs(old) });
     LockRecord lock = locks.put("lock:a", randomToken, 600'000);
-    QVERIFY(!earlier.restore(lock));
-    QVERIFY(earlier.recognize(lock, true));
+    QVERIFY(earlier.restore(lock));
     QCOMPARE(lock.heldFor(locks.clock.now()), 30min);
     QVERIFY(!lock.isAgeProven());
+}
+
+/// A recorder can miss that a client has released the lock and acquired it again with the same token.
+void MemoryTest::aTokenThatMayRecurProvesNoAge()
+{
+    for (const QByteArray& token : QByteArrayList { randomToken, processToken, "1" }) {
+        for (const qint64 ttlMs : { -1, 600'000 }) {
+            AssessedLocks locks;
+            LockRecord old = locks.put("lock:a", token, ttlMs);
+            old.firstSeen -= 30min;
+            old.renewals = ttlMs > 0 ? 3 : 0;
+            LockRecord lock = locks.put("lock:a", token, ttlMs);
+            EarlierHolds earlier;
+            earlier.replace({ storedAs(old) }, true);
+            QVERIFY(!earlier.restore(lock));
+            earlier.replace({ storedAs(old) });
+            QVERIFY(earlier.restore(lock));
+            QCOMPARE(lock.heldFor(locks.clock.now()), 30min);
+            QVERIFY(lock.ageDoubt == AgeDoubt::Rewritten || (!lock.isAgeProven() && lock.firstSeen > old.firstSeen));
+        }
+    }
 }
 
 void MemoryTest::anOldHoldKeepsItsRenewals()
