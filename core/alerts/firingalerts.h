@@ -2,7 +2,7 @@
 #pragma once
 
 #include "alerts/alertsubject.h"
-#include "locks/firingalert.h"
+#include "locks/evidence/firingalert.h"
 
 namespace lockscope {
 

@@ -3,7 +3,7 @@
 
 #include "assessment/endedproblems.h"
 #include "assessment/errortrend.h"
-#include "assessment/rememberedproblems.h"
+#include "assessment/results/rememberedproblems.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 

@@ -2,7 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
-#include "assessment/rememberedproblems.h"
+#include "assessment/results/rememberedproblems.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"

@@ -3,7 +3,7 @@
 
 #include "alerts/alertkeeper.h"
 #include "alerts/recorderalerts.h"
-#include "locks/firingalert.h"
+#include "locks/evidence/firingalert.h"
 #include "redis/connectionuri.h"
 
 #include <memory>

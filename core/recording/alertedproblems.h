@@ -3,7 +3,7 @@
 
 #include "assessment/problemreport.h"
 #include "locks/changes/lockdelta.h"
-#include "locks/firingalert.h"
+#include "locks/evidence/firingalert.h"
 
 namespace lockscope {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/async/plainthread.h"
+#include "locks/evidence/firingalert.h"
 #include "locks/evidence/tracereport.h"
-#include "locks/firingalert.h"
 #include "recording/deltawriter.h"
 
 #include <condition_variable>

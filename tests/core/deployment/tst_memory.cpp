@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
-#include "assessment/rememberedproblems.h"
+#include "assessment/results/rememberedproblems.h"
 #include "base/text/bytetext.h"
 #include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"

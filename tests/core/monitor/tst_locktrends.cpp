@@ -392,7 +392,8 @@ void LockTrendsTest::aDeclarationIsAddedAndUndone()
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"new/families.conf"_s);
     const Result<QByteArray> first = proposeGroup(file, "lock:poller:7", LockRole::Leader);
-    QCOMPARE(first.value_or(""), "[group lock-poller]\nkey = lock:poller:[0-9]\nkey = lock:poller:[0-9]*[0-9]\nrole = leader");
+    QCOMPARE(first.value_or(""),
+        "[group lock-poller]\nkey = lock:poller:[0-9]\nkey = lock:poller:[0-9]*[0-9]\nrole = leader");
     QVERIFY(!QFile::exists(file));
     QVERIFY(addGroupSection(file, *first));
     const QByteArray before = familiesFileText(file);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/rememberedproblems.h"
+#include "assessment/results/rememberedproblems.h"
 
 #include "assessment/advice/applicationdata.h"
 #include "base/durationtext.h"
