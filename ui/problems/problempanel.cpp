@@ -76,9 +76,13 @@ ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidge
     for (qsizetype i = 0; i < mostShownLeads; ++i) {
         m_leads += new ElidedLabel(this);
         m_leads.constLast()->setObjectName(QStringLiteral("lead"));
-        m_leads.constLast()->setContentsMargins(10, 2, 8, 4);
-        m_leads.constLast()->hide();
-        m_column->addWidget(m_leads.constLast());
+        // The label ignores margins of its own.
+        auto* line = new QWidget(this);
+        auto* padding = new QVBoxLayout(line);
+        padding->setContentsMargins(10, 0, 8, 5);
+        padding->addWidget(m_leads.constLast());
+        line->hide();
+        m_column->addWidget(line);
     }
     auto* question = new QVBoxLayout(m_question);
     question->setContentsMargins(8, 0, 8, 4);
@@ -243,10 +247,10 @@ void ProblemPanel::showLeads(qsizetype most)
         label->setText(tr("Unverified: %1. %2").arg(text.subject, text.facts));
         label->setAccessibleDescription(text.innocent + u' ' + text.decision);
         label->setToolTip(plainTip(QStringList { text.subject, text.facts, text.innocent, text.decision }.join(u'\n')));
-        label->show();
+        label->parentWidget()->show();
     }
     for (; count < m_leads.size(); ++count)
-        m_leads.at(count)->hide();
+        m_leads.at(count)->parentWidget()->hide();
 }
 
 void ProblemPanel::showRows(qsizetype count, bool isCompact)

@@ -141,6 +141,7 @@ private Q_SLOTS:
     void theFocusFollowsItsProblem();
     void anOldFindingSparesTheNextHolder();
     void aHealthyServerIsOneLine();
+    void anOldSilentHoldIsALead();
     void onlyAStuckLockOffersARelease();
     void theDemoDiagnosesItself();
 
@@ -604,18 +605,21 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     trace->finishEarly();
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().tally.state, ProblemTally::State::Complete, incidentPatience);
     QVERIFY2(namesIn(*panel).contains(u"No problems found."), qPrintable(namesIn(*panel)));
+}
 
-    // An old hold without a sign of its holder takes the all-clear away.
-    m_server->cli.ask(
-        { "EVAL", "redis.call('RESTORE', KEYS[2], 64800000, redis.call('DUMP', KEYS[1]), 'IDLETIME', 10800)", "2",
-            "lock:orders:1", "lock:cron:export" });
-    const ShellFixture third;
-    const auto* doubting = third.shell->openAddress({ m_server->cli.server().spec() })->findChild<ProblemPanel*>();
+void ProblemPanelTest::anOldSilentHoldIsALead()
+{
+    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI));
+    server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
+    const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
+    server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10800" });
+    const ShellFixture other;
+    const auto* panel = other.shell->openAddress({ server.server->spec() })->findChild<ProblemPanel*>();
     QTRY_VERIFY2_WITH_TIMEOUT(
-        namesIn(*doubting).contains(u"Unverified: lock:cron:export"), qPrintable(namesIn(*doubting)), incidentPatience);
-    QVERIFY(!namesIn(*doubting).contains(u"No problems found"));
-    keepPicture(*third.shell, u"problems-lead"_s);
-    m_server->cli.ask({ "DEL", "lock:cron:export" });
+        namesIn(*panel).contains(u"Unverified: lock:cron:export. The lock has been held for at least 3 h"),
+        qPrintable(namesIn(*panel)), incidentPatience);
+    QVERIFY(!namesIn(*panel).contains(u"No problems found"));
+    keepPicture(*other.shell, u"problems-lead"_s);
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
