@@ -48,6 +48,15 @@ void ObservationPeriod::take(const LockDelta& delta)
 {
     m_locks.apply(delta);
     m_finder.take(delta);
+    if (m_matcher)
+        m_matcher->take(delta);
+}
+
+void ObservationPeriod::take(const TraceReport& report)
+{
+    m_trace = report;
+    if (m_matcher)
+        m_matcher->take(report);
 }
 
 void ObservationPeriod::take(const LockSnapshot& snapshot)
@@ -91,9 +100,7 @@ bool ObservationPeriod::areVerdictsStable(bool isTraced) const
     bool isOpen = false;
     m_locks.each([&](const SharedLock& lock) {
         // The trace decides about the locks that it knows, but it does not see a queue of waiters as a lock.
-        const bool isKnown = isTraced
-            && (m_trace->omittedLocks > 0 || (m_key && lock->key != *m_key)
-                || traced.contains({ lock->database, lock->key }));
+        const bool isKnown = isTraced && (m_trace->omittedLocks > 0 || traced.contains({ lock->database, lock->key }));
         const bool isLeftToTrace = isKnown && (lock->extras->waiters <= 0 || evidenceIn(*lock).isTraced());
         isOpen = isOpen || (!isLeftToTrace && needsMoreObservation(*lock, now, time, isTraced));
     });
@@ -110,25 +117,32 @@ bool ObservationPeriod::hasUnjudgedWaiters() const
     bool isOpen = false;
     m_locks.each([&](const SharedLock& lock) {
         const Assessment verdict = assess(*lock, now);
-        isOpen = isOpen || (verdict.isContended && !verdict.problem && verdict.heldFor >= outlasting);
+        isOpen = isOpen
+            || (verdict.isContended && !verdict.problem && verdict.heldFor >= outlasting
+                && (!m_matcher || m_matcher->concerns(*lock)));
     });
     return isOpen;
 }
 
-ProblemReport ObservationPeriod::problems() const
+ProblemReport ObservationPeriod::allProblems() const
 {
     ProblemReport result = m_finder.diagnose(trace(), EvidenceMoment::of(m_clock));
     result.duration = elapsed();
     rules::addMultiLockParts(result.problems, m_locks);
-    if (m_key)
-        std::erase_if(result.problems,
-            [this](const Problem& problem) { return !problem.keys.isEmpty() && !problem.keys.contains(*m_key); });
     return result;
 }
 
-ProblemReport ObservationPeriod::report() const
+ProblemReport ObservationPeriod::problems() const
 {
-    ProblemReport result = problems();
+    ProblemReport result = allProblems();
+    if (const QueryMatcher* asked = matcher())
+        std::erase_if(result.problems, [asked](const Problem& problem) { return !isRelatedProblem(problem, *asked); });
+    return result;
+}
+
+ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) const
+{
+    ProblemReport result = allProblems();
     std::vector<SharedLock> held;
     m_locks.each([&held](const SharedLock& lock) {
         if (!isPossible(*lock))
@@ -149,6 +163,12 @@ ProblemReport ObservationPeriod::report() const
         }
     }
     addGroupResults(result, m_finder, held, result.wasTraced ? trace() : nullptr);
+    if (m_matcher) {
+        QueryAnswer found
+            = answerQuery(result, *m_matcher, m_finder, std::move(held), result.wasTraced ? trace() : nullptr);
+        if (answer)
+            *answer = std::move(found);
+    }
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate("lockscope::Assessment",

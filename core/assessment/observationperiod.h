@@ -3,6 +3,7 @@
 
 #include "assessment/observation.h"
 #include "assessment/problemfinder.h"
+#include "assessment/search/queryanswer.h"
 #include "locks/changes/lockmirror.h"
 
 namespace lockscope {
@@ -14,8 +15,11 @@ public:
     /// The period starts now, and lasts at most `limit`. `clock` outlives this object.
     explicit ObservationPeriod(Milliseconds limit, const Clock& clock = SystemClock::instance());
 
-    /// Reports only the problems that involve this key.
-    void limitTo(const QByteArray& key) { m_key = key; }
+    /// Limits the reports to the locks that the query matches. Call it before the first delta.
+    void ask(const LockQuery& query) { m_matcher.emplace(query); }
+    /// Null without a query.
+    [[nodiscard]] QueryMatcher* matcher() { return m_matcher ? &*m_matcher : nullptr; }
+    [[nodiscard]] const QueryMatcher* matcher() const { return m_matcher ? &*m_matcher : nullptr; }
     /// Does not count this time towards the limit, because the operator was reading a question.
     void extend(Milliseconds time) { m_start += time; }
     /// Ends the period now, because the operator has seen enough.
@@ -29,7 +33,7 @@ public:
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// Each live report of the trace, and then the final one.
-    void take(const TraceReport& report) { m_trace = report; }
+    void take(const TraceReport& report);
     /// The latest state of all locks, which can be more recent than the deltas.
     void take(const LockSnapshot& snapshot);
 
@@ -42,17 +46,19 @@ public:
     [[nodiscard]] const TraceReport* trace() const { return m_trace ? &*m_trace : nullptr; }
     /// The problems so far, without the groups, which take longer to compute.
     [[nodiscard]] ProblemReport problems() const;
-    [[nodiscard]] ProblemReport report() const;
+    /// With a query, `answer` gets the matches and what the report leaves out. It may be null.
+    [[nodiscard]] ProblemReport report(std::optional<QueryAnswer>* answer = nullptr) const;
 
 private:
     [[nodiscard]] Milliseconds elapsed() const;
+    [[nodiscard]] ProblemReport allProblems() const;
     [[nodiscard]] bool areVerdictsStable(bool isTraced) const;
     [[nodiscard]] bool hasUnjudgedWaiters() const;
 
     const Clock& m_clock;
     Milliseconds m_limit;
     SteadyTime m_start;
-    std::optional<QByteArray> m_key;
+    std::optional<QueryMatcher> m_matcher;
     LockMirror m_locks;
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;

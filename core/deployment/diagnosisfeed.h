@@ -3,7 +3,7 @@
 
 #include "assessment/observationperiod.h"
 #include "deployment/deployment.h"
-#include "reports/diagnosis/observedholds.h"
+#include "reports/diagnosis/observedstory.h"
 
 namespace lockscope {
 
@@ -13,25 +13,21 @@ struct WatchOptions;
 /// the trace once the period is settled. Use it from the deployment's thread.
 class DiagnosisFeed final : public QObject {
 public:
-    /// Sets what a diagnosis needs from the watch. Call it before the deployment is created. A `key` limits
-    /// the watch to that key; the trace still sees the other locks of its wait chain.
-    static void configure(WatchOptions& options, const std::optional<QByteArray>& key);
-    /// The globs that select the keys of this pattern, and the key with exactly this name.
-    [[nodiscard]] static QByteArrayList matchesFor(const QByteArray& pattern);
-    /// `deployment` outlives this object. With a `key`, only the problems that involve that key are reported.
-    DiagnosisFeed(Deployment& deployment, Milliseconds limit, const std::optional<QByteArray>& key);
+    /// Sets what a diagnosis needs from the watch and the trace. Call it before the deployment is created. A key or a
+    /// pattern limits both, but the trace still sees the other locks of a wait chain. A name limits neither.
+    static void configure(WatchOptions& options, TraceScope& scope, const std::optional<LockQuery>& query);
+    /// `deployment` outlives this object.
+    DiagnosisFeed(Deployment& deployment, Milliseconds limit, const std::optional<LockQuery>& query);
 
     [[nodiscard]] ObservationPeriod& period() { return m_period; }
     [[nodiscard]] const ObservationPeriod& period() const { return m_period; }
-    /// Reports only the problems that involve this key, and lists its holds.
-    void limitTo(const QByteArray& key);
-    /// Whether the watch has found a lock with exactly this key.
-    [[nodiscard]] bool hasLock(const QByteArray& key) const;
     /// Why the server has never been reached, or has refused the watch; empty otherwise.
     [[nodiscard]] std::optional<Error> failure() const { return m_failure; }
     [[nodiscard]] bool wasConnected() const { return m_wasConnected; }
     /// The holds of the key that the watch saw, oldest first; empty without a key.
     [[nodiscard]] QList<std::pair<QByteArray, NotedHold>> timeline(qint64 nowMs) const;
+    /// The story of the query's matches, which continues `earlier`; empty without a query.
+    [[nodiscard]] LockStory story(const LockStory& earlier) const;
     /// Whether any server replies at present.
     [[nodiscard]] bool isReachable() const;
 
@@ -41,8 +37,7 @@ private:
 
     Deployment& m_deployment;
     ObservationPeriod m_period;
-    std::optional<QByteArray> m_key;
-    QMap<qint32, ObservedHolds> m_holds; // of the key, by database
+    ObservedStory m_story;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

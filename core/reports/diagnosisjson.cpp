@@ -2,12 +2,15 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/search/queryanswer.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosis/groupreport.h"
+#include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyreport.h"
 #include "reports/diagnosisreport.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
@@ -162,17 +165,42 @@ void writeIncidentHistory(JsonWriter& json, const Incident& incident)
     json.endArray();
 }
 
+void writeQueryAnswer(JsonWriter& json, const Incident& incident)
+{
+    const QueryAnswer* answer = incident.answer.get();
+    json.name("query");
+    if (answer) {
+        json.beginObject();
+        json.bytes("text", answer->query.text());
+        json.field("matched_as", matchedAsName(answer->matchedAs));
+        json.endObject();
+    } else {
+        json.null();
+    }
+    writeMatches(json, answer ? answer->matches : QList<LockMatch>());
+    json.beginArray("matched_problems");
+    for (const Problem& problem : incident.diagnosis.problems) {
+        if (answer && answer->matchedAs == MatchedAs::Name && !problem.keys.isEmpty())
+            writeProblem(json, problem, incident);
+    }
+    json.endArray();
+    writeStory(json, answer ? answer->story : LockStory());
+}
+
 } // namespace
 
 QByteArray incidentToJson(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
+    const QueryAnswer* answer = incident.answer.get();
+    const ProblemReport unrelated = answer ? answer->unrelated : ProblemReport();
     JsonWriter json;
     json.beginObject();
     json.fieldOrNull("server", incident.server);
     json.timeField("taken_at", diagnosis.takenAtMs);
     json.field("result", answerName(answerOf(diagnosis)));
-    writeProblemCount(json, "unverified_count", countResults(diagnosis).unverified);
+    writeProblemCount(
+        json, "unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
     json.field("traced", diagnosis.wasTraced);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
     writeCoverage(json, diagnosis.coverage);
@@ -181,10 +209,12 @@ QByteArray incidentToJson(const Incident& incident)
     writeProblemCount(json, "possible_locks", qint64(diagnosis.possibleLocks));
     writeMemory(json, diagnosis.memory.get());
     json.beginArray("problems");
-    for (const Problem& problem : diagnosis.problems)
+    for (const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
+         const Problem& problem : counted.problems)
         writeProblem(json, problem, incident);
     json.endArray();
-    writeGroups(json, diagnosis.groups);
+    writeQueryAnswer(json, incident);
+    writeGroups(json, diagnosis.groups, unrelated.groups);
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
         writeIncidentHistory(json, incident);
     json.endObject();

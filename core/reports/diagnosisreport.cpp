@@ -11,8 +11,10 @@
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyreport.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
 
@@ -73,23 +75,26 @@ QString expiryOutlook(const Problem& problem, SteadyTime now)
                                     .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));
 }
 
-/// The latest holds of one key, for a terminal.
-QString observedHoldsText(const Incident& incident, bool isFull)
+/// The story of the matches, for a terminal.
+QString answerDetailsText(const Incident& incident, bool isFull, const WordWrap& wrap)
 {
-    const qsizetype shown = isFull ? incident.timeline.size() : std::min(incident.timeline.size(), mostBriefHolds);
-    QString text = shown == 0 ? QString() : QString(u'\n' + IncidentText::tr("Latest holds:") + u'\n');
-    for (const auto& [key, hold] : incident.timeline.last(shown)) {
-        const QString holder = !hold.client.isEmpty() ? hold.client
-            : !hold.owner.isEmpty()                   ? ownerText(hold.owner)
-            : hold.fingerprint.isEmpty()              ? IncidentText::tr("unknown holder")
-                                                      : QString(u'#' + hold.fingerprint);
-        const bool isExact = hold.isFromKnown && hold.ended != HoldEnd::StillHeld;
-        text += QStringLiteral("   %1%2  %3  %4%5  %6\n")
-                    .arg(hold.isFromKnown ? u"  " : u"\u2264 ",
-                        QDateTime::fromMSecsSinceEpoch(hold.fromMs).toString(u"HH:mm:ss.zzz"), holder,
-                        isExact ? u"" : u"\u2265 ", durationText(Milliseconds(hold.untilMs - hold.fromMs)),
-                        holdEndText(hold.ended));
-    }
+    if (!incident.answer)
+        return {};
+    const QueryAnswer& answer = *incident.answer;
+    QString text;
+    if (const QStringList story = answerStoryLines(answer, incident.diagnosis, isFull); !story.isEmpty())
+        text += u'\n' + IncidentText::tr("Latest holds:") + u"\n   " + story.join(u"\n   ") + u'\n';
+    if (const QString doubleRun = doubleRunText(answer.story); !doubleRun.isEmpty())
+        text += wrap.line({}, doubleRun);
+    return text;
+}
+
+QString unrelatedText(const Incident& incident, bool isFull, const WordWrap& wrap)
+{
+    const QStringList lines = incident.answer ? unrelatedLines(*incident.answer, isFull) : QStringList();
+    QString text = lines.isEmpty() ? QString() : QString(u'\n' + wrap.line({}, unrelatedHeading(*incident.answer)));
+    for (const QString& line : lines)
+        text += wrap.line(QStringLiteral(" - "), line);
     return text;
 }
 
@@ -254,6 +259,8 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 QString incidentHeadline(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
+    if (QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString(); !noMatch.isEmpty())
+        return noMatch;
     const QString summary = answerText(diagnosis);
     if (answerOf(diagnosis) == Answer::NothingSeen)
         return summary;
@@ -270,6 +277,24 @@ QString incidentHeadline(const Incident& incident)
 
 QString incidentTimeText(qint64 ms) { return rfc3339(QDateTime::fromMSecsSinceEpoch(ms)); }
 
+QList<IncidentSection> answerSections(const QueryAnswer& answer, const ProblemReport& diagnosis)
+{
+    QList<IncidentSection> sections;
+    const auto add = [&sections](const QString& title, const QStringList& lines, bool isTable) {
+        IncidentSection& section = sections.emplace_back(IncidentSection { title });
+        for (const QString& line : lines) {
+            if (!line.isEmpty())
+                section.lines.append({ {}, line, isTable });
+        }
+    };
+    add(IncidentText::tr("Search"), searchLines(answer, diagnosis, true), false);
+    add(IncidentText::tr("Events"), { answerStoryLines(answer, diagnosis, true).join(u'\n') }, true);
+    if (const QString doubleRun = doubleRunText(answer.story); !doubleRun.isEmpty())
+        sections.last().lines.append({ {}, doubleRun });
+    add(unrelatedHeading(answer), unrelatedLines(answer, true), false);
+    return sections;
+}
+
 QList<IncidentSection> incidentSections(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -282,10 +307,14 @@ QList<IncidentSection> incidentSections(const Incident& incident)
         summary.lines.append({ {}, line });
     QList<IncidentSection> sections { summary };
     sections += incidentFindings(incident, true).sections;
+    if (incident.answer)
+        sections += answerSections(*incident.answer, diagnosis);
     for (const RecordedIncident& past : incident.past) {
         sections.append({ IncidentText::tr("Recorded incident. %1").arg(pastIncidentTitle(past)) });
         for (const auto& [label, text] : pastIncidentLines(past))
             sections.last().lines.append({ label, text });
+        if (!past.story.isEmpty())
+            sections.last().lines.append({ {}, storyLines(past.story).join(u'\n'), true });
     }
     IncidentSection timeline { IncidentText::tr("Timeline") };
     for (const auto& [key, hold] : incident.timeline) {
@@ -362,7 +391,11 @@ QString incidentToText(const Incident& incident, bool isFull, int cells)
     const ProblemReport& diagnosis = incident.diagnosis;
     const IncidentFindings findings = incidentFindings(incident, isFull);
     const WordWrap wrap(cells);
-    QString text = wrap.line({}, incidentHeadline(incident)) + (findings.sections.isEmpty() ? u"" : u"\n");
+    QString text = wrap.line({}, incidentHeadline(incident));
+    for (const QStringList lines = incident.answer ? searchLines(*incident.answer, diagnosis, isFull) : QStringList();
+         const QString& line : lines)
+        text += line.startsWith(u' ') ? QString(line + u'\n') : wrap.line({}, line);
+    text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
     QStringList closing;
@@ -378,9 +411,11 @@ QString incidentToText(const Incident& incident, bool isFull, int cells)
     text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);
-    text += observedHoldsText(incident, isFull) + latestActionsText(incident, isFull);
+    text += answerDetailsText(incident, isFull, wrap) + latestActionsText(incident, isFull);
     const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
-    return groups.isEmpty() ? text : QString(text + u'\n' + groups.join(u'\n') + u'\n');
+    if (!groups.isEmpty())
+        text += u'\n' + groups.join(u'\n') + u'\n';
+    return text + unrelatedText(incident, isFull, wrap);
 }
 
 QByteArray incidentFileContents(const Incident& incident, const QString& fileName)

@@ -11,6 +11,8 @@
 
 namespace lockscope {
 
+struct QueryAnswer;
+
 /// A diagnosis with its context. A value.
 struct Incident {
     ProblemReport diagnosis;
@@ -20,6 +22,7 @@ struct Incident {
     QList<std::pair<QByteArray, NotedHold>> timeline {}; ///< recorded holds of the problems' keys, oldest first
     QList<AuditEntry> actions {}; ///< on those keys, oldest first
     QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
+    std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
 };
 
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

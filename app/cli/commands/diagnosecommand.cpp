@@ -5,7 +5,9 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/memorybriefing.h"
 #include "cli/options/commandtarget.h"
+#include "cli/options/queryoption.h"
 #include "cli/output/terminalstyle.h"
+#include "cli/session/diagnosissearch.h"
 #include "cli/session/earlyfindings.h"
 #include "cli/session/progress.h"
 #include "cli/session/session.h"
@@ -50,29 +52,34 @@ public:
 
 private:
     [[nodiscard]] Status open(Session& session);
-    [[nodiscard]] Status scan(Session& session, const DiagnosisFeed& run) const;
+    [[nodiscard]] Status scan(Session& session, const DiagnosisFeed& run, const DiagnosisSearch& search) const;
     /// Whether the trace ran to its end. If not, the reason has been reported.
     [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, EarlyFindings& early);
-    [[nodiscard]] Result<int> present(Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing) const;
+    [[nodiscard]] Result<int> present(
+        Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing, DiagnosisSearch& search) const;
 
     TraceRequest m_request;
     Milliseconds m_limit { 0 }; // 0 until check() has chosen the default
     std::optional<QString> m_names;
     std::optional<qint64> m_sinceMs;
     QString m_output;
-    std::optional<QByteArray> m_pattern; // the argument, unless a lock turns out to have exactly this key
+    std::optional<QString> m_name;
+    std::optional<LockQuery> m_query;
     bool m_isPassive = false;
     bool m_failsOnFindings = false;
 };
 
 DiagnoseCommand::DiagnoseCommand()
-    : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY]",
+    : Command({ "diagnose", CommandGroup::Look, Argument::Own, "[KEY|PATTERN|NAME]",
         Cli::tr("find problem locks and their holders, and suggest fixes"),
         { { QStringLiteral("lockscope-cli diagnose --duration 3s --yes"),
               Cli::tr("scan, watch and trace all locks, then report any problems") },
+            { QStringLiteral("lockscope-cli diagnose nightly-report --duration 3s --yes"),
+                Cli::tr("find the locks of a job by its name, and show what happened to them") },
             { QStringLiteral("lockscope-cli diagnose lock:orders:42 --duration 3s --no-trace"),
                 Cli::tr("diagnose one lock without running MONITOR") } } })
 {
+    add(nameOption(m_name));
     add({ "duration", "DURATION", Cli::tr("observation time (default: 70s on a terminal, otherwise 45s; at most 5m)"),
         duration(m_limit, { 1000ms, 1000ms, longestTraceDuration }) });
     add({ "since", "WHEN", Cli::tr("also report what was recorded since then, such as 03:12 or 2h (default: 15m)"),
@@ -101,7 +108,7 @@ Status DiagnoseCommand::check()
     const bool isInteractive = !invocation().json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
     if (m_limit == 0ms)
         m_limit = isInteractive ? interactiveDiagnosisDuration : defaultDiagnosisDuration;
-    return {};
+    return checkNameOption(invocation(), m_name);
 }
 
 Status DiagnoseCommand::open(Session& session)
@@ -110,26 +117,24 @@ Status DiagnoseCommand::open(Session& session)
         return prepared;
     if (const Status possible = m_output.isEmpty() ? Status() : canSaveFile(m_output); !possible)
         return possible;
+    m_query = lockQueryOf(invocation(), m_name);
+    if (m_query)
+        m_query = narrowedQuery(session, *m_query);
     WatchOptions& watch = invocation().deployment.watch;
     // The command runs again if it follows another address, and must then start from what the operator typed.
     const QList<QByteArray> matches = watch.matches;
-    const std::optional<QByteArray>& key = m_request.scope.key;
-    if (key && key->contains('*') && !invocation().isKeyExact) {
-        m_pattern = std::exchange(m_request.scope.key, {});
-        watch.matches = m_request.scope.matches = DiagnosisFeed::matchesFor(*m_pattern);
-    }
-    DiagnosisFeed::configure(watch, key);
+    DiagnosisFeed::configure(watch, m_request.scope, m_query);
     const Status opened = session.open();
     watch.matches = matches;
     return opened;
 }
 
 /// The scan would count as the server's load and flood MONITOR, so it gets a head start.
-Status DiagnoseCommand::scan(Session& session, const DiagnosisFeed& run) const
+Status DiagnoseCommand::scan(Session& session, const DiagnosisFeed& run, const DiagnosisSearch& search) const
 {
     const Progress progress(session, Cli::tr("Scanning for locks"));
     const QFuture<Result<LockSnapshot>> first = session.deployment().completeSnapshot();
-    observeUntil(session, m_limit / 3, [&] { return first.isFinished() || run.failure(); });
+    observeUntil(session, m_limit / 3, [&] { return (first.isFinished() && !search.isScanning()) || run.failure(); });
     if (const std::optional<Error> failure = run.failure())
         return fail(*failure);
     return first.isFinished() && !first.result() ? fail(first.result().error()) : Status();
@@ -178,15 +183,15 @@ Result<int> DiagnoseCommand::run(Session& session)
 {
     if (const Status opened = open(session); !opened)
         return fail(opened.error());
-    DiagnosisFeed run(session.deployment(), m_limit, m_request.scope.key);
+    DiagnosisFeed run(session.deployment(), m_limit, m_query);
     MemoryBriefing briefing(session, run.period(), m_sinceMs);
     briefing.brief();
+    DiagnosisSearch search(session, run, briefing.recalledRecording(), m_limit / 3);
     EarlyFindings early(session, run.period());
     early.resume();
-    if (const Status scanned = scan(session, run); !scanned)
+    if (const Status scanned = scan(session, run, search); !scanned)
         return fail(scanned.error());
-    if (m_pattern && run.hasLock(*m_pattern))
-        run.limitTo(*m_pattern);
+    search.stopShowing();
     early.resume();
     if (!trace(session, run, early)) {
         early.acceptEnter();
@@ -207,18 +212,23 @@ Result<int> DiagnoseCommand::run(Session& session)
     else if (!run.wasConnected() && !session.interrupted())
         return fail(run.failure().value_or(
             last.error().kind == ErrorKind::Cancelled ? makeError(ErrorKind::Timeout) : last.error()));
-    return present(session, run, briefing);
+    return present(session, run, briefing, search);
 }
 
-Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing) const
+Result<int> DiagnoseCommand::present(
+    Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing, DiagnosisSearch& search) const
 {
-    const ProblemReport diagnosis = run.period().report();
+    std::shared_ptr<const QueryAnswer> answer;
+    const ProblemReport diagnosis = search.report(answer);
     const DeploymentOptions& deployment = invocation().deployment;
     Incident incident { diagnosis, session.deployment().title(),
         commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
+    incident.answer = answer;
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
     session.deployment().memorize(diagnosis);
+    if (answer && !answer->unrelated.problems.empty())
+        session.deployment().memorize(answer->unrelated);
     session.writeReport(invocation().json
             ? QByteArray(incidentToJson(incident) + '\n')
             : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
@@ -238,10 +248,11 @@ Result<int> DiagnoseCommand::present(Session& session, const DiagnosisFeed& run,
         if (const Status saved = saveFile(m_output, incidentFileContents(incident, m_output)); !saved)
             return fail(saved.error());
     }
+    const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
     const auto isRememberedPast = [](const Problem& problem) { return problem.remembered && problem.hasEnded(); };
-    if (std::ranges::all_of(diagnosis.problems, isRememberedPast) && !run.isReachable())
+    if (std::ranges::all_of(counted.problems, isRememberedPast) && !run.isReachable())
         return session.exitStatus(diagnoseUnreachableStatus);
-    return session.exitStatus(m_failsOnFindings && briefing.hasFindings(diagnosis) ? diagnoseFindingsStatus : 0);
+    return session.exitStatus(m_failsOnFindings && briefing.hasFindings(counted) ? diagnoseFindingsStatus : 0);
 }
 
 } // namespace

@@ -15,6 +15,19 @@ namespace {
 
 constexpr size_t mostBriefedItems = 4;
 
+/// The watch of a name sees all locks, but the operator has asked about a few. `matcher` may be null.
+Recall relatedRecall(Recall recall, const QueryMatcher* matcher)
+{
+    if (!matcher)
+        return recall;
+    const auto isAsked = [matcher](const auto& lock) { return matcher->concerns(lock.database, lock.key); };
+    std::erase_if(recall.problems, [matcher](const Problem& problem) { return !isRelatedProblem(problem, *matcher); });
+    recall.alerts.removeIf(
+        [&](const Notice& alert) { return !alert.locks.isEmpty() && std::ranges::none_of(alert.locks, isAsked); });
+    recall.takeOvers.removeIf(std::not_fn(isAsked));
+    return recall;
+}
+
 QStringList briefedLines(const Recall& recall)
 {
     constexpr int labelWidth = 9;
@@ -50,7 +63,7 @@ void MemoryBriefing::brief()
     // A shared recorder's recording may take long to fetch, so it follows the incidents.
     m_recall = m_session.recall(m_query, {});
     const bool isShared = m_recall->has(MemorySource::Recorder);
-    const QString text = briefedLines(*m_recall).join(u'\n');
+    const QString text = briefedLines(relatedRecall(*m_recall, m_period.matcher())).join(u'\n');
     // Scripts read the incidents of `--recorder` from standard output.
     if (!text.isEmpty() && isShared && !m_session.invocation().json)
         m_session.writeLine(text + u'\n');
@@ -71,9 +84,10 @@ void MemoryBriefing::update()
 
 void MemoryBriefing::addTo(Incident& incident) const
 {
-    for (const Problem& problem : m_recall->problems)
+    const Recall related = relatedRecall(*m_recall, m_period.matcher());
+    for (const Problem& problem : related.problems)
         incident.past.append(*problem.remembered);
-    incident.actions += m_recall->takeOvers;
+    incident.actions += related.takeOvers;
 }
 
 bool MemoryBriefing::hasFindings(const ProblemReport& report) const

@@ -17,11 +17,10 @@ Option recordingOption(QString& file)
 Result<Recording> openRecording(
     Session& session, const QString& file, std::optional<qint64> sinceMs, std::optional<qint64> untilMs)
 {
-    constexpr qint64 mostUnaskedBytes = 64 * mebibyte;
     MirrorPeriod period;
     period.sinceMs = sinceMs.value_or(period.sinceMs);
     period.untilMs = untilMs.value_or(period.untilMs);
-    period.mostBytes = sinceMs ? period.mostBytes : mostUnaskedBytes;
+    period.mostBytes = sinceMs ? period.mostBytes : mostUnaskedRecordingBytes;
     QString path = file.isEmpty() ? session.recorder().recording(period) : file;
     if (session.interrupted())
         return fail(ErrorKind::Cancelled);

@@ -7,6 +7,9 @@
 
 namespace lockscope::cli {
 
+/// Without a start time, this much of a shared recorder's recording is fetched.
+inline constexpr qint64 mostUnaskedRecordingBytes = 64LL * 1024 * 1024;
+
 /// `--in FILE`: a recording other than the connection's own.
 [[nodiscard]] Option recordingOption(QString& file);
 /// The one that is named, else the shared recorder's, else that of the servers. From a recorder, only the period is

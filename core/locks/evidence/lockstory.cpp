@@ -13,11 +13,72 @@ namespace {
 /// A watch learns of a change up to this much later than a trace does.
 constexpr qint64 storyLagMs = 500;
 
+/// The times of a trace and a watch can differ by this much on a busy machine.
+constexpr qint64 storySkewMs = 2000;
+
+/// The period in which the preferred account tells the story of one lock.
 struct StoryWindow {
     qint64 fromMs = 0;
     qint64 untilMs = 0;
-    bool hasEarlierEvents = false;
+    bool beginsWithHold = false;
+    qsizetype openHold = -1; ///< where the other account tells the start of a hold that lasts until `fromMs`
+
+    [[nodiscard]] bool follows(const StoryEvent& event) const
+    {
+        // The previous hold can end in the millisecond in which the next one begins.
+        return event.atMs < fromMs || (event.atMs == fromMs && beginsWithHold && event.step >= StoryStep::Released);
+    }
 };
+using StoryWindows = QHash<std::pair<qint32, QByteArray>, StoryWindow>;
+
+StoryWindows storyWindowsOf(const LockStory& story, qint64 leastUntilMs)
+{
+    StoryWindows windows;
+    for (const StoryEvent& event : story) {
+        if (event.key.isEmpty())
+            continue;
+        StoryWindow& window = windows[{ event.database, event.key }];
+        if (window.fromMs == 0 || event.atMs < window.fromMs) {
+            window.fromMs = event.atMs;
+            window.beginsWithHold = event.step <= StoryStep::Acquired;
+        }
+        window.untilMs = std::max({ window.untilMs, leastUntilMs, event.atMs, event.untilMs });
+    }
+    return windows;
+}
+
+/// Sets StoryWindow::openHold to positions in the result.
+LockStory eventsOutsideOf(StoryWindows& windows, const LockStory& all)
+{
+    LockStory story;
+    for (const StoryEvent& event : all) {
+        const auto window = windows.find({ event.database, event.key });
+        if (window != windows.end() && window->follows(event)) {
+            if (event.step <= StoryStep::Acquired)
+                window->openHold = story.size();
+            else if (event.step >= StoryStep::Released)
+                window->openHold = -1;
+        } else if (window != windows.end() && event.atMs <= window->untilMs + storyLagMs
+            && event.step != StoryStep::Forced) {
+            continue; // only the audit log knows that a deletion was a force-release
+        }
+        // A lock may have changed hands in a gap.
+        for (auto known = windows.begin(); event.step == StoryStep::Gap && known != windows.end(); ++known)
+            known->openHold = known->fromMs < event.atMs ? known->openHold : -1;
+        story.append(event);
+    }
+    return story;
+}
+
+bool isForcedIn(const LockStory& story, const StoryEvent& event)
+{
+    const bool isRemoval
+        = event.step == StoryStep::Deleted || event.step == StoryStep::Released || event.step == StoryStep::Ended;
+    return isRemoval && std::ranges::any_of(story, [&event](const StoryEvent& forced) {
+        return forced.step == StoryStep::Forced && forced.key == event.key
+            && std::abs(forced.atMs - event.atMs) <= storyLagMs;
+    });
+}
 
 } // namespace
 
@@ -37,37 +98,19 @@ void orderStory(LockStory& story, qsizetype most)
 
 LockStory mergedStory(const LockStory& other, const LockStory& preferred, qint64 preferredUntilMs)
 {
-    QHash<std::pair<qint32, QByteArray>, StoryWindow> windows;
+    StoryWindows windows = storyWindowsOf(preferred, preferredUntilMs);
+    LockStory story = eventsOutsideOf(windows, other);
     for (const StoryEvent& event : preferred) {
-        if (event.key.isEmpty())
-            continue;
-        StoryWindow& window = windows[{ event.database, event.key }];
-        window.fromMs = window.fromMs == 0 ? event.atMs : std::min(window.fromMs, event.atMs);
-        window.untilMs = std::max({ window.untilMs, preferredUntilMs, event.atMs, event.untilMs });
-    }
-    LockStory story;
-    for (const StoryEvent& event : other) {
-        const auto window = windows.find({ event.database, event.key });
-        // Only the audit log knows that a deletion was a force-release.
-        if (window != windows.end() && event.atMs >= window->fromMs && event.atMs <= window->untilMs + storyLagMs
-            && event.step != StoryStep::Forced)
-            continue;
-        if (window != windows.end() && event.atMs < window->fromMs)
-            window->hasEarlierEvents = event.step <= StoryStep::Renewed;
-        story.append(event);
-    }
-    const auto isForced = [&other](const StoryEvent& event) {
-        return std::ranges::any_of(other, [&event](const StoryEvent& forced) {
-            return forced.step == StoryStep::Forced && forced.key == event.key
-                && std::abs(forced.atMs - event.atMs) <= storyLagMs;
-        });
-    };
-    for (const StoryEvent& event : preferred) {
-        const bool isKnownHold = event.step == StoryStep::Found
-            && std::exchange(windows[{ event.database, event.key }].hasEarlierEvents, false);
-        const bool isRemoval
-            = event.step == StoryStep::Deleted || event.step == StoryStep::Released || event.step == StoryStep::Ended;
-        if (!isKnownHold && (!isRemoval || !isForced(event)))
+        const qsizetype open = event.step <= StoryStep::Acquired
+            ? std::exchange(windows[{ event.database, event.key }].openHold, -1)
+            : -1;
+        const bool isSameHold
+            = open >= 0 && (event.step == StoryStep::Found || event.atMs - story[open].atMs <= storySkewMs);
+        if (isSameHold && event.step == StoryStep::Acquired)
+            story[open] = event;
+        else if (isSameHold && event.isTraced && !event.client.isEmpty())
+            story[open].client = event.client;
+        else if (!isSameHold && !isForcedIn(other, event))
             story.append(event);
     }
     orderStory(story);

@@ -42,21 +42,32 @@ QStringList groupCells(const GroupSummary& group)
 
 } // namespace
 
-void writeGroups(JsonWriter& json, const QList<GroupSummary>& groups)
+void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QList<GroupSummary>& unrelated)
 {
+    struct Listed : GroupSummary {
+        bool isRelated = true;
+    };
+    QList<Listed> groups;
+    for (const QList<GroupSummary>* part : { &related, &unrelated }) {
+        for (const GroupSummary& group : *part)
+            groups.append({ group, part == &related });
+    }
+    std::ranges::stable_sort(
+        groups, {}, [](const GroupSummary& group) { return std::min(group.result, GroupResult::Working); });
     const auto write = [&json](const char* name, qint64 value) {
         json.field(name, value < 0 ? std::nullopt : std::optional(value));
     };
-    QList<GroupSummary> listed = groups.mid(0, mostJsonGroups);
+    QList<Listed> listed = groups.mid(0, mostJsonGroups);
     // The entry `other` is all that shows that the limit of groups was reached.
     if (const auto other = std::ranges::find_if(groups, isOtherGroup);
         other - groups.begin() >= listed.size() && other != groups.end())
         listed.last() = *other;
     json.beginArray("groups");
-    for (const GroupSummary& group : std::as_const(listed)) {
+    for (const Listed& group : std::as_const(listed)) {
         json.beginObject();
         json.field("pattern", isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
         write("db", group.database);
+        json.field("related", group.isRelated);
         json.field("result", groupResultName(group.result));
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());

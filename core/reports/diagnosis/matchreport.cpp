@@ -55,7 +55,6 @@ void writeMatches(JsonWriter& json, const QList<LockMatch>& matches)
         json.field("db", match.database);
         json.field("held", match.isHeld);
         json.timeField("last_held_at", match.lastHeldMs > 0 ? std::optional(match.lastHeldMs) : std::nullopt);
-        json.field("recognized", match.isLock);
         json.fieldOrNull("stored_name", match.storedName);
         json.endObject();
     }

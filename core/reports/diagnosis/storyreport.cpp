@@ -158,6 +158,19 @@ QList<StoryRow> abridgedStoryRows(const StoryRows& all, qsizetype most)
     return rows + all.rows.last(half);
 }
 
+/// A watch does not name the field of a hash.
+bool isStoryOfOneLock(const LockStory& story)
+{
+    StoryEvent first;
+    return std::ranges::all_of(story, [&first](const StoryEvent& event) {
+        const auto agrees = [](QByteArray& known, const QByteArray& next) {
+            known = known.isEmpty() ? next : known;
+            return next.isEmpty() || next == known;
+        };
+        return agrees(first.key, event.key) && agrees(first.field, event.field);
+    });
+}
+
 /// An acquisition by another client soon after an expiry or a loss, and that ending; nulls if there is none. A
 /// holder that has crashed looks the same as one that still works.
 std::pair<const StoryEvent*, const StoryEvent*> latestTakeover(const LockStory& story)
@@ -203,9 +216,7 @@ QString storyEventText(const StoryEvent& event)
 QStringList storyLines(const LockStory& story, qsizetype most)
 {
     QList<StoryRow> rows = abridgedStoryRows(storyRowsOf(story), most);
-    const bool hasOneLock = std::ranges::all_of(story, [&story](const StoryEvent& event) {
-        return event.key.isEmpty() || (event.key == story.first().key && event.field == story.first().field);
-    });
+    const bool hasOneLock = isStoryOfOneLock(story);
     std::array<int, 3> widths {};
     for (StoryRow& row : rows) {
         if (hasOneLock)

@@ -97,9 +97,12 @@ void KeyStory::tellStart(OpenHold& hold, bool isCertain)
 {
     if (std::exchange(hold.isTold, true))
         return;
+    // The hold that a reading finds has caused the refusals before it.
+    const bool explainsLog = !hold.isExact && !m_log.empty()
+        && std::ranges::all_of(m_log, [](const Entry& known) { return known.step == StoryStep::Refused; });
     add({ .step = hold.isExact ? StoryStep::Acquired : StoryStep::Found,
         .isCertain = isCertain,
-        .atUs = hold.sinceUs,
+        .atUs = explainsLog ? std::min(hold.sinceUs, m_log.front().atUs - 1) : hold.sinceUs,
         .measureUs = hold.isExact ? hold.leaseUs : 0,
         .tokenId = hold.tokenId,
         .peer = hold.peer });
@@ -112,7 +115,8 @@ void KeyStory::endHold(OpenHold hold, Change& change)
         entry.step = StoryStep::Expired;
         entry.atUs = std::min(hold.expiresUs, change.nowUs);
         entry.isCertain = hold.isTold;
-    } else if (change.effect && std::exchange(change.isRelease, false)) {
+    } else if (change.effect
+        && (std::exchange(change.isRelease, false) || change.effect->kind == LockEffect::Kind::Delete)) {
         const bool isForeign = change.effect->kind == LockEffect::Kind::Delete && change.isForeignDelete;
         entry.step = isForeign ? StoryStep::Deleted : StoryStep::Released;
         entry.peer = change.effect->peer();
@@ -178,7 +182,7 @@ void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 no
     change.isRelease = growth(m_releases, trace.counts().releases) > 0;
     change.isForeignDelete = growth(m_foreignDeletes, foreignDeletes) > 0;
     change.isMistake = growth(m_lateUses, lateUses) > 0 || change.isForeignDelete;
-    const bool isRejected = growth(m_rejections, trace.counts().rejectedAttempts) > 0;
+    const bool isRejected = growth(m_rejections, trace.counts().rejectedAttempts + trace.counts().wrongTypeCalls) > 0;
 
     // The trace appends new holds and keeps the order of the others.
     const std::vector<TracedHold>& holds = trace.holds();

@@ -10,6 +10,13 @@ namespace {
 
 CliResult runNameCommand(TraceFixture& fixture, const QString& line) { return fixture.cli.run(line.split(u' ')); }
 
+void putAbandonedLock(TraceFixture& fixture, const QByteArray& key)
+{
+    fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
+    fixture.client.run(
+        { "RESTORE", key, "0", fixture.client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
+}
+
 } // namespace
 
 /// An operator who knows only the name of a job.
@@ -18,6 +25,8 @@ class CliNamesTest : public QObject {
 private Q_SLOTS:
     void historyTakesAKeyAPatternOrAName();
     void listAndShowNameSimilarKeys();
+    void diagnoseReportsTheMatchesAndTheRest();
+    void diagnoseTellsTheStoryOfAKeyThatAppears();
 };
 
 void CliNamesTest::historyTakesAKeyAPatternOrAName()
@@ -68,6 +77,62 @@ void CliNamesTest::listAndShowNameSimilarKeys()
         QVERIFY2(hint.contains("job-lock:weeklyInvoice") && hint.contains("WEEKLY_INVOICE  (exists, database 4)"),
             hint.constData());
     }
+}
+
+void CliNamesTest::diagnoseReportsTheMatchesAndTheRest()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "SELECT", "2" });
+    fixture.client.run({ "SET", "nightly_report:state", "done" });
+    fixture.client.run({ "SELECT", "0" });
+    const auto diagnose = [&fixture](const char* words) {
+        // A diagnosis resets the idle times on a server without CLIENT NO-TOUCH.
+        putAbandonedLock(fixture, "lock:cron:nightlyReport");
+        putAbandonedLock(fixture, "lock:import");
+        return runNameCommand(
+            fixture, u"diagnose --no-trace --duration 2s --fail-on-findings " + QString::fromLatin1(words));
+    };
+    const CliResult script = diagnose("nightly-report --json");
+    const QJsonObject report = script.json();
+    QCOMPARE(script.status, 0);
+    QCOMPARE(report[u"query"][u"matched_as"].toString(), u"name");
+    QCOMPARE(report[u"result"].toString(), u"problem");
+    QVERIFY(report[u"problems"].toArray().isEmpty());
+    QCOMPARE(
+        report[u"matched_problems"][0][u"keys"].toArray(), QJsonArray { QStringLiteral("lock:cron:nightlyReport") });
+    QVERIFY(report[u"matches"][0][u"held"].toBool());
+    QCOMPARE(report[u"matches"][1][u"db"].toInt(), 2);
+    QCOMPARE(tracedEntry(script, "groups", "pattern", "lock:import").value(u"related"), QJsonValue(false));
+
+    const CliResult named = diagnose("--name nightly-report");
+    QCOMPARE(named.status, 5);
+    const qsizetype rest = named.out.indexOf("Not related to");
+    QVERIFY2(rest > named.out.indexOf("Abandoned") && named.out.indexOf("lock:import") > rest, named.out.constData());
+
+    const CliResult unknown = diagnose("payroll --json");
+    QCOMPARE(unknown.json().value(u"result").toString(), u"nothing_seen");
+    QCOMPARE(unknown.json().value(u"groups").toArray().size(), 2);
+    QVERIFY(tracedEntry(unknown, "groups", "pattern", "payroll").isEmpty());
+    QCOMPARE(diagnose("lock:import").status, 5);
+}
+
+void CliNamesTest::diagnoseTellsTheStoryOfAKeyThatAppears()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TracedApplication holder(fixture.server->port());
+    TracedApplication waiter(fixture.server->port());
+    const auto process
+        = fixture.cli.start(QStringLiteral("diagnose payroll --yes --force --duration 5s --json").split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    holder.tryLock("payroll", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b");
+    const CliResult result
+        = finishWhile(*process, [&] { waiter.tryLock("payroll", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d"); });
+    QCOMPARE(result.json().value(u"query")[u"matched_as"].toString(), u"key");
+    QCOMPARE(tracedEntry(result, "events", "event", "acquired").value(u"client").toString(), holder.address());
+    const QJsonObject refusals = tracedEntry(result, "events", "event", "refused");
+    QVERIFY2(
+        refusals[u"client"].toString() == waiter.address() && refusals[u"count"].toInt() > 1, result.out.constData());
+    QVERIFY(!result.out.contains("3f6c1b0e9a7d"));
 }
 
 QTEST_GUILESS_MAIN(CliNamesTest)

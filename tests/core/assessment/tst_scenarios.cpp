@@ -209,6 +209,17 @@ ProblemReport diagnosisOf(const Scenario& scenario, qint64 delayMs, bool isTrace
     return Replay(stage.workload, isTraced).diagnose(shortest);
 }
 
+/// The groups with a problem, and the leads.
+QSet<QByteArray> doubtedGroups(const ProblemReport& report)
+{
+    QSet<QByteArray> groups;
+    for (const GroupSummary& group : report.groups) {
+        if (group.result <= GroupResult::Unverified)
+            groups.insert(group.glob);
+    }
+    return groups;
+}
+
 QByteArray comparison(const ProblemReport& one, const ProblemReport& other)
 {
     return QStringLiteral("[%1] and [%2]").arg(problemLines(one).join(u';'), problemLines(other).join(u';')).toUtf8();
@@ -226,6 +237,8 @@ private Q_SLOTS:
     void moreObservationLosesNoFinding();
     void aSecondDiagnosisAgrees_data() { addRows(true); }
     void aSecondDiagnosisAgrees();
+    void aNameLosesNoFinding_data() { addRows(); }
+    void aNameLosesNoFinding();
 
 private:
     void addRows(bool onlySteady = false) const;
@@ -341,6 +354,32 @@ void ScenariosTest::aSecondDiagnosisAgrees()
     stage.workload.runUntil(stage.workload.server().nowMs() + random.bounded(500, 20'000), [](const QByteArray&) {});
     const ProblemReport second = Replay(stage.workload, isTraced, stored).diagnose();
     QVERIFY2(reportedGroups(first, true) == reportedGroups(second, true), comparison(first, second).constData());
+}
+
+void ScenariosTest::aNameLosesNoFinding()
+{
+    QFETCH(const qsizetype, index);
+    const Scenario& scenario = m_scenarios.at(index);
+    QRandomGenerator random(m_seed + quint32(index));
+    const bool isTraced = random.bounded(2) == 1;
+    const ProblemReport plain = diagnosisOf(scenario, 0, isTraced);
+    // The name is another spelling of a key that the diagnosis has singled out, or else that of no lock.
+    const QByteArray key = random.bounded(4) == 0 ? QByteArray() : plain.groups.value(0).keys.value(0);
+    Stage stage(scenario);
+    Replay replay(stage.workload, isTraced);
+    replay.ask(
+        LockQuery::ofArgument(key.isEmpty() ? "no-such-job" : QByteArray('-' + key.toUpper().replace('*', '-'))));
+    const ProblemReport named = replay.diagnose();
+    const QueryAnswer answer = replay.answer().value_or(QueryAnswer { LockQuery::ofArgument({}) });
+    QVERIFY(named.duration >= plain.duration);
+    QVERIFY2(
+        (reportedGroups(named, false) + reportedGroups(answer.unrelated, false)).contains(reportedGroups(plain, true)),
+        comparison(plain, named).constData());
+    if (named.duration == plain.duration)
+        QVERIFY((doubtedGroups(named) + doubtedGroups(answer.unrelated)).contains(doubtedGroups(plain)));
+    QCOMPARE(answer.matchedAs, key.isEmpty() ? MatchedAs::Nothing : MatchedAs::Name);
+    QCOMPARE(named.groups.isEmpty(), key.isEmpty());
+    QVERIFY(key.isEmpty() || doubtedGroups(named).contains(plain.groups.first().glob));
 }
 
 QTEST_GUILESS_MAIN(ScenariosTest)

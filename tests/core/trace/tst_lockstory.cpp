@@ -153,6 +153,7 @@ void LockStoryTest::twoAccountsTellNothingTwice()
     const LockStory traced { event(StoryStep::Found, 5000, "a"), event(StoryStep::Released, 6000, "a"),
         event(StoryStep::Acquired, 7000, "b"), event(StoryStep::Ended, 8000, "b") };
     QCOMPARE(stepsOf(mergedStory(watched, traced, 10'000)), u"#1:acquired a:released b:acquired #2:forced #3:acquired");
+    QCOMPARE(stepsOf(mergedStory({ event(StoryStep::Acquired, 6900, "#2") }, traced.mid(2, 1))), u"b:acquired");
 }
 
 void LockStoryTest::anIncidentKeepsTheStoryOfAnotherProcess()

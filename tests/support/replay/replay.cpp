@@ -42,7 +42,7 @@ QByteArray Replay::evidenceFile() const { return evidenceToJson(m_ledger.entries
 
 void Replay::startTrace()
 {
-    m_trace = &m_analysis.addNode(QStringLiteral("node0"));
+    m_trace = &m_analysis.emplace(m_scope).addNode(QStringLiteral("node0"));
     m_workload.runUntil(m_server.nowMs(), [this](const QByteArray& output) { m_trace->feed(output); });
     for (const SharedLock& lock : m_watch.locks()) {
         m_trace->addSeed({ lock->key, lock->database, lock->type, lock->family, traceTokenId(lock->token),
@@ -69,7 +69,7 @@ void Replay::reportTrace(bool isFinal)
             source.kind != WaiterSource::Kind::None)
             m_trace->setQueued(0, key.key, m_server.waiters(source));
     }
-    TraceReport report = m_analysis.report(isFinal, m_server.nowMs());
+    TraceReport report = m_analysis->report(isFinal, m_server.nowMs());
     m_ledger.add(report);
     m_ledger.correct(report);
     m_period->take(report);
@@ -115,6 +115,8 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     const qint64 leftMs = (m_workload.endMs() - m_startMs) / 1000 * 1000;
     const Milliseconds limit = m_workload.duration().value_or(defaultDiagnosisDuration);
     m_period.emplace(std::min(std::max(limit, shortest), Milliseconds(leftMs)), m_server);
+    if (m_scope.query)
+        m_period->ask(*m_scope.query);
     publish();
     if (m_isTraced)
         startTrace();
@@ -125,7 +127,7 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
         reportTrace(true);
     m_trace = nullptr;
     publish();
-    ProblemReport report = m_period->report();
+    ProblemReport report = m_period->report(&m_answer);
     m_period.reset();
     return report;
 }

@@ -18,6 +18,10 @@ public:
     /// Starts at the workload's current time. `stored` is the evidence file of an earlier process, or empty.
     Replay(ModelWorkload& workload, bool isTraced, const QByteArray& stored = {});
 
+    /// Gives the diagnosis an argument. Call it before diagnose().
+    void ask(const LockQuery& query) { m_scope.query = query; }
+    /// Of the latest diagnosis with an argument.
+    [[nodiscard]] const std::optional<QueryAnswer>& answer() const { return m_answer; }
     /// Observes until the diagnosis is settled, as the CLI does, but for at least `shortest`.
     [[nodiscard]] ProblemReport diagnose(Milliseconds shortest = Milliseconds(0));
     /// Continues without a trace, as a recorder does.
@@ -42,7 +46,9 @@ private:
     ModelWatch m_watch;
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;
-    TraceAnalysis m_analysis;
+    std::optional<QueryAnswer> m_answer;
+    TraceScope m_scope;
+    std::optional<TraceAnalysis> m_analysis;
     NodeTrace* m_trace = nullptr; // while MONITOR runs
     AlertJudge m_judge;
     LockMeter m_meter;

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/search/queryanswer.h"
+
+#include "assessment/problemfinder.h"
+#include "assessment/results/groupresults.h"
+#include "assessment/suspicions.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+void addReportedMatches(QueryMatcher& matcher, const ProblemReport& report, const ProblemFinder& finder)
+{
+    const auto matchOfKey = [&matcher](qint32 database, const QByteArray& key, bool isLock) {
+        return LockMatch { .database = database, .key = key, .fit = matcher.query().fit(key), .isLock = isLock };
+    };
+    if (report.memory)
+        matcher.take(*report.memory);
+    for (const Problem& problem : report.problems) {
+        for (const QByteArray& key : problem.keys)
+            matcher.add(matchOfKey(problem.database, key, true));
+    }
+    for (const GroupSummary& group : report.groups) {
+        for (const QByteArray& key : group.keys)
+            matcher.add(matchOfKey(group.database, key, group.lead.cause != LeadCause::PossibleLock));
+    }
+    for (const PossibleLock& possible : finder.possibleLocks()) {
+        LockMatch match = matchOfKey(possible.database, possible.key, false);
+        match.isHeld = match.exists = true;
+        matcher.add(match);
+    }
+}
+
+bool needsAttention(const GroupSummary& group) { return group.result <= GroupResult::Unverified; }
+
+/// A group can have matching and other keys, so its result is computed again from the matching ones alone.
+void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, const ProblemFinder& finder,
+    const std::vector<SharedLock>& held, const TraceReport* trace)
+{
+    TraceReport matching = trace ? *trace : TraceReport();
+    matching.locks.removeIf([&](const TracedLock& lock) { return !matcher.concerns(lock.database, lock.key); });
+    for (GroupSummary& group : report.groups) {
+        group.keys.clear();
+        group.lead = {};
+    }
+    addGroupResults(report, finder, held, trace ? &matching : nullptr);
+    report.groups.removeIf([&](const GroupSummary& group) {
+        const auto isMatch = [&](const QByteArray& key) { return matcher.concerns(group.database, key); };
+        return !matcher.concernsGroup(group.database, group.glob) && std::ranges::none_of(group.keys, isMatch);
+    });
+}
+
+void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const std::vector<SharedLock>& held)
+{
+    QSet<LockPlace> named;
+    for (const Problem& problem : report.problems) {
+        for (const QByteArray& key : problem.keys)
+            named.insert({ problem.database, key });
+    }
+    const auto suspects = std::ranges::count_if(held, [&named](const SharedLock& lock) {
+        return isProbablyStuck(*lock) && !named.contains({ lock->database, lock->key });
+    });
+    report.lockCount = held.size();
+    report.otherSuspects = std::min(report.otherSuspects, quint64(suspects));
+    report.possibleLocks = quint64(
+        std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && !match.isLock; }));
+}
+
+} // namespace
+
+bool isRelatedProblem(const Problem& problem, const QueryMatcher& matcher)
+{
+    return problem.keys.isEmpty() || std::ranges::any_of(problem.keys, [&](const QByteArray& key) {
+        return matcher.concerns(problem.database, key);
+    }) || std::ranges::any_of(problem.locks, [&](const SharedLock& lock) { return matcher.concerns(*lock); });
+}
+
+ProblemReport countedProblems(ProblemReport report, const QueryAnswer& answer)
+{
+    if (answer.query.kind() == LockQuery::Kind::KeyOrName && answer.matchedAs != MatchedAs::Key)
+        std::erase_if(report.problems, [](const Problem& problem) { return !problem.keys.isEmpty(); });
+    return report;
+}
+
+QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const ProblemFinder& finder,
+    std::vector<SharedLock> held, const TraceReport* trace)
+{
+    for (const SharedLock& lock : held)
+        matcher.takeHeld(*lock, report.takenAtMs);
+    addReportedMatches(matcher, report, finder);
+    QueryAnswer answer { matcher.query(), matcher.matchedAs(), matcher.matches(), report };
+    const auto isRelated = [&matcher](const Problem& problem) { return isRelatedProblem(problem, matcher); };
+    std::erase_if(report.problems, std::not_fn(isRelated));
+    // The watch of a key or a pattern has seen nothing else.
+    if (!matcher.query().mayBeName()) {
+        answer.unrelated = {};
+        return answer;
+    }
+    std::erase_if(answer.unrelated.problems, isRelated);
+    std::erase_if(held, [&matcher](const SharedLock& lock) { return !matcher.concerns(*lock); });
+    limitGroupsToMatches(report, matcher, finder, held, trace);
+    countMatchingLocks(report, answer, held);
+    answer.unrelated.groups.removeIf([&report](const GroupSummary& other) {
+        return !needsAttention(other)
+            || std::ranges::any_of(std::as_const(report.groups), [&](const GroupSummary& own) {
+                   return own.database == other.database && own.glob == other.glob && own.result <= other.result;
+               });
+    });
+    return answer;
+}
+
+} // namespace lockscope

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/answerreport.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "reports/diagnosis/matchreport.h"
+#include "reports/diagnosis/storyreport.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct AnswerWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Search)
+};
+
+constexpr qsizetype mostBriefMatches = 5;
+constexpr qsizetype mostBriefStoryLines = 10;
+constexpr qsizetype mostUnrelatedProblems = 4;
+
+QString searchedPlacesText(const QueryAnswer& answer)
+{
+    QStringList databases;
+    for (const qint32 database : answer.scannedDatabases)
+        databases += QString::number(database);
+    QStringList sentences { answer.query.mayBeName()
+            ? AnswerWords::tr("Searched: the held and observed locks, with their job names and fields.")
+            : AnswerWords::tr("Searched: the held and observed locks.") };
+    if (!databases.isEmpty())
+        sentences
+            += AnswerWords::tr("Also the key names and waiters' channels (databases: %1).").arg(databases.join(u", "));
+    sentences += answer.recordedSinceMs > 0
+        ? AnswerWords::tr("Also the recording since %1.").arg(wallTimeText(answer.recordedSinceMs))
+        : AnswerWords::tr("There is no recording of earlier holds.");
+    return sentences.join(u' ');
+}
+
+} // namespace
+
+QString noMatchText(const QueryAnswer& answer, const ProblemReport& report)
+{
+    if (answer.matchedAs != MatchedAs::Nothing || !report.problems.empty())
+        return {};
+    return AnswerWords::tr("No lock was seen that matches \"%1\" (%2 observed).")
+        .arg(displayText(answer.query.text()), evidenceAgeText(report.duration));
+}
+
+QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, bool isFull)
+{
+    if (answer.matchedAs == MatchedAs::Nothing)
+        return { searchedPlacesText(answer) };
+    // The report itself names a key or the groups of a pattern, unless they were not in use.
+    if (answer.matchedAs != MatchedAs::Name && !report.groups.isEmpty())
+        return {};
+    QStringList lines { AnswerWords::tr("Keys that match \"%1\":").arg(displayText(answer.query.text())) };
+    for (const QStringList matches
+         = matchLines(answer.matches, report.databases, isFull ? QueryMatcher::mostMatches : mostBriefMatches);
+         const QString& line : matches)
+        lines += u"   " + line;
+    const auto elsewhere = std::ranges::find_if(
+        answer.matches, [&report](const LockMatch& match) { return !report.databases.contains(match.database); });
+    if (elsewhere != answer.matches.end() && !report.databases.isEmpty())
+        lines
+            += AnswerWords::tr("Database %1 was not diagnosed. To include it, add --db all.").arg(elsewhere->database);
+    if (report.groups.isEmpty() && answer.matches.value(0).exists && !answer.matches.value(0).isLock
+        && answer.matchedAs == MatchedAs::Name && elsewhere != answer.matches.begin())
+        lines += AnswerWords::tr("None of these keys was recognized as a lock. To treat one as a lock, pass its key.");
+    if (answer.matchedAs == MatchedAs::Key && answer.query.mayBeName() && !answer.matches.value(0).isLock)
+        lines += AnswerWords::tr("The argument was taken as an exact key. To search for it as a name, use --name.");
+    return lines;
+}
+
+QStringList answerStoryLines(const QueryAnswer& answer, const ProblemReport& report, bool isFull)
+{
+    const QList<QByteArray> keys = report.problems.empty() ? report.groups.value(0).keys : report.problems.front().keys;
+    LockStory story = answer.story;
+    const auto isOfKeys = [&keys](const StoryEvent& event) { return keys.contains(event.key); };
+    if (!isFull && std::ranges::any_of(std::as_const(story), isOfKeys))
+        story.removeIf([&](const StoryEvent& event) { return !event.key.isEmpty() && !isOfKeys(event); });
+    QStringList lines = storyLines(story, isFull ? mostStoryEvents : mostBriefStoryLines);
+    // The lines of a single lock do not name it.
+    const auto isOfFirstKey
+        = [&story](const StoryEvent& event) { return event.key.isEmpty() || event.key == story.constFirst().key; };
+    if (!story.isEmpty() && answer.matches.size() > 1 && std::ranges::all_of(std::as_const(story), isOfFirstKey))
+        lines.prepend(displayText(story.constFirst().key));
+    return lines;
+}
+
+QString unrelatedHeading(const QueryAnswer& answer)
+{
+    return AnswerWords::tr("Not related to \"%1\" (run diagnose without an argument for details):")
+        .arg(displayText(answer.query.text()));
+}
+
+QStringList unrelatedLines(const QueryAnswer& answer, bool isFull)
+{
+    const ProblemReport& other = answer.unrelated;
+    QStringList lines;
+    qsizetype omitted = 0;
+    for (const Problem& problem : other.problems) {
+        if (problem.severity == TraceSeverity::Info && !isFull)
+            continue;
+        if (!isFull && lines.size() >= mostUnrelatedProblems)
+            ++omitted;
+        else
+            lines += QStringLiteral("%1  %2  %3")
+                         .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem));
+    }
+    const QList<GroupSummary> leads = leadsOf(other, isFull ? QueryMatcher::mostMatches : mostShownLeads);
+    for (const GroupSummary& lead : leads) {
+        const LeadText text = leadText(lead, other);
+        lines += QStringLiteral("%1  %2  %3").arg(AnswerWords::tr("Unverified"), text.subject, text.facts);
+    }
+    omitted += countResults(other).unverified - leads.size();
+    if (omitted > 0)
+        lines += AnswerWords::tr("and %1 more").arg(omitted);
+    return lines;
+}
+
+} // namespace lockscope

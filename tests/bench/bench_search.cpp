@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// `lockscope-cli diagnose NAME`: how soon a terminal shows the first matches among a million keys, and how long the
+// search of a week's recording takes.
+#include "bench/benchreport.h"
+#include "recording/search/recordingsearch.h"
+#include "support/pseudoterminal.h"
+#include "support/tracefixture.h"
+#include "support/writtenrecording.h"
+
+#include <QCoreApplication>
+#include <QElapsedTimer>
+#include <QFileInfo>
+
+using namespace lockscope;
+
+namespace {
+
+constexpr double goalSeconds = 3;
+
+bool measureKeys()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "DEBUG", "POPULATE", "1000000", "cache:page", "16" });
+    fixture.client.run({ "SET", "job-lock:default:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "3600" });
+    PseudoTerminal terminal(200, 40);
+    QElapsedTimer timer;
+    timer.start();
+    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+        QStringLiteral("diagnose weekly-invoice --no-trace").split(u' '), fixture.cli.environment());
+    const double seconds
+        = terminal.waitFor("matching so far: job-lock") ? double(timer.elapsed()) / 1000 : bench::notMeasured;
+    process->kill();
+    process->waitForFinished();
+    return bench::report("search, one lock of 1 000 000 keys", {}, { { "first match, s", seconds, goalSeconds } });
+}
+
+/// Five holds a second on 1,000 keys. The only match is the oldest hold, so the whole file has to be read.
+bool measureRecording()
+{
+    constexpr qint64 startMs = 1'700'000'000'000;
+    constexpr qint64 weekMs = 7LL * 24 * 3600 * 1000;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("week.lockrec"));
+    qint64 holds = 0;
+    {
+        WrittenRecording written(file, startMs);
+        written.hold("job-lock:default:weeklyInvoice", 100);
+        for (; written.nowMs() < startMs + weekMs; ++holds) {
+            written.hold("lock:orders:" + QByteArray::number(holds % 1000), 100);
+            written.wait(100);
+        }
+    }
+    QElapsedTimer timer;
+    timer.start();
+    Result<Recording> recording = Recording::open(file);
+    const bool isFound
+        = recording && !searchRecording(*recording, LockQuery::ofArgument("weekly-invoice")).matches.isEmpty();
+    const double seconds = isFound ? double(timer.elapsed()) / 1000 : bench::notMeasured;
+    return bench::report("search, the oldest hold of a week's recording",
+        { { QStringLiteral("holds"), holds }, { QStringLiteral("bytes"), QFileInfo(file).size() } },
+        { { "first match, s", seconds, goalSeconds } });
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    const QCoreApplication application(argc, argv);
+    const bool areKeysFound = measureKeys();
+    return measureRecording() && areKeysFound ? 0 : 1;
+}
