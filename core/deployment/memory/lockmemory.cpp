@@ -12,6 +12,8 @@
 #include "families/familyregistry.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "watch/holds/holdhistory.h"
+#include "assessment/assessment.h"
+#include "assessment/thresholds.h"
 
 namespace lockscope {
 
@@ -21,6 +23,27 @@ namespace {
 constexpr Milliseconds earlierHoldsLifetime = std::chrono::minutes(10);
 /// A running recorder has then outlasted the first read of each lock, which proves that the holds are the same.
 constexpr Milliseconds holdsRereadTime { 10'000 };
+
+/// A diagnosis presumes an age through the hold's evidence, so that its advice asks for a check first.
+SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince)
+{
+    HoldEvidence evidence = evidenceIn(*lock);
+    const bool isAgeKnown = evidence.isStartKnown
+        || (evidence.heldSince != unknownTime && evidence.heldSince <= heldSince + threshold::slack);
+    if (lock->hasDeadline() || lock->ageDoubt == AgeDoubt::Rewritten || isAgeKnown
+        || heldSince + threshold::slack >= lock->surelyHeldSince() || assess(*lock, steadyNow()).isWarning())
+        return lock;
+    if (!lock->extras->evidence) {
+        evidence.observedUntil = lock->verifiedAt;
+        evidence.queuedWaiters = lock->extras->waiters;
+    }
+    evidence.heldSince = heldSince;
+    evidence.presumedFrom = evidence.isPresumed() ? evidence.presumedFrom : lock->firstSeen;
+    LockRecord aged = *lock;
+    aged.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
+    // What an earlier command presumed must not make a healthy lock look less certain.
+    return assess(aged, steadyNow()).isWarning() ? SharedLock(std::move(aged)) : lock;
+}
 
 } // namespace
 
@@ -162,6 +185,8 @@ LockSnapshot LockMemory::snapshot()
             aged.ageDoubt = AgeDoubt::Unchecked;
         if (m_presumesAges)
             all.locks[i] = std::move(aged);
+        else if (!m_needsProvenAges)
+            all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince());
     }
     m_aged = holdsWorthStoring(presumed);
     m_agedServers = watchedServers();

@@ -72,6 +72,7 @@ class CliMemoryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void noLaterCommandGivesAYoungerAge();
+    void everyDiagnosisKnowsAnOldLockWithoutATtl();
     void aSharedRecorderGivesAgesAndActions();
     void anAlertsCommandConfirmsItOrSaysHowItEnded();
     void aVacantLeaderIsRemembered();
@@ -92,6 +93,18 @@ void CliMemoryTest::noLaterCommandGivesAYoungerAge()
     QCOMPARE(one.diagnose(u"--json"_s).json()[u"memory"][u"sources"], QJsonArray { u"evidence"_s });
     one.cli.ask({ "SET", "lock:cron:report", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799", "PX", "64800000" });
     QCOMPARE(one.hoursBy(u"list"_s), 0);
+}
+
+/// Before Redis 7.2, each command's own read resets the idle time.
+void CliMemoryTest::everyDiagnosisKnowsAnOldLockWithoutATtl()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:cron:report", "0");
+    QCOMPARE(one.hoursBy(u"list"_s), 30);
+    for (int run = 0; run < 4; ++run)
+        QCOMPARE(one.diagnose(u"--json"_s).json()[u"problems"][0][u"rule"].toString(), u"no_ttl"_s);
+    one.cli.ask({ "SET", "lock:cron:report", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799" });
+    QCOMPARE(one.diagnose().status, 0);
 }
 
 void CliMemoryTest::aSharedRecorderGivesAgesAndActions()
