@@ -118,13 +118,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other locks are possibly stuck. Run list --stuck to see the evidence.</source>
-        <translation>
-            <numerusform>%n other lock is possibly stuck. Run list --stuck to see the evidence.</numerusform>
-            <numerusform>%n other locks are possibly stuck. Run list --stuck to see the evidence.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>at least %n attempts refused</source>
         <translation>
             <numerusform>at least %n attempt refused</numerusform>
@@ -153,17 +146,80 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n problems found, including the recorder&apos;s.</source>
+        <source>%n lock commands returned an error.</source>
         <translation>
-            <numerusform>%n problem found, including the recorder&apos;s.</numerusform>
-            <numerusform>%n problems found, including the recorder&apos;s.</numerusform>
+            <numerusform>%n lock command returned an error.</numerusform>
+            <numerusform>%n lock commands returned an error.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more keys may be locks, and were not assessed. Run list --possible to see them.</source>
+        <source>The server rejected %n acquisitions, because the TTL was not a positive integer.</source>
         <translation>
-            <numerusform>%n more key may be a lock, and was not assessed. Run list --possible to see it.</numerusform>
-            <numerusform>%n more keys may be locks, and were not assessed. Run list --possible to see them.</numerusform>
+            <numerusform>The server rejected %n acquisition, because the TTL was not a positive integer.</numerusform>
+            <numerusform>The server rejected %n acquisitions, because the TTL was not a positive integer.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</source>
+        <translation>
+            <numerusform>Clients use this lock, but none has released it, and the server sent %n reply with error %1.</numerusform>
+            <numerusform>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempts were refused although nobody held the lock.</source>
+        <translation>
+            <numerusform>%n attempt was refused although nobody held the lock.</numerusform>
+            <numerusform>%n attempts were refused although nobody held the lock.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients tried repeatedly, and then left without the lock.</source>
+        <translation>
+            <numerusform>%n client tried repeatedly, and then left without the lock.</numerusform>
+            <numerusform>%n clients tried repeatedly, and then left without the lock.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n releases found the lock already free.</source>
+        <translation>
+            <numerusform>%n release found the lock already free.</numerusform>
+            <numerusform>%n releases found the lock already free.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Clients sent %n releases, but no client was seen to acquire such a lock.</source>
+        <translation>
+            <numerusform>Clients sent %n release, but no client was seen to acquire such a lock.</numerusform>
+            <numerusform>Clients sent %n releases, but no client was seen to acquire such a lock.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n holds expired instead of being released.</source>
+        <translation>
+            <numerusform>%1 of %n hold expired instead of being released.</numerusform>
+            <numerusform>%1 of %n holds expired instead of being released.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n holds are old, including %1.</source>
+        <translation>
+            <numerusform>At least %n hold is old, including %1.</numerusform>
+            <numerusform>At least %n holds are old, including %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No problem was proven, but %1 of %n lock groups could not be verified.</source>
+        <translation>
+            <numerusform>No problem was proven, but %1 of %n lock group could not be verified.</numerusform>
+            <numerusform>No problem was proven, but %1 of %n lock groups could not be verified.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more unverified groups are not shown. Use --verbose to show all.</source>
+        <translation>
+            <numerusform>%n more unverified group is not shown. Use --verbose to show all.</numerusform>
+            <numerusform>%n more unverified groups are not shown. Use --verbose to show all.</numerusform>
         </translation>
     </message>
 </context>

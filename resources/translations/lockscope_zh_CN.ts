@@ -308,10 +308,6 @@
         <translation>没有名为 %1 的已保存连接；可用的连接：%2</translation>
     </message>
     <message>
-        <source>the file was written by a newer version of Lockscope</source>
-        <translation>该文件由更高版本的 Lockscope 生成</translation>
-    </message>
-    <message>
         <source>duplicate connection ID</source>
         <translation>连接 ID 重复</translation>
     </message>
@@ -1450,10 +1446,6 @@
         <translation>持有者继续运行；之后调用 `release` 会抛出 `LockNotOwnedError`</translation>
     </message>
     <message>
-        <source>the holder keeps running; its `release` then raises `ReleaseUnlockedLock`</source>
-        <translation>持有者继续运行；之后调用 `release` 会抛出 `ReleaseUnlockedLock`</translation>
-    </message>
-    <message>
         <source>the holder keeps running; `extend` and `release` then fail to reach a quorum</source>
         <translation>持有者继续运行；之后调用 `extend` 和 `release` 会因达不到法定多数而失败</translation>
     </message>
@@ -1670,10 +1662,6 @@
         <translation>作业继续运行。即使锁已由其他客户端持有，作业结束时仍会删除该键或缩短其 TTL。启用 `safeUpdate` 可避免此问题</translation>
     </message>
     <message>
-        <source>the lock may reappear: the holder recreates the key at its next renewal (halfway through the TTL) unless another client has acquired the lock</source>
-        <translation>锁可能重新出现：只要未被其他客户端获取，持有者就会在下次续期（TTL 过半）时重建该键</translation>
-    </message>
-    <message>
         <source>the lock may reappear within 6 s, because the holder recreates the key at its next renewal</source>
         <translation>锁可能在 6 秒内重新出现，因为持有者会在下次续期时重建该键</translation>
     </message>
@@ -1736,6 +1724,18 @@
     <message>
         <source>the task is no longer assigned to the user, and the scheduler can offer it to another user</source>
         <translation>该用户不再持有此任务，调度器可以将其分配给其他用户</translation>
+    </message>
+    <message>
+        <source>with RedLock.net, the holder recreates the key at its next renewal (halfway through the TTL) unless another client has acquired the lock. pottery uses the same format but does not recreate the key</source>
+        <translation>使用 RedLock.net 时，除非其他客户端已获取该锁，持有者会在下次续期（TTL 过半）时重新创建该键。pottery 的格式相同，但不会重新创建该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; with pottery, its `release` then raises `ReleaseUnlockedLock`. RedLock.net uses the same format and recreates the key at its next renewal</source>
+        <translation>持有者继续运行；使用 pottery 时，其 `release` 随后会抛出 `ReleaseUnlockedLock`。RedLock.net 的格式相同，并会在下次续期时重新创建该键</translation>
+    </message>
+    <message>
+        <source>the next client that lists Sidekiq&apos;s processes repeats the cleanup, which is harmless</source>
+        <translation>下一个列出 Sidekiq 进程的客户端会再次执行清理，这没有危害</translation>
     </message>
 </context>
 <context>
@@ -1883,10 +1883,6 @@
     <message>
         <source>%1 failed over to %2</source>
         <translation>%1 已故障转移到 %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>%1 cannot be started: %2</source>
@@ -2245,10 +2241,6 @@
         <translation>当前匹配此静默规则的锁（共 %1 个）：%2</translation>
     </message>
     <message>
-        <source>%1 was written by a newer version of Lockscope</source>
-        <translation>%1 由更高版本的 Lockscope 生成</translation>
-    </message>
-    <message>
         <source>clients are probably waiting for %1 locks, and the holders have not changed</source>
         <translation>很可能有客户端在等待 %1 个锁，且这些锁的持有者一直未变</translation>
     </message>
@@ -2309,6 +2301,22 @@
     <message>
         <source>An operator has taken this lock over. Ask that operator before you change it.</source>
         <translation>一位运维人员已接管此锁。更改前请先询问该运维人员。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s lock has expired, and no successor has acquired it.</source>
+        <translation>领导者的锁已过期，尚无继任者获取该锁。</translation>
+    </message>
+    <message>
+        <source>A successor has acquired the lock.</source>
+        <translation>继任者已获取该锁。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s lock expired 15 minutes ago; no successor seen. Check that a leader is running.</source>
+        <translation>领导者的锁已于 15 分钟前过期；未发现继任者。请确认有领导者正在运行。</translation>
+    </message>
+    <message>
+        <source>Use the release command only if the holder&apos;s work has stopped.</source>
+        <translation>仅在持有者的任务已停止时才使用释放命令。</translation>
     </message>
 </context>
 <context>
@@ -2873,10 +2881,6 @@
         <translation>未使用 MONITOR，因此无法检测死锁，且可能遗漏部分等待者和持有者</translation>
     </message>
     <message>
-        <source>Inspect or restart the holder&apos;s process. Releasing the lock would let a second worker run concurrently.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
-    </message>
-    <message>
         <source>To break the cycle, restart one of these clients or release one of the locks.</source>
         <translation>请重启其中一个客户端或释放其中一个锁，以解除循环等待。</translation>
     </message>
@@ -2949,12 +2953,6 @@
     <message>
         <source>The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it was not released</source>
         <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n other locks are possibly stuck. Run list --stuck to see the evidence.</source>
-        <translation>
-            <numerusform>另有 %n 个锁可能卡住。运行 list --stuck 可查看证据。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Locks held: %1. The observation lasted %2 and included a MONITOR trace.</source>
@@ -3112,10 +3110,6 @@
         <translation>如果这项工作期间跳过一次获取属于预期行为，则无需处理。</translation>
     </message>
     <message>
-        <source>Restart the clients so that they load their scripts again. To prevent this, make them fall back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script cache.</source>
-        <translation>请重启客户端，使其重新加载脚本。为避免再次发生，请让客户端在失败时改用 EVAL，因为重启、故障转移或 SCRIPT FLUSH 都会清空脚本缓存。</translation>
-    </message>
-    <message>
         <source>Clients are writing to a replica. Point them to the master.</source>
         <translation>客户端正在向副本写入。请让它们连接主节点。</translation>
     </message>
@@ -3259,10 +3253,6 @@
         <translation>最近的持有：</translation>
     </message>
     <message>
-        <source>unknown holder</source>
-        <translation>未知持有者</translation>
-    </message>
-    <message>
         <source>Expiry</source>
         <translation>过期</translation>
     </message>
@@ -3283,10 +3273,6 @@
         <translation>持有时长未经证实：%1。</translation>
     </message>
     <message>
-        <source>This may be a new hold with the same token. Diagnose the lock again in a minute before you release it.</source>
-        <translation>这可能是使用相同令牌的一次新的持有。释放前请在一分钟后再次诊断该锁。</translation>
-    </message>
-    <message>
         <source>If the application reuses its token, the command cannot distinguish the next hold from this one, so run it only once and without delay.</source>
         <translation>如果应用会重复使用令牌，该命令无法区分下一次持有与本次持有，因此请立即执行，且只执行一次。</translation>
     </message>
@@ -3305,18 +3291,6 @@
     <message>
         <source>%1. %2 (reported by the recorder)</source>
         <translation>%1. %2（由录制器报告）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problems found, including the recorder&apos;s.</source>
-        <translation>
-            <numerusform>发现 %n 个问题，包括录制器报告的问题。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more keys may be locks, and were not assessed. Run list --possible to see them.</source>
-        <translation>
-            <numerusform>另有 %n 个键是疑似锁，未经评估。运行 list --possible 可查看。</numerusform>
-        </translation>
     </message>
     <message>
         <source>the scheduled job may have run more than once</source>
@@ -3345,10 +3319,6 @@
     <message>
         <source>If the job must run only once, keep its lock for a minimum time, as ShedLock&apos;s lockAtLeastFor does.</source>
         <translation>如果任务只能运行一次，请像 ShedLock 的 lockAtLeastFor 那样，将锁至少保持一段时间。</translation>
-    </message>
-    <message>
-        <source>Restart the holder&apos;s process. To prevent this deadlock, release a read lock before requesting the write lock.</source>
-        <translation>请重启持有者的进程。为避免此死锁，请在请求写锁之前释放读锁。</translation>
     </message>
     <message>
         <source>these locks are never released, and commands keep failing with %1</source>
@@ -3459,10 +3429,6 @@
         <translation>类似的键很少或从不被释放。如果这些键本来就应自行过期，则无需处理。</translation>
     </message>
     <message>
-        <source>No lock was seen at all. If you expected one, check the server and the database, and pass its key or a pattern to diagnose.</source>
-        <translation>没有观察到任何锁。如果应当有锁，请检查服务器和数据库，并将键名或模式传给 diagnose。</translation>
-    </message>
-    <message>
         <source>clients wait for a permit, and no holder returns one</source>
         <translation>客户端在等待许可，但没有持有者归还许可</translation>
     </message>
@@ -3509,6 +3475,403 @@
     <message>
         <source>Rejected acquisitions during the trace: %1.</source>
         <translation>追踪期间被拒绝的获取：%1 次。</translation>
+    </message>
+    <message>
+        <source>No client holds this key as a lock. Its value is application data, unlike the values that clients write to acquire it.</source>
+        <translation>没有客户端将此键作为锁持有。它的值是应用数据，与客户端获取锁时写入的值不同。</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s name collides with a key that stores data</source>
+        <translation>锁的名称与存储数据的键冲突</translation>
+    </message>
+    <message>
+        <source>This may be a new hold with the same token, so a release is not safe yet. Diagnose the lock again in a minute.</source>
+        <translation>这可能是使用相同令牌的新一次持有，因此目前释放并不安全。请在一分钟后再次诊断该锁。</translation>
+    </message>
+    <message>
+        <source>The trace has not shown whether the holder is working. Inspect the key&apos;s value and TTL, and check whether the holder is still running.</source>
+        <translation>跟踪未能显示持有者是否在工作。请查看该键的值和 TTL，并检查持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running. If it has stopped, every later attempt is refused too, because the lock has no TTL.</source>
+        <translation>请检查持有者是否仍在运行。如果它已停止，之后的每次尝试也都会被拒绝，因为该锁没有 TTL。</translation>
+    </message>
+    <message>
+        <source>Make the clients fall back to EVAL, because a restart, a failover or SCRIPT FLUSH empties the script cache. If they cannot, restart them so that they load their scripts again.</source>
+        <translation>请让客户端回退到 EVAL，因为重启、故障转移或 SCRIPT FLUSH 会清空脚本缓存。如果无法回退，请重启客户端以重新加载脚本。</translation>
+    </message>
+    <message>
+        <source>Give the lock a name that nothing else uses. The key may hold the application&apos;s data.</source>
+        <translation>请为锁使用一个不作他用的名称。该键可能存放着应用的数据。</translation>
+    </message>
+    <message>
+        <source>The release script stops before it deletes the key. Look for its error in the application&apos;s log, and run ACL LOG to see whether one of its commands is denied.</source>
+        <translation>释放脚本在删除键之前就中止了。请在应用日志中查找其错误，并运行 ACL LOG 查看它的命令是否被拒绝。</translation>
+    </message>
+    <message>
+        <source>Check that notifications reach the waiting clients, especially through a proxy. If the clients poll, shorten their retry interval.</source>
+        <translation>请检查通知能否到达等待的客户端，尤其是经过代理时。如果客户端采用轮询，请缩短重试间隔。</translation>
+    </message>
+    <message>
+        <source>No release is needed: unless it is renewed, the lock expires within a minute. The holder may only be stalled, so check whether its process is paused or overloaded.</source>
+        <translation>无需释放：除非续期，否则该锁会在一分钟内过期。持有者可能只是暂时停顿，请检查其进程是否被暂停或过载。</translation>
+    </message>
+    <message>
+        <source>If a thread dump confirms the deadlock, restart the holder&apos;s process. To prevent it, release a read lock before requesting the write lock.</source>
+        <translation>如果线程转储证实了死锁，请重启持有者的进程。为避免死锁，请先释放读锁再请求写锁。</translation>
+    </message>
+    <message>
+        <source>If thread dumps confirm the deadlock, restart one of these clients or release one of the locks to break the cycle.</source>
+        <translation>如果线程转储证实了死锁，请重启其中一个客户端或释放其中一个锁，以打破循环。</translation>
+    </message>
+    <message>
+        <source>lock scripts keep failing, because the key holds another type of value</source>
+        <translation>锁脚本持续失败，因为该键存放的是另一种类型的值</translation>
+    </message>
+    <message>
+        <source>clients wait far longer than the lock is held</source>
+        <translation>客户端的等待时间远长于锁的持有时间</translation>
+    </message>
+    <message>
+        <source>Scripts that failed with WRONGTYPE during the trace: %1.</source>
+        <translation>追踪期间因 WRONGTYPE 失败的脚本：%1。</translation>
+    </message>
+    <message>
+        <source>A client waited for at least %1, but no hold lasted longer than %2.</source>
+        <translation>有客户端等待了至少 %1，但每次持有都不超过 %2。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lock commands returned an error.</source>
+        <translation>
+            <numerusform>%n 条锁命令返回了错误。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A single error can come from a deployment or a manual command.</source>
+        <translation>个别错误可能由部署或手动命令引起。</translation>
+    </message>
+    <message>
+        <source>Search the application&apos;s log for errors of its lock commands or scripts.</source>
+        <translation>请在应用日志中查找锁命令或脚本的错误。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The server rejected %n acquisitions, because the TTL was not a positive integer.</source>
+        <translation>
+            <numerusform>服务器拒绝了 %n 次获取，因为 TTL 不是正整数。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A client may compute its TTL from a deadline that had just passed.</source>
+        <translation>客户端可能根据刚刚过去的截止时间计算了 TTL。</translation>
+    </message>
+    <message>
+        <source>Search the application&apos;s log for &quot;invalid expire time&quot;.</source>
+        <translation>请在应用日志中搜索“invalid expire time”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</source>
+        <translation>
+            <numerusform>客户端在使用此锁，但没有客户端释放过它，且服务器返回了 %n 次 %1 错误。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server does not say which keys caused the errors, so they may concern other commands.</source>
+        <translation>服务器不会说明哪些键导致了错误，因此这些错误可能来自其他命令。</translation>
+    </message>
+    <message>
+        <source>A client kept waiting for at least %1 after the lock had become free.</source>
+        <translation>锁空闲后，某个客户端仍继续等待了至少 %1。</translation>
+    </message>
+    <message>
+        <source>The client may have been paused, or may wait for a result rather than for the lock.</source>
+        <translation>该客户端可能曾被暂停，也可能在等待结果而不是等待锁。</translation>
+    </message>
+    <message>
+        <source>Search the application&apos;s log for lock timeouts, and check that Pub/Sub messages reach that client.</source>
+        <translation>请在应用日志中查找锁超时，并检查 Pub/Sub 消息能否到达该客户端。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempts were refused although nobody held the lock.</source>
+        <translation>
+            <numerusform>锁无人持有，却有 %n 次尝试被拒绝。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The script may also test another key, such as a queue of waiters.</source>
+        <translation>脚本可能还会检查其他键，例如等待者队列。</translation>
+    </message>
+    <message>
+        <source>Check whether the lock&apos;s queue begins with a client that no longer runs.</source>
+        <translation>请检查锁的队首是否为已不再运行的客户端。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients tried repeatedly, and then left without the lock.</source>
+        <translation>
+            <numerusform>%n 个客户端反复尝试后，未获取到锁便离开了。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The application may be designed to skip its work after a timeout.</source>
+        <translation>应用可能本就设计为超时后跳过工作。</translation>
+    </message>
+    <message>
+        <source>Check what the application does when it cannot acquire the lock, and compare its wait limit with the length of a hold.</source>
+        <translation>请检查应用在无法获取锁时的行为，并将其等待上限与持有时长进行比较。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n releases found the lock already free.</source>
+        <translation>
+            <numerusform>有 %n 次释放发生时锁已空闲。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some applications release a lock twice to be safe.</source>
+        <translation>有些应用为稳妥起见会释放两次锁。</translation>
+    </message>
+    <message>
+        <source>Check whether the lock is released before its work has ended.</source>
+        <translation>请检查锁是否在工作结束前就被释放。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Clients sent %n releases, but no client was seen to acquire such a lock.</source>
+        <translation>
+            <numerusform>客户端发送了 %n 次释放，但未见任何客户端获取此类锁。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The application may delete these keys as a precaution.</source>
+        <translation>应用可能只是出于预防而删除这些键。</translation>
+    </message>
+    <message>
+        <source>Check whether the code that starts the work acquires the lock, and under the same key.</source>
+        <translation>请检查启动工作的代码是否获取了锁，以及是否使用同一个键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n holds expired instead of being released.</source>
+        <translation>
+            <numerusform>%n 次持有中有 %1 次过期而未被释放。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The TTL was %1.</source>
+        <translation>TTL 为 %1。</translation>
+    </message>
+    <message>
+        <source>The latest expiry was at %1.</source>
+        <translation>最近一次过期发生在 %1。</translation>
+    </message>
+    <message>
+        <source>A holder may have been restarted, or the application may leave this lock to expire.</source>
+        <translation>持有者可能已重启，或者应用本就让此锁自行过期。</translation>
+    </message>
+    <message>
+        <source>Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that returns to its expired lock.</source>
+        <translation>请检查工作耗时是否超过 TTL。更长的诊断可以发现再次使用已过期锁的持有者。</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n holds are old, including %1.</source>
+        <translation>
+            <numerusform>至少 %n 次持有已持续很久，包括 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This key may be a lock, and has not changed for at least %1.</source>
+        <translation>此键是疑似锁，且至少 %1 没有变化。</translation>
+    </message>
+    <message>
+        <source>The lock has not been renewed for at least %1, and a renewal is overdue.</source>
+        <translation>锁已至少 %1 未续期，续期已逾期。</translation>
+    </message>
+    <message>
+        <source>The lock has been held for at least %1, and its job was not found.</source>
+        <translation>锁已持有至少 %1，且未找到其任务。</translation>
+    </message>
+    <message>
+        <source>The lock has been held for at least %1, with no sign of its holder.</source>
+        <translation>锁已持有至少 %1，没有持有者的活动迹象。</translation>
+    </message>
+    <message>
+        <source>Refused attempts: %1.</source>
+        <translation>被拒绝的尝试：%1 次。</translation>
+    </message>
+    <message>
+        <source>Other holds took up to %1.</source>
+        <translation>其他持有最长为 %1。</translation>
+    </message>
+    <message>
+        <source>The key has no TTL.</source>
+        <translation>该键没有 TTL。</translation>
+    </message>
+    <message>
+        <source>The key expires in %1.</source>
+        <translation>该键将在 %1 后过期。</translation>
+    </message>
+    <message>
+        <source>A running job and a killed one look the same.</source>
+        <translation>正在运行的任务与被终止的任务看起来一样。</translation>
+    </message>
+    <message>
+        <source>Check whether that job is running.</source>
+        <translation>请检查该任务是否在运行。</translation>
+    </message>
+    <message>
+        <source>The key may be ordinary data, or its holder may still be working.</source>
+        <translation>该键可能是普通数据，或者其持有者仍在工作。</translation>
+    </message>
+    <message>
+        <source>Check whether the application uses this key as a lock.</source>
+        <translation>请检查应用是否将此键用作锁。</translation>
+    </message>
+    <message>
+        <source>The holder may be paused, or may use a shorter TTL than its library&apos;s default.</source>
+        <translation>持有者可能已暂停，或使用了比锁组件默认值更短的 TTL。</translation>
+    </message>
+    <message>
+        <source>The job may be stored where Lockscope does not look.</source>
+        <translation>任务可能存放在 Lockscope 不会查找的位置。</translation>
+    </message>
+    <message>
+        <source>The application may keep these keys on purpose. If so, declare their role.</source>
+        <translation>应用可能有意保留这些键。若是如此，请声明其角色。</translation>
+    </message>
+    <message>
+        <source>This lock was acquired every %1 until %2, but has not been acquired for at least %3.</source>
+        <translation>此锁在 %2 之前每 %1 被获取一次，但已至少 %3 未被获取。</translation>
+    </message>
+    <message>
+        <source>The job may have been paused, or may have no work to do.</source>
+        <translation>任务可能已暂停，或没有工作可做。</translation>
+    </message>
+    <message>
+        <source>Check whether the job&apos;s process is running, and whether its threads wait inside that process.</source>
+        <translation>请检查任务的进程是否在运行，以及其线程是否在该进程内部等待。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>This may be normal for the application.</source>
+        <translation>这对该应用来说可能是正常的。</translation>
+    </message>
+    <message>
+        <source>Check whether the application expects this behavior.</source>
+        <translation>请检查这是否为应用的预期行为。</translation>
+    </message>
+    <message>
+        <source>No lock activity was seen in %1.</source>
+        <translation>在 %1 内未见任何锁活动。</translation>
+    </message>
+    <message>
+        <source>No lock activity was seen.</source>
+        <translation>未见任何锁活动。</translation>
+    </message>
+    <message numerus="yes">
+        <source>No problem was proven, but %1 of %n lock groups could not be verified.</source>
+        <translation>
+            <numerusform>未证实存在问题，但 %n 个锁分组中有 %1 个无法验证。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 seen working</source>
+        <comment>lock groups</comment>
+        <translation>%1 个运行正常</translation>
+    </message>
+    <message>
+        <source>%1 with young or expected holds</source>
+        <comment>lock groups</comment>
+        <translation>%1 个持有时间尚短或符合预期</translation>
+    </message>
+    <message>
+        <source>%1 not verified</source>
+        <comment>lock groups</comment>
+        <translation>%1 个未验证</translation>
+    </message>
+    <message>
+        <source>Lock groups: %1.</source>
+        <translation>锁分组：%1。</translation>
+    </message>
+    <message>
+        <source>ended at %1, when the lock expired</source>
+        <translation>于 %1 因锁过期而结束</translation>
+    </message>
+    <message>
+        <source>ended at %1 by a force-release</source>
+        <translation>于 %1 因强制释放而结束</translation>
+    </message>
+    <message>
+        <source>ended at %1, when the lock was released</source>
+        <translation>于 %1 因锁被释放而结束</translation>
+    </message>
+    <message>
+        <source>last seen at %1</source>
+        <translation>最后一次发现于 %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1，时间为 %2</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s lock expired at %1; no successor seen</source>
+        <translation>领导者的锁于 %1 过期；未发现继任者</translation>
+    </message>
+    <message>
+        <source>since %1, last confirmed at %2</source>
+        <translation>自 %1 起，最后一次确认于 %2</translation>
+    </message>
+    <message>
+        <source>alert: %1</source>
+        <translation>告警：%1</translation>
+    </message>
+    <message>
+        <source>this may be a new hold with the same token</source>
+        <translation>这可能是使用相同令牌的新一次持有</translation>
+    </message>
+    <message>
+        <source>%1. %2 (seen by an earlier diagnosis)</source>
+        <translation>%1. %2（由之前的诊断发现）</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <translation>现象</translation>
+    </message>
+    <message>
+        <source>However</source>
+        <translation>不过</translation>
+    </message>
+    <message>
+        <source>To decide</source>
+        <translation>如何判定</translation>
+    </message>
+    <message>
+        <source>The job may not have been due, or it may be waiting inside its own process. If you expected a lock, observe for longer with --duration, and check the database number.</source>
+        <translation>任务可能尚未到执行时间，也可能正在其进程内部等待。如果预期应有锁，请用 --duration 延长观察时间，并检查数据库编号。</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more unverified groups are not shown. Use --verbose to show all.</source>
+        <translation>
+            <numerusform>另有 %n 个未验证的分组未显示。使用 --verbose 显示全部。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7012,10 +7375,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>--filter 只能指定一次；请将所有条件写在同一个 --filter 中</translation>
     </message>
     <message>
-        <source>maximum observation time (default: 45s; at most 5m)</source>
-        <translation>最长观察时间（默认：45s；最多 5m）</translation>
-    </message>
-    <message>
         <source>start even if high traffic, CPU usage or memory usage makes MONITOR risky</source>
         <translation>即使流量、CPU 或内存使用率过高，运行 MONITOR 有风险，也强制开始</translation>
     </message>
@@ -8042,6 +8401,98 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>include the actions that operators announce in the event stream</source>
         <translation>在事件流中包含运维人员通告的操作</translation>
+    </message>
+    <message>
+        <source>find the locks of a job by its name, and show what happened to them</source>
+        <translation>按任务名称查找锁，并显示其事件经过</translation>
+    </message>
+    <message>
+        <source>observation time (default: 70s on a terminal, otherwise 45s; at most 5m)</source>
+        <translation>观察时间（默认：终端上为 70s，其他情况为 45s；最长 5m）</translation>
+    </message>
+    <message>
+        <source>also report what was recorded since then, such as 03:12 or 2h (default: 15m)</source>
+        <translation>同时报告自该时间起录制到的内容，例如 03:12 或 2h（默认：15m）</translation>
+    </message>
+    <message>
+        <source>more than %1 locks match. Use --match to export them</source>
+        <translation>匹配的锁超过 %1 个。请使用 --match 导出</translation>
+    </message>
+    <message>
+        <source>What happened:</source>
+        <translation>事件经过：</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Seen by an earlier diagnosis. %1</source>
+        <translation>由之前的诊断发现。%1</translation>
+    </message>
+    <message>
+        <source>to log in as an ACL user other than default, add --user NAME</source>
+        <translation>如需以 default 以外的 ACL 用户登录，请添加 --user NAME</translation>
+    </message>
+    <message>
+        <source>select the locks that have this job or lock name, ignoring case and separators</source>
+        <translation>选择具有此任务名或锁名的锁，忽略大小写和分隔符</translation>
+    </message>
+    <message>
+        <source>--name cannot be used with a key or a pattern</source>
+        <translation>--name 不能与键或模式同时使用</translation>
+    </message>
+    <message>
+        <source>--name must contain a letter or a digit</source>
+        <translation>--name 必须包含字母或数字</translation>
+    </message>
+    <message>
+        <source>the server rejected the default user, so the login in $LOCKSCOPE_URI is used</source>
+        <translation>服务器拒绝了 default 用户，因此改用 $LOCKSCOPE_URI 中的登录信息</translation>
+    </message>
+    <message>
+        <source>matching so far: %1</source>
+        <translation>目前匹配到：%1</translation>
+    </message>
+    <message>
+        <source>not all key names were searched for the name</source>
+        <translation>未能在所有键名中搜索该名称</translation>
+    </message>
+    <message>
+        <source>not all of the recording was searched</source>
+        <translation>未能搜索全部记录</translation>
+    </message>
+    <message>
+        <source>Press Enter to finish.</source>
+        <translation>按 Enter 结束。</translation>
+    </message>
+    <message>
+        <source>unverified so far: %1  %2</source>
+        <translation>目前未验证：%1  %2</translation>
+    </message>
+    <message>
+        <source>no recorded key, job name or field matches &quot;%1&quot; in this period</source>
+        <translation>此时间段内没有与“%1”匹配的已记录键、任务名或字段</translation>
+    </message>
+    <message>
+        <source>no lock has the key &quot;%1&quot;. Use --name to select the locks with that name: %2</source>
+        <translation>没有键为“%1”的锁。请使用 --name 选择具有该名称的锁：%2</translation>
+    </message>
+    <message>
+        <source>the name &quot;%1&quot; matches: %2</source>
+        <translation>名称“%1”匹配：%2</translation>
+    </message>
+    <message>
+        <source>keys with a similar name:</source>
+        <translation>名称相似的键：</translation>
+    </message>
+    <message>
+        <source>The shared recorder is unavailable</source>
+        <translation>共享录制器不可用</translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation>未验证</translation>
     </message>
 </context>
 <context>
@@ -12107,6 +12558,10 @@ are recorded here before any command is sent to the server.</source>
         <source>the quotation marks are part of the regular expression. Remove them, or write /%1/ if the token contains them</source>
         <translation>引号会被当作正则表达式的一部分。请删除引号；如果令牌包含引号，请写成 /%1/</translation>
     </message>
+    <message>
+        <source>the groups have more than %1 &apos;key&apos; patterns. Use * to cover several keys with one pattern</source>
+        <translation>各分组的“key”模式总数超过 %1 个。请使用 * 让一个模式匹配多个键</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FamilyPreview</name>
@@ -14376,10 +14831,6 @@ are recorded here before any command is sent to the server.</source>
 <context>
     <name>lockscope::Incidents</name>
     <message>
-        <source>%1 is damaged or was written by a later version of Lockscope</source>
-        <translation>%1 已损坏，或由更高版本的 Lockscope 写入</translation>
-    </message>
-    <message>
         <source>%1 in database %2</source>
         <translation>数据库 %2 中的 %1</translation>
     </message>
@@ -14434,6 +14885,18 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>announced, but not observed</source>
         <translation>已通告，但未观察到</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Overlap</source>
+        <translation>重叠</translation>
     </message>
 </context>
 <context>
@@ -16125,10 +16588,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>该文件不是已标记键的列表</translation>
     </message>
     <message>
-        <source>the file was written by a newer version</source>
-        <translation>该文件由更高版本写入</translation>
-    </message>
-    <message>
         <source>entry %1 is invalid: the fields server, db, key and mark are required, and mark must be &apos;lock&apos; or &apos;none&apos;</source>
         <translation>条目 %1 无效：必须包含 server、db、key 和 mark 字段，且 mark 必须为“lock”或“none”</translation>
     </message>
@@ -16146,6 +16605,49 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Password for %1</source>
         <translation>%1 的密码</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Memory</name>
+    <message>
+        <source>The recorder on this computer cannot save what it sees. Check its disk space</source>
+        <translation>本机的录制器无法保存观察到的内容。请检查其磁盘空间</translation>
+    </message>
+    <message>
+        <source>The recorder on this computer has stopped saving what it sees</source>
+        <translation>本机的录制器已停止保存观察到的内容</translation>
+    </message>
+    <message>
+        <source>The recording has too many locks to look up their ages</source>
+        <translation>录制数据中的锁过多，无法查询其持有时长</translation>
+    </message>
+    <message>
+        <source>The end of the recording is damaged</source>
+        <translation>录制数据的末尾已损坏</translation>
+    </message>
+    <message>
+        <source>The recording is too large to read the activity of the lock groups</source>
+        <translation>录制数据过大，无法读取各锁组的活动</translation>
+    </message>
+    <message>
+        <source>A part of the recording is damaged, from %1</source>
+        <translation>录制数据自 %1 起有一部分已损坏</translation>
+    </message>
+    <message>
+        <source>The recorder could not write its recording, from %1</source>
+        <translation>录制器自 %1 起未能写入录制数据</translation>
+    </message>
+    <message>
+        <source>Nothing has been recorded since %1</source>
+        <translation>自 %1 起没有任何录制数据</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2</source>
+        <translation>从 %1 到 %2 没有任何记录</translation>
+    </message>
+    <message>
+        <source>Earlier observations cannot be read: %1</source>
+        <translation>无法读取之前的观察结果：%1</translation>
     </message>
 </context>
 <context>
@@ -16232,10 +16734,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>建议：释放其中一个锁以打破循环。</translation>
     </message>
     <message>
-        <source>Recommendation: inspect or restart the holder instead.</source>
-        <translation>建议：改为检查或重启持有者。</translation>
-    </message>
-    <message>
         <source>Recommendation: wait for the holder to finish.</source>
         <translation>建议：等待持有者完成。</translation>
     </message>
@@ -16266,6 +16764,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No lock has been acquired since %1.</source>
         <translation>自 %1 起没有任何锁被获取。</translation>
+    </message>
+    <message>
+        <source>this key is too long for a declaration</source>
+        <translation>此键过长，无法声明</translation>
+    </message>
+    <message>
+        <source>No lock activity has been seen.</source>
+        <translation>尚未见到任何锁活动。</translation>
+    </message>
+    <message>
+        <source>Recommendation: keep this data, and rename the lock.</source>
+        <translation>建议：保留此数据，并为锁改名。</translation>
+    </message>
+    <message>
+        <source>Recommendation: restart the holder only if hung.</source>
+        <translation>建议：仅在持有者挂起时才重启它。</translation>
     </message>
 </context>
 <context>
@@ -16677,6 +17191,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>%1:%2: announce-actions must be yes or no. The action was not announced.</source>
         <translation>%1:%2：announce-actions 必须为 yes 或 no。此操作未通告。</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s library stores this lock as a %1, but acquire writes a string, so that library&apos;s clients would fail with WRONGTYPE instead of waiting. To keep them out, take the lock over from its holder</source>
+        <translation>持有者的锁组件将此锁存储为 %1，而 acquire 写入的是字符串，因此该锁组件的客户端会因 WRONGTYPE 而失败，而不是等待。要阻止这些客户端，请从持有者手中接管该锁</translation>
     </message>
 </context>
 <context>
@@ -17151,16 +17669,20 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>Other possibly stuck locks: %L1. Press Ctrl+4 to see them.</source>
-        <translation>其他可能卡住的锁：%L1 个。按 Ctrl+4 查看。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
         <source>Click Diagnose to identify holders and waiters.</source>
         <translation>点击“诊断”可识别持有者和等待者。</translation>
+    </message>
+    <message>
+        <source>Unverified: %1. %2</source>
+        <translation>未验证：%1。%2</translation>
+    </message>
+    <message>
+        <source>Unverified lock groups: %L1.</source>
+        <translation>未验证的锁分组：%L1 个。</translation>
     </message>
 </context>
 <context>
@@ -17206,10 +17728,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
         <translation>该值是读者计数或独占标记，因此不能替换为令牌。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
-        <translation>如果持有者未变，则删除该锁，无论重入多少次。同时像 Redisson 那样清除公平锁队列中已失效的等待者，并唤醒下一个等待者。防护计数器会保留。持有者会继续运行，但其 unlock() 将失败。</translation>
     </message>
     <message>
         <source>A latch is a counter that clients wait on. It has no holder, TTL or token.</source>
@@ -17344,10 +17862,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍保存此令牌，则删除该键，并在锁注册表（LockRegistry）的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。</translation>
-    </message>
-    <message>
         <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the specified time, unless you hand it back earlier. The original holder keeps running and does not detect the change until it tries to renew or release the lock.</source>
         <translation>用您的令牌替换持有者的令牌，使其他客户端在您排查期间无法获取该锁。除非提前交还，否则锁会在指定时间后过期。原持有者会继续运行，直到尝试续期或释放时才会发现变化。</translation>
     </message>
@@ -17358,10 +17872,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance of the job may start.</source>
         <translation>如果键仍保存此令牌，则删除该键。作业可能已经完成，因为 lockAtLeastFor 可使锁在作业结束后继续保留。如果作业仍在运行，它不会收到通知，该作业的第二个实例可能会启动。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The lock may reappear: the holder renews it halfway through the TTL, and recreates the key if it is missing.</source>
-        <translation>如果键仍保存此令牌，则删除该键。锁可能重新出现：持有者会在 TTL 过半时续期，若键不存在则重新创建。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. The lock may reappear within 6 s, because the holder recreates the key at its next renewal.</source>
@@ -17434,6 +17944,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest remaining TTL among those readers. Waiters detect the change on their next attempt.</source>
         <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 将设为这些读者中最长的剩余 TTL。等待者会在下次尝试时发现变更。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters (timed out or no longer subscribed) from the head of a fair lock&apos;s queue, and wakes the next waiter. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
+        <translation>如果锁仍属于此持有者，则删除该锁，不论重入次数。从公平锁的队首移除失效的等待者（已超时或不再订阅），并唤醒下一个等待者。防护计数器会保留。持有者继续运行，其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal. Other threads of the holder&apos;s process wait inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.</source>
+        <translation>如果键仍包含此令牌，则删除该键，并在锁注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。持有者进程中的其他线程在 JVM 内部等待，在持有者解锁前会一直阻塞，因此如果持有者已挂起，请重启该进程。</translation>
+    </message>
+    <message>
+        <source>Changes the TTL if the key still holds this token. An expiry does not wake PUB_SUB_LOCK waiters: they retry only after expireAfter (60 s by default). To wake them at once, release the lock instead.</source>
+        <translation>如果键仍包含此令牌，则更改 TTL。过期不会唤醒 PUB_SUB_LOCK 等待者：它们只会在 expireAfter（默认 60 秒）之后重试。要立即唤醒它们，请改为释放该锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. With RedLock.net, the lock may reappear: the holder renews it halfway through the TTL, and recreates the key if it is missing. pottery uses the same format but does not recreate the key.</source>
+        <translation>如果键仍包含此令牌，则删除该键。使用 RedLock.net 时，锁可能再次出现：持有者在 TTL 过半时续期，并在键不存在时重新创建。pottery 的格式相同，但不会重新创建该键。</translation>
     </message>
 </context>
 <context>
@@ -17641,6 +18167,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>force-released by %1 (announced): &quot;%2&quot;</source>
         <translation>由 %1 强制释放（据通告）：“%2”</translation>
+    </message>
+    <message>
+        <source>the recorder has been unable to save its files since %1, so later holds, incidents and actions may be missing. Check the recorder&apos;s disk space and log</source>
+        <translation>录制器自 %1 起无法保存文件，因此此后的持有、故障和操作可能缺失。请检查录制器的磁盘空间和日志</translation>
+    </message>
+    <message>
+        <source>some actions of operators may be missing: the recorder dropped announcements that were malformed, too large or too numerous, most recently at %1</source>
+        <translation>部分运维人员的操作可能缺失：录制器丢弃了格式错误、过大或过多的通告，最近一次在 %1</translation>
     </message>
 </context>
 <context>
@@ -18325,6 +18859,14 @@ are recorded here before any command is sent to the server.</source>
         <source>Not released: the lock is now held with another token (%1).</source>
         <translation>未释放：该锁的令牌已变为 %1。</translation>
     </message>
+    <message>
+        <source>the lock does not expire at the expected time. Either it was reacquired or renewed with the same token, or this computer&apos;s clock differs from that of the computer that printed the command. Run diagnose here to get a current command</source>
+        <translation>锁的过期时间与预期不符。可能是该锁已用同一令牌重新获取或续期，也可能是本机时钟与生成该命令的计算机不一致。请在本机运行 diagnose 以获得最新的命令</translation>
+    </message>
+    <message>
+        <source>the value is application data, unlike the values that clients write to acquire the key</source>
+        <translation>该值是应用数据，与客户端获取该键时写入的值不同</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
@@ -18499,6 +19041,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>entry %1 is already being restored by entry %2</source>
         <translation>条目 %1 正由条目 %2 恢复</translation>
+    </message>
+    <message>
+        <source>a returned permit cannot be taken back, because another client may be using it</source>
+        <translation>已归还的许可无法收回，因为其他客户端可能正在使用它</translation>
+    </message>
+    <message>
+        <source>The holder stops renewing the lock if it attempted a renewal while the lock was gone. The restored lock then expires even if the holder is still working. Check that renewals resume, or stop the holder.</source>
+        <translation>如果持有者在锁不存在期间尝试过续期，就会停止续期。此时即使持有者仍在工作，恢复的锁也会过期。请确认续期已继续，或停止持有者。</translation>
     </message>
 </context>
 <context>
@@ -19017,10 +19567,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>包含版本 1 UUID 的 dogpile.cache 键</translation>
     </message>
     <message>
-        <source>a key prefixed with &quot;rq:scheduler-lock:&quot; that contains a process ID</source>
-        <translation>前缀为“rq:scheduler-lock:”且包含进程 ID 的键</translation>
-    </message>
-    <message>
         <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
         <translation>前缀为“gitlab:exclusive_lease:”的键，有 TTL，值为随机 UUID</translation>
     </message>
@@ -19512,6 +20058,18 @@ are recorded here before any command is sent to the server.</source>
         <source>a Unix timestamp in the token</source>
         <translation>令牌中的 Unix 时间戳</translation>
     </message>
+    <message>
+        <source>a key that is named like the mutex of Laravel&apos;s scheduler and contains a serialized true</source>
+        <translation>键名符合 Laravel 调度器的互斥锁，且值为序列化的 true</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;rq:scheduler-lock:&quot; that contains a process ID or the scheduler&apos;s name</source>
+        <translation>以“rq:scheduler-lock:”开头、包含进程 ID 或调度器名称的键</translation>
+    </message>
+    <message>
+        <source>Sidekiq&apos;s `process_cleanup` key with a TTL</source>
+        <translation>带有 TTL 的 Sidekiq `process_cleanup` 键</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -19861,6 +20419,93 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>the scan did not complete</source>
         <translation>扫描未完成</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Search</name>
+    <message>
+        <source>Searched: the held and observed locks, with their job names and fields.</source>
+        <translation>已搜索：当前持有的锁和观察到的锁，以及它们的任务名和字段。</translation>
+    </message>
+    <message>
+        <source>Searched: the held and observed locks.</source>
+        <translation>已搜索：当前持有的锁和观察到的锁。</translation>
+    </message>
+    <message>
+        <source>Also the key names and waiters&apos; channels (databases: %1).</source>
+        <translation>还搜索了键名和等待者的频道（数据库：%1）。</translation>
+    </message>
+    <message>
+        <source>Also the recording since %1.</source>
+        <translation>还搜索了 %1 以来的记录。</translation>
+    </message>
+    <message>
+        <source>There is no recording of earlier holds.</source>
+        <translation>没有此前持有情况的记录。</translation>
+    </message>
+    <message>
+        <source>No lock was seen that matches &quot;%1&quot; (%2 observed).</source>
+        <translation>未发现与“%1”匹配的锁（已观察 %2）。</translation>
+    </message>
+    <message>
+        <source>Keys that match &quot;%1&quot;:</source>
+        <translation>与“%1”匹配的键：</translation>
+    </message>
+    <message>
+        <source>Database %1 was not diagnosed. To include it, add --db all.</source>
+        <translation>未诊断数据库 %1。如需诊断，请加上 --db all。</translation>
+    </message>
+    <message>
+        <source>None of these keys was recognized as a lock. To treat one as a lock, pass its key.</source>
+        <translation>这些键均未被识别为锁。如需将某个键视为锁，请传入该键。</translation>
+    </message>
+    <message>
+        <source>The argument was taken as an exact key. To search for it as a name, use --name.</source>
+        <translation>该参数被视为完整的键。如需按名称搜索，请使用 --name。</translation>
+    </message>
+    <message>
+        <source>Not related to &quot;%1&quot; (run diagnose without an argument for details):</source>
+        <translation>与“%1”无关（不带参数运行 diagnose 可查看详情）：</translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>持有中</translation>
+    </message>
+    <message>
+        <source>possible lock</source>
+        <translation>疑似锁</translation>
+    </message>
+    <message>
+        <source>last seen held at %1</source>
+        <translation>最后一次观察到被持有是在 %1</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>存在</translation>
+    </message>
+    <message>
+        <source>not held</source>
+        <translation>未持有</translation>
+    </message>
+    <message>
+        <source>clients wait for it</source>
+        <translation>有客户端在等待</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>数据库 %1</translation>
+    </message>
+    <message>
+        <source>and at least %1 more</source>
+        <translation>另有至少 %1 项</translation>
     </message>
 </context>
 <context>
@@ -20418,6 +21063,26 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>The alerts of the shared recorder are unavailable.</source>
         <translation>无法获取共享录制器的告警。</translation>
     </message>
+    <message>
+        <source>it knows a different Redis process at %1. If the server has just restarted, try again in a few seconds. Otherwise, this address leads to another server on the recorder&apos;s machine</source>
+        <translation>录制器在 %1 上看到的是另一个 Redis 进程。如果服务器刚刚重启，请几秒后重试；否则，该地址在录制器所在的机器上指向另一台服务器</translation>
+    </message>
+    <message>
+        <source>The shared recorder is unavailable</source>
+        <translation>共享录制器不可用</translation>
+    </message>
+    <message>
+        <source>the reply is too slow: less than 16 KiB arrived within %1</source>
+        <translation>响应过慢：%1 内收到的数据不足 16 KiB</translation>
+    </message>
+    <message>
+        <source>a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB. With --since, the limit is 1024 MiB</source>
+        <translation>其记录中有一个分段为 %1 MiB，超过了 %2 MiB 的下载上限。使用 --since 时，上限为 1024 MiB</translation>
+    </message>
+    <message>
+        <source>its recording cannot be copied to %1: %2</source>
+        <translation>无法将其记录复制到 %1：%2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ShellWindow</name>
@@ -20546,6 +21211,125 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Events merged into a pending read: %1</source>
         <translation>已合并到待处理读取中的事件：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Story</name>
+    <message>
+        <source>another client</source>
+        <translation>另一个客户端</translation>
+    </message>
+    <message>
+        <source>already held the lock</source>
+        <translation>此前已持有该锁</translation>
+    </message>
+    <message>
+        <source>acquired</source>
+        <translation>已获取</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>refused %1 times</source>
+        <translation>被拒绝 %1 次</translation>
+    </message>
+    <message>
+        <source>renewed</source>
+        <translation>已续期</translation>
+    </message>
+    <message>
+        <source>renewed %1 times</source>
+        <translation>续期 %1 次</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已释放</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>deleted the lock of %1</source>
+        <translation>删除了 %1 的锁</translation>
+    </message>
+    <message>
+        <source>wrote the key without a condition</source>
+        <translation>无条件写入了该键</translation>
+    </message>
+    <message>
+        <source>overwrote the lock of %1</source>
+        <translation>覆盖了 %1 的锁</translation>
+    </message>
+    <message>
+        <source>tried to release or renew the lock that it had lost</source>
+        <translation>尝试释放或续期已丢失的锁</translation>
+    </message>
+    <message>
+        <source>command failed</source>
+        <translation>命令失败</translation>
+    </message>
+    <message>
+        <source>%1 commands failed</source>
+        <translation>%1 条命令失败</translation>
+    </message>
+    <message>
+        <source>force-released</source>
+        <translation>已强制释放</translation>
+    </message>
+    <message>
+        <source>force-released by %1</source>
+        <translation>由 %1 强制释放</translation>
+    </message>
+    <message>
+        <source>lost on the server</source>
+        <translation>在服务器上丢失</translation>
+    </message>
+    <message>
+        <source>no longer held (the ending was not observed)</source>
+        <translation>不再持有（未观察到结束方式）</translation>
+    </message>
+    <message>
+        <source>gap: events are unknown</source>
+        <translation>中断：期间的事件未知</translation>
+    </message>
+    <message>
+        <source>%1 and others</source>
+        <translation>%1 等</translation>
+    </message>
+    <message>
+        <source>acquisitions: %1, releases: %2, refusals: %3</source>
+        <translation>获取：%1 次，释放：%2 次，拒绝：%3 次</translation>
+    </message>
+    <message>
+        <source>acquisitions: %1, releases: %2</source>
+        <translation>获取：%1 次，释放：%2 次</translation>
+    </message>
+    <message>
+        <source>%1 until %2</source>
+        <translation>%1，直到 %2</translation>
+    </message>
+    <message>
+        <source>%1, TTL %2</source>
+        <translation>%1，TTL %2</translation>
+    </message>
+    <message>
+        <source>%1 (inferred)</source>
+        <translation>%1（推断）</translation>
+    </message>
+    <message>
+        <source>%1  &lt;- overlap of %2</source>
+        <translation>%1  &lt;- 重叠 %2</translation>
+    </message>
+    <message>
+        <source>The work may have run twice: %1 and %2 both relied on %3 for %4.</source>
+        <translation>任务可能执行了两次：%1 和 %2 同时依赖 %3，持续 %4。</translation>
+    </message>
+    <message>
+        <source>A hold of %1 ended without its holder&apos;s release at %2, and %3 then acquired the lock. If the first holder was still working, the work may have run twice.</source>
+        <translation>%1 的一次持有在 %2 结束，但持有者并未释放它，随后 %3 获取了该锁。如果原持有者当时仍在工作，任务可能执行了两次。</translation>
     </message>
 </context>
 <context>
@@ -22524,10 +23308,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>为限制内存占用，已省略 %1 个锁。存在争用或问题的锁已优先保留。</translation>
     </message>
     <message>
-        <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
-        <translation>请重启其中一个客户端，或强制释放其中一个锁。为避免死锁，请始终按相同顺序获取锁，并为每次等待设置超时。</translation>
-    </message>
-    <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
         <translation>%1 使用单独的 GET 和 DEL 命令释放 %2，两者间隔最长 %3。如果锁在两条命令之间过期，DEL 会删除下一个持有者的锁。</translation>
     </message>
@@ -22632,10 +23412,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Check the token and delete the key atomically: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).</source>
         <translation>请以原子方式校验令牌并删除键：使用 Lua 脚本、DELEX IFEQ（Redis 8.4）或 DELIFEQ（Valkey 9）。</translation>
-    </message>
-    <message>
-        <source>Inspect or restart the holder&apos;s process. Releasing the lock would let a second worker run concurrently.</source>
-        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时运行。</translation>
     </message>
     <message>
         <source>the capture uses times of day (as shown by profilers) instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
@@ -22834,16 +23610,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>多个持有者</translation>
     </message>
     <message>
-        <source>Check whether the work runs twice, and restart all but one of these clients. Renew the lock with a script that checks the token, and stop the work when that check fails.</source>
-        <translation>请检查工作是否重复运行，只保留其中一个客户端并重启其余客户端。请使用检查令牌的脚本续期，并在检查失败时停止工作。</translation>
-    </message>
-    <message>
         <source>Missed wake-up</source>
         <translation>错过唤醒</translation>
-    </message>
-    <message>
-        <source>Restart the waiting clients. Make them retry after a timeout no longer than the TTL, because an expiry sends no notification and a notification can be lost.</source>
-        <translation>请重启正在等待的客户端，并让它们在不超过 TTL 的超时后重试，因为过期不会发送通知，而且通知可能丢失。</translation>
     </message>
     <message>
         <source>%1 acquired %2 and then tried to release it with another token or key. The release removed nothing, so the lock stayed held.</source>
@@ -22892,6 +23660,38 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Release the lock on every code path, with the key and token that acquired it. Check for a serializer or key prefix that only one of the commands uses, and for a release from another thread.</source>
         <translation>请在每条代码路径上，使用获取锁时的键和令牌释放锁。检查是否只有其中一条命令使用了序列化器或键前缀，以及是否从其他线程释放了锁。</translation>
+    </message>
+    <message>
+        <source>If thread dumps confirm the deadlock, restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
+        <translation>如果线程转储证实了死锁，请重启其中一个客户端或强制释放其中一个锁。为避免死锁，请始终按相同顺序获取锁，并为每次等待设置超时。</translation>
+    </message>
+    <message>
+        <source>Check whether the work runs twice. If it does, restart all but one of these clients. Renew the lock with a script that checks the token, and stop the work when that check fails.</source>
+        <translation>请检查任务是否在重复执行。如果是，请保留其中一个客户端并重启其余客户端。请使用校验令牌的脚本为锁续期，并在校验失败时停止任务。</translation>
+    </message>
+    <message>
+        <source>Check that notifications reach the waiting clients, especially through a proxy. Make them retry after a timeout no longer than the TTL, because an expiry sends no notification and a notification can be lost. If they still wait, restart them.</source>
+        <translation>请检查通知能否到达等待的客户端，尤其是经过代理时。请让它们在不超过 TTL 的超时后重试，因为过期不会发送通知，通知也可能丢失。如果它们仍在等待，请重启它们。</translation>
+    </message>
+    <message>
+        <source>The holder may be doing long work. Check its log or a thread dump, and restart it only if the work is hung or over. A release could let a second worker run concurrently.</source>
+        <translation>持有者可能正在执行耗时任务。请查看其日志或线程转储，仅在任务已挂起或已结束时才重启它。释放可能导致第二个工作进程并发运行。</translation>
+    </message>
+    <message>
+        <source>Give the lock a key of its own, for example with the prefix lock:. A release would delete the data.</source>
+        <translation>请为锁使用单独的键，例如加上前缀 lock:。释放会删除数据。</translation>
+    </message>
+    <message>
+        <source>If that write stores data, give the lock a key of its own. If it is meant to acquire the lock, add NX. Then check whether the work ran twice.</source>
+        <translation>如果该写入用于存储数据，请为锁使用单独的键。如果它用于获取锁，请加上 NX。然后检查任务是否执行了两次。</translation>
+    </message>
+    <message>
+        <source>MONITOR runs for up to %1; the load is unknown.</source>
+        <translation>MONITOR 最多运行 %1；负载未知。</translation>
+    </message>
+    <message>
+        <source>MONITOR runs for up to %1, at %2 commands/s.</source>
+        <translation>MONITOR 最多运行 %1，当前每秒 %2 条命令。</translation>
     </message>
 </context>
 <context>
@@ -23393,6 +24193,17 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>memory usage %1</source>
         <translation>内存占用 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::VersionedJson</name>
+    <message>
+        <source>the file was written by a newer version of Lockscope</source>
+        <translation>该文件由较新版本的 Lockscope 写入</translation>
+    </message>
+    <message>
+        <source>the file has no valid &quot;version&quot; field</source>
+        <translation>该文件没有有效的“version”字段</translation>
     </message>
 </context>
 <context>

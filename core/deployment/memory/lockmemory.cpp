@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/lockmemory.h"
 
+#include "assessment/assessment.h"
 #include "assessment/rules/rules.h"
+#include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
@@ -12,8 +14,6 @@
 #include "families/familyregistry.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "watch/holds/holdhistory.h"
-#include "assessment/assessment.h"
-#include "assessment/thresholds.h"
 
 namespace lockscope {
 
