@@ -52,6 +52,13 @@ void recognizeReturningHolder(TracedHold& hold, KeyWaits& waits, const LockEffec
     hold.hasRefusedHolder = false;
 }
 
+/// The first hold of a key was only assumed, and has now been proven, so the attempts of other clients have failed.
+void settleAttemptsDuring(const TracedHold& hold, KeyWaits& waits, qint64 lastExpiryUs)
+{
+    if (hold.isExact && hold.token.isDistinct && lastExpiryUs == 0)
+        waits.dropPossibleAcquisitions();
+}
+
 } // namespace
 
 KeyTrace::KeyTrace(qint64 nowUs)
@@ -510,8 +517,10 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
     if (!hold)
         return nullptr;
     m_hasProtocol = m_hasProtocol || !isWatched || hold->token.isGenerated;
-    if (!hold->isCertain)
+    if (!hold->isCertain) {
+        settleAttemptsDuring(*hold, m_waits, m_expiredUs);
         confirm(*hold);
+    }
     hold->peers.add(effect.peer());
     hold->isPeerCertain = true;
     hold->isPlainWrite = false;
@@ -898,8 +907,10 @@ void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64
         hold->lastActiveUs = 0;
         --m_counts.acquisitions;
     }
-    if (!hold->isCertain)
+    if (!hold->isCertain) {
+        settleAttemptsDuring(*hold, m_waits, m_expiredUs);
         confirm(*hold);
+    }
     hold->isExact = hold->isExact && !hold->peers.all().empty()
         && (hold->lastRenewedUs > 0 || isSameExpiry(hold->expiresUs, expiresUs));
     if (!hold->isExact && idleSeconds > 0)
