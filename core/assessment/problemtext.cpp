@@ -67,6 +67,28 @@ QString phraseOfProblem(const Problem& problem)
     return text.arg(problemPhrase(verdict));
 }
 
+QString freeLockEvidence(const PeriodValues& values)
+{
+    if (values.longestHoldMs > 0)
+        return ProblemText::tr("A client waited for at least %1, but no hold lasted longer than %2.")
+            .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)), durationText(Milliseconds(values.longestHoldMs)));
+    if (values.isSemaphoreMissing)
+        return ProblemText::tr(
+            "The channel of this semaphore has waiters, but its key does not exist in this database.");
+    return ProblemText::tr("The lock has been free for at least %1, but its channel or queue still has waiters.")
+        .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+}
+
+QString longWaitsEvidence(const Problem& problem)
+{
+    const PeriodValues& values = problem.values;
+    if (problem.waiting <= 0 || problem.keys.size() > 1)
+        return ProblemText::tr("Longest wait: at least %1.").arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+    return ProblemText::tr("Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.")
+        .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact), QString::number(values.count),
+            evidenceAgeText(Milliseconds(values.longestWaitMs)));
+}
+
 /// The evidence of a problem that is not about a current hold; empty for other problems.
 QString periodEvidence(const Problem& problem)
 {
@@ -99,15 +121,7 @@ QString periodEvidence(const Problem& problem)
         return ProblemText::tr("During the trace, %1 holds expired and none was released. Longest wait: at least %2.")
             .arg(QString::number(values.count), evidenceAgeText(Milliseconds(values.longestWaitMs)));
     case Rule::WaitersOnFreeLock:
-        if (values.longestHoldMs > 0)
-            return ProblemText::tr("A client waited for at least %1, but no hold lasted longer than %2.")
-                .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)),
-                    durationText(Milliseconds(values.longestHoldMs)));
-        if (values.isSemaphoreMissing)
-            return ProblemText::tr(
-                "The channel of this semaphore has waiters, but its key does not exist in this database.");
-        return ProblemText::tr("The lock has been free for at least %1, but its channel or queue still has waiters.")
-            .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+        return freeLockEvidence(values);
     case Rule::NoFreePermit:
         return ProblemText::tr("Waiting clients: %1. No permit has been taken or returned for at least %2.")
             .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact),
@@ -122,12 +136,7 @@ QString periodEvidence(const Problem& problem)
             "The lock was held for at least %1% of the trace. Acquisitions: %2. Refused attempts: %3.")
             .arg(QString::number(values.heldPercent), QString::number(values.count), QString::number(values.refusals));
     case Rule::LongWaits:
-        if (problem.waiting <= 0 || problem.keys.size() > 1)
-            return ProblemText::tr("Longest wait: at least %1.")
-                .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
-        return ProblemText::tr("Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.")
-            .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact), QString::number(values.count),
-                evidenceAgeText(Milliseconds(values.longestWaitMs)));
+        return longWaitsEvidence(problem);
     default:
         break;
     }

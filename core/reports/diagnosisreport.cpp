@@ -5,6 +5,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"

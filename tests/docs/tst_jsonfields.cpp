@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/audittext.h"
 #include "reports/lockjson.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
@@ -143,6 +144,7 @@ void JsonFieldsTest::look()
 {
     m_cli->ask({ "SET", "lock:a", "4711@host", "PX", "600000" });
     m_cli->ask({ "SET", "lock:settings", "{\"a\":1}", "PX", "600000" });
+    m_cli->ask({ "SET", "rueidislock:0:run", QByteArray(24, '\x81'), "PX", "600000" });
     const QJsonObject list = ask(QStringLiteral("list --possible"));
     m_printed[QStringLiteral("A lock")] = objectsIn(list, "locks");
     m_printed[QStringLiteral("The server")] = { list.value(QLatin1StringView("server")).toObject() };
@@ -189,6 +191,9 @@ void JsonFieldsTest::actOnAGroup()
     m_printed[QStringLiteral("force-release")] += ended;
     const int id = ended.first().value(QLatin1StringView("audit_id")).toInt();
     m_printed[QStringLiteral("restore")] = { askGroup(QStringLiteral("restore %1 --yes").arg(id)) };
+    RestoreResult unprotected;
+    unprotected.caution = QStringLiteral("the holder may have stopped renewing");
+    m_printed[QStringLiteral("restore")] += QJsonDocument::fromJson(restoreResultToJson(unprotected)).object();
     m_printed[QStringLiteral("audit")] = lines(QStringLiteral("audit"));
     m_printed[QStringLiteral("audit --verify")] = { ask(QStringLiteral("audit --verify")) };
 }

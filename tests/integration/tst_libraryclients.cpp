@@ -13,10 +13,10 @@ using namespace lockscope;
 
 namespace {
 
-const QByteArray deadThread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
-const QByteArray deadWaiter = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:62";
-const QByteArray liveWaiter = "8f2a4c10-6b1d-4e0f-9a37-2c5d8e7b6a01:74";
-const QByteArray fairQueue = "redisson_lock_queue:{invoices}";
+QByteArray deadThread() { return "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61"; }
+QByteArray deadWaiter() { return "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:62"; }
+QByteArray liveWaiter() { return "8f2a4c10-6b1d-4e0f-9a37-2c5d8e7b6a01:74"; }
+QByteArray fairQueue() { return "redisson_lock_queue:{invoices}"; }
 
 QByteArray epochMsIn(qint64 ms) { return QByteArray::number(QDateTime::currentMSecsSinceEpoch() + ms); }
 
@@ -70,14 +70,14 @@ void LibraryClientsTest::init()
 
 void LibraryClientsTest::holdAsRedisson(const QByteArray& ttlMs)
 {
-    m_cli->ask({ "HSET", "invoices", deadThread, "1" });
+    m_cli->ask({ "HSET", "invoices", deadThread(), "1" });
     m_cli->ask({ "PEXPIRE", "invoices", ttlMs });
 }
 
 void LibraryClientsTest::enqueue(const QByteArrayList& waiters)
 {
     for (const QByteArray& waiter : waiters) {
-        m_cli->ask({ "RPUSH", fairQueue, waiter });
+        m_cli->ask({ "RPUSH", fairQueue(), waiter });
         m_cli->ask({ "ZADD", "redisson_lock_timeout:{invoices}", epochMsIn(900'000), waiter });
     }
 }
@@ -113,26 +113,26 @@ void LibraryClientsTest::acquireWritesNoStringAfterAHash()
 void LibraryClientsTest::aFairReleasePassesDeadWaiters()
 {
     holdAsRedisson("600000");
-    enqueue({ deadWaiter, liveWaiter, deadWaiter + '0' });
+    enqueue({ deadWaiter(), liveWaiter(), deadWaiter() + '0' });
     BlockingClient waiter(m_cli->server().socketPath());
-    waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{invoices}:" + liveWaiter });
+    waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{invoices}:" + liveWaiter() });
     QCOMPARE(release("invoices --any-token --watch-after 0").status, 0);
     QCOMPARE(firstMessage(waiter), QByteArray("0"));
-    QCOMPARE(m_cli->ask({ "LRANGE", fairQueue, "0", "-1" }), QByteArray(liveWaiter + ' ' + deadWaiter + '0'));
+    QCOMPARE(m_cli->ask({ "LRANGE", fairQueue(), "0", "-1" }), QByteArray(liveWaiter() + ' ' + deadWaiter() + '0'));
     QCOMPARE(m_cli->ask({ "ZCARD", "redisson_lock_timeout:{invoices}" }), QByteArray("2"));
 }
 
 void LibraryClientsTest::aQueueReleaseSeesTheNextHolder()
 {
-    enqueue({ deadWaiter, liveWaiter });
-    const auto process = m_cli->start(cliWords(
-        "force-release --yes --reason dead --json --watch-after 20s " + fairQueue + " --expect-token " + deadWaiter));
-    QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "LINDEX", fairQueue, "0" }), liveWaiter, 20'000);
-    m_cli->ask({ "HSET", "invoices", liveWaiter, "1" });
+    enqueue({ deadWaiter(), liveWaiter() });
+    const auto process = m_cli->start(cliWords("force-release --yes --reason dead --json --watch-after 20s "
+        + fairQueue() + " --expect-token " + deadWaiter()));
+    QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "LINDEX", fairQueue(), "0" }), liveWaiter(), 20'000);
+    m_cli->ask({ "HSET", "invoices", liveWaiter(), "1" });
     const QJsonObject result = CliFixture::finish(*process).json().value(u"results").toArray().at(0).toObject();
     const QJsonObject next = result.value(u"next_holder").toObject();
     QCOMPARE(next.value(u"kind").toString(), u"other");
-    QCOMPARE(next.value(u"token").toString().toUtf8(), liveWaiter);
+    QCOMPARE(next.value(u"token").toString().toUtf8(), liveWaiter());
 }
 
 void LibraryClientsTest::ownReleasesWakeSpring_data()
@@ -209,7 +209,7 @@ void LibraryClientsTest::subscribersAreALowerBound()
     QCOMPARE(shown.value(u"waiters_bound").toString(), u"at_least");
 
     m_cli->ask({ "DEL", "invoices" });
-    enqueue({ deadWaiter });
+    enqueue({ deadWaiter() });
     QCOMPARE(run("show invoices --json").json().value(u"waiters_bound").toString(), u"exact");
 }
 

@@ -188,8 +188,8 @@ void ProblemPanel::refresh()
         m_kept.start(std::chrono::milliseconds(500));
     } else {
         showRows(count, isCompact);
-        // Problems have the first claim to the room.
-        showLeads(most - count);
+        // Problems have the first claim to the room. In a small window, the summary counts the leads.
+        showLeads(isCompact ? 0 : most - count);
         showStatusLine(count, nullptr);
     }
     // The problems are those of the present.

@@ -178,7 +178,8 @@ QList<LockMatch> QueryMatcher::ranked() const
     QList<LockMatch> all = m_matches.values();
     std::ranges::sort(all, [](const LockMatch& one, const LockMatch& other) {
         const auto order = rankOfMatch(one) <=> rankOfMatch(other);
-        return order != 0 ? order > 0 : std::tie(one.key, one.database) < std::tie(other.key, other.database);
+        return std::is_neq(order) ? std::is_gt(order)
+                                  : std::tie(one.key, one.database) < std::tie(other.key, other.database);
     });
     return all;
 }

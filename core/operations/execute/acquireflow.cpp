@@ -341,7 +341,8 @@ void AcquireFlow::tryAgainOrReport()
     if (left > 0ms && mayChange(m_error.kind)) {
         m_state = State::Pausing;
         m_staleTries = 0;
-        checkHolderType();
+        if (!isStale) // a stale try has found the lock free
+            checkHolderType();
         const Milliseconds pause(QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
         return m_pause.start(std::min(pause, left));
     }

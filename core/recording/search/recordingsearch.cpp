@@ -90,7 +90,7 @@ RecordedMatches searchRecording(
         if (found.fit >= storyFit) {
             const bool isBetter = found.fit > std::exchange(storyFit, found.fit);
             all.story = mergedStory(storyOf(found.history), isBetter ? LockStory() : all.story);
-            all.story.erase(std::unique(all.story.begin(), all.story.end()), all.story.end());
+            all.story.resize(all.story.size() - std::ssize(std::ranges::unique(all.story)));
         }
         all.isComplete = slice.sinceMs == 0 && !recording.wasEnded();
         if (onProgress)

@@ -21,7 +21,7 @@ ObservedHolds* ObservedStory::holdsOf(const LockPlace& place, const QueryMatcher
                 || (one->changedMs() < oldest->changedMs() && !query.isKey(one.key().second)))
                 oldest = one;
         }
-        m_holds.erase(oldest);
+        m_holds.remove(LockPlace(oldest.key()));
     }
     return &m_holds[place];
 }

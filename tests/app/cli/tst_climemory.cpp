@@ -121,7 +121,8 @@ void CliMemoryTest::aSharedRecorderGivesAgesAndActions()
     QCOMPARE(one.hoursBy(u"list"_s), 30);
     for (const QString& line : { u"list"_s, u"show lock:cron:report"_s, u"diagnose --no-trace --duration 1s"_s }) {
         become(line.left(4));
-        QCOMPARE(one.hoursBy(line + u" --recorder " + socket), 30);
+        // A recorder shares its first segment a moment after it has started.
+        QTRY_COMPARE_WITH_TIMEOUT(one.hoursBy(line + u" --recorder " + socket), 30, 30'000);
     }
     QCOMPARE(one.run(u"force-release lock:cron:report --any-token --yes --reason INC-7"_s).status, 0);
     become(u"colleague"_s);

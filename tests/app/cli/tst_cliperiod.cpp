@@ -98,7 +98,7 @@ void CliPeriodTest::reportsAFlushErrorsAndGroups()
     QVERIFY2(
         rules.contains(u"command_errors:") && rules.contains(u"dropped_by_server:") && rules.contains(u"lock:report"),
         result.out.constData());
-    const QJsonValue orders = result.json()[u"groups"][0];
+    const QJsonValue orders = result.json()[u"groups"][1]; // the group of the critical problem comes first
     QCOMPARE(orders[u"pattern"].toString(), u"lock:order:*");
     QVERIFY(orders[u"acquisitions"].toInt() > 10 && orders[u"hold_p50_ms"].toInt() > 0 && orders[u"refusals"].isNull());
 }

@@ -23,7 +23,7 @@ QByteArray searchedKeys(const QList<LockMatch>& matches)
     QByteArrayList keys;
     for (const LockMatch& match : matches)
         keys += match.key;
-    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    keys.resize(keys.size() - std::ssize(std::ranges::unique(keys)));
     return keys.join(' ');
 }
 

@@ -211,7 +211,8 @@ void PeriodRulesTest::aLeakedLookingLockCanBeDeclared()
     for (const Problem& problem : found.problems)
         declarations += nextSteps(problem, {}, 10).constLast().declaration;
     declarations.sort();
-    QCOMPARE(declarations.join(u'\n').remove(QRegularExpression(QStringLiteral("-[0-9a-f]{6}"))),
+    static const QRegularExpression digest(QStringLiteral("-[0-9a-f]{6}"));
+    QCOMPARE(declarations.join(u'\n').remove(digest),
         u"[group lock-digest]\nkey = lock:digest\nrole = throttle\n"
         "[group lock-export]\nkey = lock:export:[0-9]\nkey = lock:export:[0-9]*[0-9]\nrole = queued_job");
 }

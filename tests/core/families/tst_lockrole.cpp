@@ -154,8 +154,8 @@ void LockRoleTest::aDeclarationOfKeysCoversNoOtherWork()
             Row { "lock:export:7", "lock:export:81", "lock:export:cleanup" },
             Row { "order4711_lock", "order12_lock", "order_import_lock" },
             Row { "lock:s3:sync", "lock:s3:sync", "lock:s4:sync" },
-            Row {
-                ":1:shop.import-lock-5f0c1d2e77aa", ":1:shop.import-lock-0badc0de", ":1:shop.mail-lock-5f0c1d2e77aa" },
+            Row { ":1:shop.import-lock-5f0c1d2e77aa", ":1:shop.import-lock-0badc0de0123",
+                ":1:shop.mail-lock-5f0c1d2e77aa" },
             Row {
                 "job:0b1e7c52-abcd-4f6e-9a3b-5d2c8e7f1a90", "job:ffffffff-0000-4f6e-9a3b-5d2c8e7f1a90", "job:a-1" } }) {
         declareGroups(declarationOfKeys({ row.key }, LockRole::Schedule).toUtf8());

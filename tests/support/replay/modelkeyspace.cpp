@@ -321,7 +321,7 @@ void ModelKeyspace::remove(const QByteArray& key, KeyVerb verb)
     if (found == m_keys.end())
         return;
     storeExpiry(key, *found, 0);
-    m_keys.erase(found);
+    m_keys.remove(QByteArray(key));
     m_events.append({ key, verb });
     Changes& changes = m_changes[key];
     ++(verb == KeyVerb::Expired ? changes.expiries : verb == KeyVerb::Evicted ? changes.evictions : changes.deletions);
