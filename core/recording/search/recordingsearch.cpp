@@ -90,7 +90,8 @@ RecordedMatches searchRecording(
         if (found.fit >= storyFit) {
             const bool isBetter = found.fit > std::exchange(storyFit, found.fit);
             all.story = mergedStory(storyOf(found.history), isBetter ? LockStory() : all.story);
-            all.story.resize(all.story.size() - std::ssize(std::ranges::unique(all.story)));
+            const auto repeated = std::unique(all.story.begin(), all.story.end());
+            all.story.resize(repeated - all.story.begin());
         }
         all.isComplete = slice.sinceMs == 0 && !recording.wasEnded();
         if (onProgress)

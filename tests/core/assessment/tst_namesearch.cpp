@@ -23,7 +23,8 @@ QByteArray searchedKeys(const QList<LockMatch>& matches)
     QByteArrayList keys;
     for (const LockMatch& match : matches)
         keys += match.key;
-    keys.resize(keys.size() - std::ssize(std::ranges::unique(keys)));
+    const auto repeated = std::unique(keys.begin(), keys.end());
+    keys.resize(repeated - keys.begin());
     return keys.join(' ');
 }
 
