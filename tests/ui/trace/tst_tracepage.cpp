@@ -407,8 +407,14 @@ void TracePageTest::hidesResultsInPresentationModeAndHistory()
 void TracePageTest::namesSavesAndOffersKeys()
 {
     TracedWindow ui;
-    const ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
-    QVERIFY(ui.open() && ui.trace(lock));
+    ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
+    QVERIFY(ui.open());
+    ui.propose();
+    QVERIFY(ui.consent(ui.page()));
+    QTRY_COMPARE_WITH_TIMEOUT(ui.rootParties(), lock.holder.address() + u'<' + lock.waiter.address(), tracePatience);
+    // This token identifies no hold, so only an unchanged TTL connects the trace with the row that appears later.
+    lock.stop();
+    QVERIFY(ui.cancel(ui.page()));
     const auto* message = ui.page().findChild<MessageStrip*>(QStringLiteral("traceMessage"));
     const QString hosts = ui.fixture.cli.path(QStringLiteral("hosts"));
     QVERIFY(saveFile(hosts, "not-an-address billing-7d9f\n"));
