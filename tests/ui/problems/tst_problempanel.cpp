@@ -142,6 +142,7 @@ private Q_SLOTS:
     void anOldFindingSparesTheNextHolder();
     void aHealthyServerIsOneLine();
     void anOldSilentHoldIsALead();
+    void theWindowKnowsTheAgeThatACommandSaw();
     void onlyAStuckLockOffersARelease();
     void theDemoDiagnosesItself();
 
@@ -620,6 +621,21 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
         qPrintable(namesIn(*panel)), incidentPatience);
     QVERIFY(!namesIn(*panel).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
+}
+
+void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
+{
+    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI));
+    server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
+    const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
+    server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10900" });
+    const ShellFixture other;
+    server.cli.setEnvironment(u"XDG_DATA_HOME"_s, qEnvironmentVariable("XDG_DATA_HOME"));
+    QCOMPARE(server.cli.run({ u"list"_s }).status, 0);
+    server.client.run({ "SET", "lock:cron:export", "another", "NX" }); // a refusal resets the idle time
+    const auto* panel = other.shell->openAddress({ server.server->tcpSpec() })->findChild<ProblemPanel*>();
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        namesIn(*panel).contains(u"held for at least 3 h"), qPrintable(namesIn(*panel)), incidentPatience);
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
