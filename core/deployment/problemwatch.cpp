@@ -26,7 +26,8 @@ void addUnsampledHolds(GroupSummary& group, qint64 count)
     group.found += count - acquired;
 }
 
-ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::Sample& held, const TraceReport* trace)
+ProblemReport reportWithResults(
+    const ProblemFinder& finder, const WatchMemory& memory, const HeldGroups::Sample& held, const TraceReport* trace)
 {
     ProblemReport report = finder.diagnose(trace, EvidenceMoment::of(SystemClock::instance()));
     // The Incidents page has the problems that a release has solved.
@@ -39,11 +40,13 @@ ProblemReport reportWithResults(const ProblemFinder& finder, const HeldGroups::S
     for (GroupSummary& group : report.groups)
         addUnsampledHolds(group, std::max<qint64>(held.counts.value({ group.database, group.glob }) - group.held, 0));
     addGroupResults(report, finder, held.oldest, trace);
+    memory.markStoppedGroups(report, finder.account());
     return report;
 }
 
 struct DiagnosisJob {
     ProblemFinder finder;
+    WatchMemory memory;
     HeldGroups::Sample held;
     std::optional<TraceReport> trace;
     ProblemReport result;
@@ -51,7 +54,8 @@ struct DiagnosisJob {
 
 void runDiagnosisJob(DiagnosisJob& job)
 {
-    job.result = reportWithResults(std::exchange(job.finder, {}), job.held, job.trace ? &*job.trace : nullptr);
+    job.result
+        = reportWithResults(std::exchange(job.finder, {}), job.memory, job.held, job.trace ? &*job.trace : nullptr);
 }
 
 } // namespace
@@ -72,6 +76,11 @@ void ProblemWatch::take(const LockDelta& delta)
 {
     m_finder.take(delta);
     m_held.take(delta);
+    if (delta.status.link != LinkState::Ready || delta.status.gapOpen || delta.eventsDropped > 0 || !m_wasScanned)
+        m_recalled.restartAt(QDateTime::currentMSecsSinceEpoch());
+    // Only the recording keeps the problem of locks that the server has dropped.
+    if (std::ranges::any_of(delta.events, [](const LockEvent& event) { return event.loss != LossCause::None; }))
+        m_memory.recallSoon();
     // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
     if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true)) {
         m_update.start(0);
@@ -82,7 +91,7 @@ void ProblemWatch::take(const LockDelta& delta)
 
 void ProblemWatch::remember(const Recall& recall)
 {
-    m_finder.remember(recall.memory, recall.problems);
+    m_finder.remember(m_recalled.take(*recall.memory, account(), QDateTime::currentMSecsSinceEpoch()), recall.problems);
     m_recording = recall.recording;
     scheduleUpdate();
 }
@@ -91,6 +100,7 @@ void ProblemWatch::clear()
 {
     m_finder = {};
     m_held = {};
+    m_recalled = {};
     m_memory.follow(nullptr);
     m_recording.clear();
     m_wasScanned = false;
@@ -133,7 +143,7 @@ void ProblemWatch::update()
     if (std::exchange(m_isUpdating, true))
         return;
     runInPool<DiagnosisJob>(
-        this, { m_finder.snapshot(), m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} },
+        this, { m_finder.snapshot(), m_recalled, m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} },
         &runDiagnosisJob,
         [this, number = ++m_latestUpdate](DiagnosisJob job) {
             m_isUpdating = false;
@@ -146,14 +156,15 @@ void ProblemWatch::update()
 void ProblemWatch::updateNow()
 {
     ++m_latestUpdate;
-    show(reportWithResults(m_finder, m_held.sample(), traceOfAllLocks()));
+    show(reportWithResults(m_finder, m_recalled, m_held.sample(), traceOfAllLocks()));
 }
 
 void ProblemWatch::show(ProblemReport diagnosis)
 {
     rankByEvidence(diagnosis.problems);
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
-    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0)
+    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
+        || (m_diagnosis.memory && !m_diagnosis.memory->groups.isEmpty()))
         m_update.start(updateInterval());
     const ResultCounts counts = countResults(m_diagnosis);
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
@@ -168,7 +179,7 @@ void ProblemWatch::diagnose(const QList<qint32>& databases)
     const Milliseconds previous = m_previousDuration.value_or(m_trace.request().duration);
     m_trace.setDuration(interactiveDiagnosisDuration);
     m_trace.prepare({}, databases);
-    m_memory.includeRecentEvents();
+    m_memory.recallSoon();
     m_previousDuration = previous;
     onTraceChanged();
     Q_EMIT changed();

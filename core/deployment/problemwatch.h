@@ -5,6 +5,7 @@
 #include "assessment/results/heldgroups.h"
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
+#include "monitor/watchmemory.h"
 
 namespace lockscope {
 
@@ -51,6 +52,7 @@ private:
     ProblemFinder m_finder;
     HeldGroups m_held;
     MemoryFollower m_memory;
+    WatchMemory m_recalled;
     QString m_recording;
     ProblemReport m_diagnosis;
     QTimer m_update;

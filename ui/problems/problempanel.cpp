@@ -2,13 +2,13 @@
 #include "problems/problempanel.h"
 
 #include "assessment/problemtext.h"
-#include "assessment/results/leadtext.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/taborder.h"
+#include "problems/leadrow.h"
 #include "problems/problemrow.h"
 #include "trace/traceconsent.h"
 
@@ -74,15 +74,9 @@ ProblemPanel::ProblemPanel(const Session& session, QAction* exportAction, QWidge
             button->installEventFilter(this);
     }
     for (qsizetype i = 0; i < mostShownLeads; ++i) {
-        m_leads += new ElidedLabel(this);
-        m_leads.constLast()->setObjectName(QStringLiteral("lead"));
-        // The label ignores margins of its own.
-        auto* line = new QWidget(this);
-        auto* padding = new QVBoxLayout(line);
-        padding->setContentsMargins(10, 0, 8, 5);
-        padding->addWidget(m_leads.constLast());
-        line->hide();
-        m_column->addWidget(line);
+        m_leads += new LeadRow(this);
+        m_leads.constLast()->hide();
+        m_column->addWidget(m_leads.constLast());
     }
     auto* question = new QVBoxLayout(m_question);
     question->setContentsMargins(8, 0, 8, 4);
@@ -188,8 +182,8 @@ void ProblemPanel::refresh()
         m_kept.start(std::chrono::milliseconds(500));
     } else {
         showRows(count, isCompact);
-        // Problems have the first claim to the room. In a small window, the summary counts the leads.
-        showLeads(isCompact ? 0 : most - count);
+        // Problems have the first claim to the room. The summary counts the leads that have no row.
+        showLeads(isCompact && count > 0 ? std::min<qsizetype>(most - count, 1) : most - count);
         showStatusLine(count, nullptr);
     }
     // The problems are those of the present.
@@ -242,15 +236,11 @@ void ProblemPanel::showLeads(qsizetype most)
         // A remark has a row among the problems.
         if (count == most || remarkOf(report, lead))
             continue;
-        const LeadText text = leadText(lead, report);
-        ElidedLabel* label = m_leads.at(count++);
-        label->setText(tr("Unverified: %1. %2").arg(text.subject, text.facts));
-        label->setAccessibleDescription(text.innocent + u' ' + text.decision);
-        label->setToolTip(plainTip(QStringList { text.subject, text.facts, text.innocent, text.decision }.join(u'\n')));
-        label->parentWidget()->show();
+        m_leads.at(count)->showLead(lead, report);
+        m_leads.at(count++)->show();
     }
     for (; count < m_leads.size(); ++count)
-        m_leads.at(count)->parentWidget()->hide();
+        m_leads.at(count)->hide();
 }
 
 void ProblemPanel::showRows(qsizetype count, bool isCompact)

@@ -14,6 +14,7 @@ class QVBoxLayout;
 namespace lockscope {
 
 class ElidedLabel;
+class LeadRow;
 class ProblemRow;
 class Session;
 class TraceConsent;
@@ -63,7 +64,7 @@ private:
     CommandTarget m_target;
     QVBoxLayout* m_column;
     QList<ProblemRow*> m_rows;
-    QList<ElidedLabel*> m_leads;
+    QList<LeadRow*> m_leads;
     QWidget* m_question; // holds m_consent, which shows itself for any trace
     TraceConsent* m_consent;
     ElidedLabel* m_summary;

@@ -13,6 +13,8 @@ namespace {
 constexpr Milliseconds secondRecallDelay { 3000 };
 /// As often as a recorder saves a lasting incident.
 constexpr Milliseconds recallInterval { 30'000 };
+/// The pause after reading a large recording, as a multiple of the time that it took.
+constexpr int restAfterRecall = 40;
 
 } // namespace
 
@@ -22,7 +24,7 @@ MemoryFollower::MemoryFollower(std::function<void(const Recall&)> receiver)
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         recall();
-        m_timer.start(recallInterval);
+        m_timer.start(std::max(recallInterval, m_lastTook * restAfterRecall));
     });
 }
 
@@ -30,29 +32,26 @@ void MemoryFollower::follow(Deployment* deployment)
 {
     m_deployment = deployment;
     ++m_latestRequest;
-    if (!deployment) {
-        m_diagnosedMs = 0;
+    if (!deployment)
         return m_timer.stop();
-    }
     recall();
     m_timer.start(secondRecallDelay);
 }
 
-void MemoryFollower::includeRecentEvents()
+void MemoryFollower::recallSoon()
 {
-    m_diagnosedMs = QDateTime::currentMSecsSinceEpoch();
-    recall();
+    const Milliseconds delay = std::max(secondRecallDelay, m_lastTook * restAfterRecall / 4);
+    if (m_timer.remainingTimeAsDuration() > delay)
+        m_timer.start(delay);
 }
 
 void MemoryFollower::recall()
 {
     if (!m_deployment)
         return;
-    const bool isDiagnosed = Milliseconds(QDateTime::currentMSecsSinceEpoch() - m_diagnosedMs) < defaultRecallPeriod;
-    const RecallQuery query = isDiagnosed ? RecallQuery { RecallQuery::Extent::Everything, {}, m_diagnosedMs }
-                                          : RecallQuery { RecallQuery::Extent::OpenProblems };
-    onFinished(m_deployment->recall(query), this,
-        [this, number = ++m_latestRequest](const Result<std::shared_ptr<const Recall>>& known) {
+    onFinished(m_deployment->recall({ RecallQuery::Extent::Everything }), this,
+        [this, number = ++m_latestRequest, start = steadyNow()](const Result<std::shared_ptr<const Recall>>& known) {
+            m_lastTook = std::chrono::duration_cast<Milliseconds>(steadyNow() - start);
             if (known && *known && number == m_latestRequest)
                 m_receiver(**known);
         });

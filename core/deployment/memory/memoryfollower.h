@@ -20,8 +20,8 @@ public:
 
     /// Starts over with a deployment whose first scan is complete; null stops.
     void follow(Deployment* deployment);
-    /// A diagnosis begins now. For the next 15 minutes, recalls also have recent events and the groups' activity.
-    void includeRecentEvents();
+    /// Memory is about to learn something, so the next recall comes within seconds.
+    void recallSoon();
 
 private:
     void recall();
@@ -29,7 +29,7 @@ private:
     const std::function<void(const Recall&)> m_receiver;
     QPointer<Deployment> m_deployment;
     QTimer m_timer;
-    qint64 m_diagnosedMs = 0; // wall clock
+    Milliseconds m_lastTook { 0 };
     quint64 m_latestRequest = 0; // the reply to an earlier one is outdated
 };
 

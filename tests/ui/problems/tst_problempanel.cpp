@@ -621,6 +621,18 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
         qPrintable(namesIn(*panel)), incidentPatience);
     QVERIFY(!namesIn(*panel).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
+
+    const QByteArray longKey = "lock:" + QByteArray(400, 'w');
+    TraceFixture unread(QStringLiteral(LOCKSCOPE_CLI)); // a watch resets the idle time
+    unread.client.run({ "RESTORE", longKey, "64800000", dump, "IDLETIME", "20000" });
+    const ShellFixture small;
+    small.shell->resize(800, 480);
+    panel = small.shell->openAddress({ unread.server->spec() })->findChild<ProblemPanel*>();
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        namesIn(*panel).contains(u"Unverified: lock:www"), qPrintable(namesIn(*panel)), incidentPatience);
+    for (const QList<QWidget*> lines = panel->findChildren<QWidget*>(u"leadFacts"_s); const QWidget* facts : lines)
+        QTRY_VERIFY(!facts->isVisible() || facts->width() > panel->width() / 2);
+    keepPicture(*small.shell, u"problems-lead-small"_s);
 }
 
 void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/problempanel.h"
+#include "ui/livewindow.h"
+#include "ui/onscreen.h"
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// The window uses memory as `diagnose` does, without a click on Diagnose.
+class WindowMemoryTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anExpiryBeforeTheStartIsALead();
+    void droppedLocksAreAProblem();
+};
+
+void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
+{
+    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    QVERIFY(live.waitForScan());
+    const auto panelText = [&live] { return allText(*live.part<ProblemPanel>()); };
+    const QString lead = u"Unverified: lock:export. 1 of 1 hold"_s;
+    live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "700" });
+    QTRY_VERIFY2_WITH_TIMEOUT(panelText().contains(lead), qPrintable(panelText()), LiveWindow::patienceMs);
+
+    ConnectionChoice choice;
+    choice.spec = live.cli.server().spec();
+    live.window->connectTo(choice);
+    QTRY_VERIFY(!panelText().contains(lead));
+    QTRY_VERIFY2_WITH_TIMEOUT(panelText().contains(lead), qPrintable(panelText()), LiveWindow::patienceMs);
+}
+
+void WindowMemoryTest::droppedLocksAreAProblem()
+{
+    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.hold("lock:export", "7f9c2ba4e88f827d616045507605853e");
+    QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().locks, 1, LiveWindow::patienceMs);
+    QVERIFY(live.waitForScan());
+    live.cli.ask({ "FLUSHALL" });
+    QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().tally.problems, 1, LiveWindow::patienceMs);
+    keepPicture(live.host->shell, u"problems-lost"_s);
+}
+
+QTEST_MAIN(WindowMemoryTest)
+#include "tst_windowmemory.moc"

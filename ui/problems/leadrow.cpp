@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/leadrow.h"
+
+#include "assessment/results/leadtext.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/plaintip.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+
+namespace lockscope {
+
+LeadRow::LeadRow(QWidget* parent)
+    : QWidget(parent)
+    , m_subject(new ElidedLabel(this))
+    , m_facts(new ElidedLabel(this))
+{
+    auto* kind = new QLabel(tr("Unverified"), this);
+    kind->setForegroundRole(QPalette::PlaceholderText);
+    m_subject->setObjectName(QStringLiteral("leadSubject"));
+    m_subject->setElideMode(Qt::ElideMiddle);
+    m_facts->setObjectName(QStringLiteral("leadFacts"));
+    m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_facts->setMuted(true);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(10, 1, 8, 2);
+    row->setSpacing(10);
+    row->addWidget(kind);
+    row->addWidget(m_subject);
+    row->addWidget(m_facts, 1);
+}
+
+void LeadRow::showLead(const GroupSummary& lead, const ProblemReport& report)
+{
+    const LeadText text = leadText(lead, report);
+    m_subject->setText(text.subject);
+    m_facts->setText(text.facts);
+    m_facts->setToolTip(plainTip(QStringList { text.facts, text.innocent, text.decision }.join(u'\n')));
+    setAccessibleName(tr("Unverified: %1. %2").arg(text.subject, text.facts));
+    setAccessibleDescription(text.innocent + u' ' + text.decision);
+}
+
+// A long key must leave room for the facts.
+void LeadRow::resizeEvent(QResizeEvent*) { m_subject->setMaximumWidth(width() / 3); }
+
+} // namespace lockscope
