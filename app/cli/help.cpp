@@ -112,6 +112,7 @@ QString introduction()
                     Cli::tr("find out which locks block work, and who holds them") },
                 { QStringLiteral("lockscope-cli watch --uri 'sandbox:?workload=demo'"),
                     Cli::tr("watch demo locks on a temporary local server") },
+                { QStringLiteral("lockscope-cli sandbox"), Cli::tr("keep a demo server running to practice on") },
                 { QStringLiteral("lockscope-cli help"), Cli::tr("show all commands") } }));
 }
 
@@ -136,7 +137,7 @@ QString generalHelp()
                 QStringLiteral("help connection"), Cli::tr("--uri, --kube, passwords and redis-cli's options"), column)
             + helpLine(QStringLiteral("help scanning"), Cli::tr("--match, --family and the load on the server"), column)
             + helpLine(QStringLiteral("help filter"), Cli::tr("the filter syntax"), column));
-    return text + QLatin1Char('\n') + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QLatin1Char('\n')
+    return text + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QLatin1Char('\n')
         + Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
                   "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.")
         + QLatin1Char('\n');

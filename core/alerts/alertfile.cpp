@@ -426,6 +426,7 @@ QByteArray alertFileTemplate()
 #enabled = no
 
 # A hook runs without a shell and receives the alert as JSON on standard input.
+# "lockscope-cli help alerts" shows where the bundled hooks are installed.
 
 #[hook mail]
 #command = /usr/share/lockscope/hooks/mail oncall@example.org

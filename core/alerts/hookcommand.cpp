@@ -3,6 +3,7 @@
 
 #include "alerts/alerttext.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QStandardPaths>
@@ -49,11 +50,28 @@ QString hookProgramText(const AlertHook& hook)
     return hook.command.value(0).replace(httpUrlPattern(), QStringLiteral("[URL]"));
 }
 
+QString bundledHookFolder()
+{
+    const QFileInfo folder(QCoreApplication::applicationDirPath() + QStringLiteral("/../share/lockscope/hooks"));
+    return folder.isDir() ? folder.canonicalFilePath() : QString();
+}
+
+QString hookProgram(const AlertHook& hook)
+{
+    QString name = hook.command.value(0);
+    // PATH comes first, so that a rules file that names the system's `mail` keeps its meaning.
+    if (name.contains(QLatin1Char('/')) || !QStandardPaths::findExecutable(name).isEmpty())
+        return name;
+    const QString folder = bundledHookFolder();
+    const QString bundled = folder.isEmpty() ? QString() : QStandardPaths::findExecutable(name, { folder });
+    return bundled.isEmpty() ? name : bundled;
+}
+
 QList<AlertFileFault> missingHookPrograms(const QList<AlertHook>& hooks)
 {
     QList<AlertFileFault> faults;
     for (const AlertHook& hook : hooks) {
-        const QString program = hook.command.value(0);
+        const QString program = hookProgram(hook);
         const QFileInfo file(program.contains(QLatin1Char('/')) ? program : QStandardPaths::findExecutable(program));
         if (file.isFile() && file.isExecutable())
             continue;
@@ -67,9 +85,10 @@ QList<AlertFileFault> missingHookPrograms(const QList<AlertHook>& hooks)
 Milliseconds defaultHookRepeat(const QStringList& command)
 {
     // The second word covers a command that starts with the interpreter.
-    const bool isAlertmanager = std::ranges::any_of(command.mid(0, 2), [](const QString& word) {
-        return !word.contains(httpUrlPattern()) && word.endsWith(QLatin1StringView("/alertmanager"));
-    });
+    const bool isAlertmanager = command.value(0) == QLatin1StringView("alertmanager")
+        || std::ranges::any_of(command.mid(0, 2), [](const QString& word) {
+               return !word.contains(httpUrlPattern()) && word.endsWith(QLatin1StringView("/alertmanager"));
+           });
     return std::chrono::seconds(isAlertmanager ? 30 : 0);
 }
 

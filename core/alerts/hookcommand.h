@@ -10,6 +10,11 @@ namespace lockscope {
 [[nodiscard]] QByteArray withoutHookSecrets(const QByteArray& output, const QStringList& command);
 /// The hook's program for messages; a URL written in its place is masked.
 [[nodiscard]] QString hookProgramText(const AlertHook& hook);
+/// The folder of the hooks that are installed with the running program; empty if there is none.
+[[nodiscard]] QString bundledHookFolder();
+/// The program that a hook starts. A name without a slash is searched for in `PATH`, and then among the bundled hooks.
+/// Reads the file system.
+[[nodiscard]] QString hookProgram(const AlertHook& hook);
 /// One error for each hook whose program does not exist or is not executable. Reads the file system.
 [[nodiscard]] QList<AlertFileFault> missingHookPrograms(const QList<AlertHook>& hooks);
 /// The interval of a hook without a `repeat` setting. The shipped Alertmanager hook needs one, also in a rules file

@@ -226,7 +226,7 @@ void HookRunner::start(const HookTask& task)
         running.process->killAll();
     });
     running.limit.start(task.hook.limit);
-    process.launch(task.hook.command.value(0), task.hook.command.mid(1));
+    process.launch(hookProgram(task.hook), task.hook.command.mid(1));
     process.write(noticeToJson(task.notice) + '\n');
     process.closeWriteChannel();
 }

@@ -9,6 +9,7 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "families/familyfilewatcher.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/leasedefaults.h"
 #include "families/model/valuekind.h"
@@ -221,17 +222,16 @@ QList<NextStep> declarationSteps(const Problem& problem)
     if (!role)
         return {};
     const QString text = role == LockRole::Leader
-        ? StepText::tr("If this is a leader with standbys, add these lines to families.conf:")
-        : role == LockRole::Throttle
-        ? StepText::tr("If this key is meant to expire, add these lines to families.conf:")
-        : StepText::tr("If a queued job releases this lock later, add these lines to families.conf:");
+        ? StepText::tr("If this is a leader with standbys, add these lines to %1:")
+        : role == LockRole::Throttle ? StepText::tr("If this key is meant to expire, add these lines to %1:")
+                                     : StepText::tr("If a queued job releases this lock later, add these lines to %1:");
     // No two problems of a diagnosis have the same rule, database and first key.
     const QByteArray origin
         = QByteArray::number(problem.database) + ' ' + ruleName(problem.rule).latin1() + ' ' + problem.keys.first();
     const QString declaration = declarationOfKeys(problem.keys, *role, origin);
     if (declaration.isEmpty())
         return {};
-    return { { text, {}, {}, declaration } };
+    return { { text.arg(standardFamilyFile()), {}, {}, declaration } };
 }
 
 QString failingAdvice(const PeriodValues& values)

@@ -2,6 +2,7 @@
 #include "base/errortext.h"
 
 #include "base/diagnosis.h"
+#include "base/platform/hostsystem.h"
 
 #include <QCoreApplication>
 
@@ -257,8 +258,8 @@ QString errorHint(const Error& error)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
                               "nothing was sent because the saved connection %1 is read-only, and --arm does not "
                               "override that setting. To allow writes, turn off Read-only in the connection dialog, or "
-                              "set \"read_only\": false in connections.json"))
-            .arg(error.elsewhere);
+                              "set \"read_only\": false in %2"))
+            .arg(error.elsewhere, configFolder() + QStringLiteral("/connections.json"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",

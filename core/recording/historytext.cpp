@@ -148,7 +148,7 @@ QString recordedDatabasesText(const QList<qint32>& databases)
     QStringList numbers;
     for (const qint32 database : databases)
         numbers += QString::number(database);
-    return RecordingText::tr("only locks in these databases were recorded: %1").arg(numbers.join(QStringLiteral(", ")));
+    return RecordingText::tr("the recording covers only database %1").arg(numbers.join(QStringLiteral(", ")));
 }
 
 QString gapText(const RecordedGap& gap)

@@ -43,7 +43,7 @@ void writeNotices(Session& session, const QList<Notice>& notices, const Coverage
     }
     for (const Notice& notice : notices) {
         const QByteArray output = noticeOutput(notice, isJson);
-        session.write(
+        session.writeReport(
             isJson && !coverage.blindSpots().isEmpty() ? QByteArray(output.chopped(2) + ',' + fields.mid(1)) : output);
     }
 }
@@ -51,6 +51,7 @@ void writeNotices(Session& session, const QList<Notice>& notices, const Coverage
 class AlertsCommand final : public Command {
 public:
     AlertsCommand();
+    [[nodiscard]] QString moreHelp() const override;
     [[nodiscard]] Status check() override;
     [[nodiscard]] QStringList missing() const override;
     [[nodiscard]] Result<int> run(Session& session) override;
@@ -97,6 +98,20 @@ AlertsCommand::AlertsCommand()
     add({ "dry-run", "", Cli::tr("preview which locks the silence would match, without creating it"),
         flag(invocation().dryRun) });
     add(reasonOption(invocation()));
+}
+
+QString AlertsCommand::moreHelp() const
+{
+    const QString folder = bundledHookFolder();
+    QString text = Cli::tr("\nTo send alerts to a webhook, add these lines to\n%1:\n").arg(standardAlertFile())
+        + QStringLiteral("  [hook team]\n  command = webhook https://example.org/locks\n")
+        + Cli::tr("Then test the hook, and start the recorder, which evaluates the rules:\n")
+        + QStringLiteral("  lockscope-cli alerts --test-hook team\n  lockscope-cli record --alerts\n");
+    if (!folder.isEmpty())
+        text += Cli::tr("\nThe bundled hooks are webhook, slack, pagerduty, alertmanager and mail. Each has\n"
+                        "--help. If a program in PATH has the same name, give the hook's full path in\n%1\n")
+                    .arg(folder);
+    return text;
 }
 
 Status AlertsCommand::check()
@@ -166,6 +181,8 @@ Result<int> AlertsCommand::testHook(Session& session) const
         return fail(contents.error());
     if (!contents->faults.isEmpty())
         return fail(ErrorKind::Usage, faultText(contents->faults.first(), rulesFile(m_rulesFile)));
+    if (contents->hooks.isEmpty())
+        return usage(Cli::tr("no hooks are defined in %1").arg(rulesFile(m_rulesFile)));
     return runHookTest(session, contents->hooks, m_testedHook);
 }
 
@@ -239,7 +256,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     const auto tell = [&](const QList<Notice>& notices) {
         for (const Notice& notice : notices) {
             told += notice.state == NoticeState::Firing ? 1 : 0;
-            session.write(noticeOutput(notice, invocation().json));
+            session.writeReport(noticeOutput(notice, invocation().json));
         }
     };
     bool hasBegun = false;

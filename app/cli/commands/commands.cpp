@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
 
+#include "cli/commands/sandboxcommand.h"
+
 namespace lockscope::cli {
 
 std::vector<CommandPointer> allCommands()
@@ -10,7 +12,7 @@ std::vector<CommandPointer> allCommands()
              &makeTraceCommand, &makeDiscoverCommand, &makeRecordCommand, &makeHistoryCommand, &makeAcquireCommand,
              &makeExtendCommand, &makeReleaseCommand, &makeWaitCommand, &makeAskCommand, &makeForceReleaseCommand,
              &makeRestoreCommand, &makeAuditCommand, &makeDoctorCommand, &makeStressCommand, &makeFamiliesCommand,
-             &makeConnectionsCommand, &makeAlertsCommand })
+             &makeConnectionsCommand, &makeAlertsCommand, &makeSandboxCommand })
         commands.push_back(make());
     return commands;
 }

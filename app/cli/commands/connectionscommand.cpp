@@ -215,6 +215,10 @@ public:
         add({ "writable", "", Cli::tr("save a production connection as writable; each write still requires --arm"),
             flag(m_isWritable) });
     }
+    [[nodiscard]] QString moreHelp() const override
+    {
+        return Cli::tr("\nThe connections are saved in\n%1\n").arg(SavedConnectionsFile().path());
+    }
     [[nodiscard]] Status check() override;
     [[nodiscard]] Result<int> run(Session& session) override;
 

@@ -157,6 +157,7 @@ qint32 markedDatabase(const Invocation& invocation)
 class FamiliesCommand final : public Command {
 public:
     FamiliesCommand();
+    [[nodiscard]] QString moreHelp() const override;
     [[nodiscard]] Status check() override;
     [[nodiscard]] Result<int> run(Session& session) override;
 
@@ -188,6 +189,14 @@ FamiliesCommand::FamiliesCommand()
     add(databasesOption(invocation()));
 }
 
+QString FamiliesCommand::moreHelp() const
+{
+    return Cli::tr("\nTo declare what is normal for some keys, add lines like these to\n%1:\n")
+               .arg(standardFamilyFile())
+        + QStringLiteral("  [group reminders]\n  key = lock:reminder:*\n  role = throttle\n")
+        + Cli::tr("The roles are mutex, leader, schedule, queued_job, throttle and none.\n");
+}
+
 /// `--mark KEY lock|none|forget`: the word is an argument.
 Status FamiliesCommand::check()
 {
@@ -213,7 +222,8 @@ Result<FamilyOverview> FamiliesCommand::readOverview() const
         return fail(text.error());
     overview.fileExists = text->has_value();
     if (named && !overview.fileExists)
-        return fail(ErrorKind::Unreadable, Cli::tr("%1: no such file").arg(overview.file));
+        return fail(ErrorKind::Unreadable,
+            Cli::tr("%1: no such file. Lockscope reads %2").arg(overview.file, invocation().families->path()));
     FamilyFileContents contents = parseFamilyFile(text->value_or(QByteArray()), QFileInfo(overview.file).fileName());
     overview.faults = contents.faults;
     overview.doubts = contents.doubts;
@@ -296,6 +306,10 @@ Result<int> FamiliesCommand::run(Session& session)
         if (const size_t groups = overview->registry->groups().size(); groups > 0)
             session.note(Cli::tr("lock groups declared: %1").arg(groups));
     }
+    if (const QString used = invocation().families->path();
+        !m_checkFile.isEmpty() && QFileInfo(m_checkFile).canonicalFilePath() != QFileInfo(used).canonicalFilePath())
+        session.note(
+            Cli::tr("Lockscope reads %1, not this file. Copy the file there, or pass --families-file.").arg(used));
     return 0;
 }
 

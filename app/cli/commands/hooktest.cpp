@@ -61,9 +61,7 @@ Result<int> runHookTest(Session& session, const QList<AlertHook>& hooks, const Q
         QStringList names;
         for (const AlertHook& known : hooks)
             names += known.name;
-        return usage(names.isEmpty()
-                ? Cli::tr("the rules file has no hooks")
-                : Cli::tr("no hook is named '%1'; available hooks: %2").arg(name, names.join(QStringLiteral(", "))));
+        return usage(Cli::tr("no hook is named '%1'; available hooks: %2").arg(name, names.join(QStringLiteral(", "))));
     }
     QEventLoop loop;
     HookRunner runner;

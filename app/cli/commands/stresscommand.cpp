@@ -153,11 +153,14 @@ QString Stress::violationLine(const Violation& violation)
 QString Stress::text(const StressReport& report) const
 {
     const StressCounters& counters = report.counters;
-    QString text = Cli::tr("%1: %2 sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
-                       .arg(QString::fromLatin1(report.config.strategy))
-                       .arg(counters.sections)
-                       .arg(double(report.elapsed) / 1e9, 0, 'f', 2)
-                       .arg(report.sectionsPerSecond(), 0, 'f', 0);
+    QString text = verdictLines(report);
+    for (const QString& fault : report.faultsNotInjected)
+        text += Cli::tr("NOT INJECTED: %1\n").arg(fault);
+    text += Cli::tr("%1: %2 sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
+                .arg(QString::fromLatin1(report.config.strategy))
+                .arg(counters.sections)
+                .arg(double(report.elapsed) / 1e9, 0, 'f', 2)
+                .arg(report.sectionsPerSecond(), 0, 'f', 0);
     if (!report.adapterName.isEmpty())
         text += Cli::tr("library: %1\n").arg(report.adapterName);
     text += mastersLine(report) + latencyLine("acquire", report.acquire) + latencyLine("wait", report.wait)
@@ -185,9 +188,7 @@ QString Stress::text(const StressReport& report) const
     for (const LockHabit& habit : report.habits)
         text += Cli::tr("anti-pattern (%1): %2\n  fix: %3\n")
                     .arg(QString::fromLatin1(habit.kind), habit.evidence, habit.fix);
-    for (const QString& fault : report.faultsNotInjected)
-        text += Cli::tr("NOT INJECTED: %1\n").arg(fault);
-    return text + verdictLines(report);
+    return text;
 }
 
 QString Stress::verdictLines(const StressReport& report)
@@ -200,11 +201,14 @@ QString Stress::verdictLines(const StressReport& report)
         return Cli::tr("no violation\n");
     const OracleCounts& oracle = report.oracle;
     const quint64 named = oracle.overlaps + oracle.lostUpdates + oracle.foreignDeletes + oracle.stuckOrphans;
-    QString text = Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client's lock, %4 orphans, "
-                           "%5 other violations (%6 in total)\n")
+    // The lab does not count the deletions of an adapter.
+    const QString deletions = report.config.usesAdapter()
+        ? QString()
+        : Cli::tr("%1 deletions of another client's lock, ").arg(oracle.foreignDeletes);
+    QString text = Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3%4 orphans, %5 other violations (%6 in total)\n")
                        .arg(oracle.overlaps)
                        .arg(oracle.lostUpdates)
-                       .arg(report.config.usesAdapter() ? QStringLiteral("?") : QString::number(oracle.foreignDeletes))
+                       .arg(deletions)
                        .arg(oracle.stuckOrphans)
                        .arg(report.violationCount() - named)
                        .arg(report.violationCount());

@@ -22,14 +22,17 @@ int visibleWidth(QString text)
 
 QString lineWithSafeBreaks(const QString& line, int cells)
 {
-    static const QRegularExpression unit(commandPattern + uR"(|(?<![!-\x27)-~])#?[0-9a-f]{8,16}(?![\w-]|:\S))");
+    // A command, or a word with its color codes. Chinese text may be broken anywhere.
+    static const QRegularExpression unit(commandPattern + uR"(|(?:(?!: +lockscope-cli [a-z])[\x1b!-~])+)");
     QString result;
     qsizetype start = 0;
     for (QRegularExpressionMatchIterator units = unit.globalMatch(line); units.hasNext();) {
         const QRegularExpressionMatch match = units.next();
         const QString before = line.sliced(start, match.capturedStart() - start);
         const int column = visibleWidth(before) % cells;
-        if (column == 0 || before.trimmed().isEmpty() || column + visibleWidth(match.captured()) <= cells)
+        const int width = visibleWidth(match.captured());
+        const bool isLongWord = width > cells && !match.captured().contains(u' ');
+        if (column == 0 || before.trimmed().isEmpty() || column + width <= cells || isLongWord)
             continue;
         result += before + u'\n';
         start = match.capturedStart();

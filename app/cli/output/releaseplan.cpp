@@ -343,14 +343,18 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTa
         }
         for (const QByteArray& key : result.left)
             text += QStringLiteral("; ") + Cli::tr("left alone: %1").arg(displayText(key));
-        if (result.canRestore && result.auditId > 0)
-            text += QStringLiteral(" (") + Cli::tr("to undo: %1").arg(undoCommand(result, target)) + QLatin1Char(')');
         if (!result.noWayBack.isEmpty())
             text += QStringLiteral("; ") + Cli::tr("the lock cannot be restored: %1").arg(result.noWayBack);
         if (result.next)
             text += QStringLiteral(". ") + nextHolderText(*result.next);
         if (result.afterwards)
             text += QStringLiteral("; ") + afterwardsText(*result.afterwards);
+        if (result.canRestore && result.auditId > 0) {
+            // The command ends the line, so that it can be copied whole.
+            if (text.endsWith(u'.') || text.endsWith(u'\u3002'))
+                text.chop(1);
+            text += QStringLiteral("; ") + Cli::tr("to undo: %1").arg(undoCommand(result, target));
+        }
         text += QLatin1Char('\n');
     }
     return text.toUtf8();

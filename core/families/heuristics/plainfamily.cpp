@@ -132,11 +132,11 @@ bool PlainFamily::spansKeys(QByteArrayView token) const { return isTokenOfSevera
 
 ReleaseRecipe PlainFamily::releaseRecipe() const
 {
+    // The script wakes the waiters of Spring Integration and python-redis-lock, whose locks can look like plain ones.
     static const QByteArray source = sharedFormReleaseScript();
     return { source,
-        QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock "
-            "waiters, because this lock could belong to either library.") };
+        QT_TRANSLATE_NOOP(
+            "lockscope::Recipes", "Deletes the key if it still holds this token, and wakes any sleeping waiters.") };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

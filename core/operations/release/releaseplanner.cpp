@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
+#include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "locks/verdict.h"
@@ -54,8 +55,8 @@ std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
     Error error = wrongTypeError(found.type);
     error.detail
         = ReviewText::tr("Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it "
-                         "is a lock, declare its layout in families.conf")
-              .arg(displayText(found.type));
+                         "is a lock, declare its layout in %2")
+              .arg(displayText(found.type), standardFamilyFile());
     return error;
 }
 

@@ -512,7 +512,9 @@ void CliForceReleaseTest::aResultIsALineAndNamesTheWayBack()
     QVERIFY2(whole.out.contains(" EVAL \"$(cat <<'LUA'\n"), whole.out.constData());
     QVERIFY(!whole.out.contains("\\x0a"));
     const CliResult result = m_cli->run(command + QStringList { QStringLiteral("--yes") });
-    QVERIFY2(result.out.startsWith("lock:line: released (to undo: lockscope-cli restore "), result.out.constData());
+    QVERIFY2(result.out.startsWith("lock:line: released") && result.out.contains("; to undo: lockscope-cli restore "),
+        result.out.constData());
+    QVERIFY2(result.out.endsWith(".sock\n"), result.out.constData());
     QCOMPARE(result.out.count('\n'), 1);
     QCOMPARE(result.err.count('\n'), 1);
 }

@@ -326,7 +326,7 @@ void CliHoldersTest::undoCommandKeepsItsTarget()
     m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "PX", "600000" });
     const CliResult result
         = run("force-release lock:a --any-token --yes --reason test --db 3 --environment staging --watch-after 0");
-    static const QRegularExpression undoCommand(QStringLiteral("lockscope-cli (restore .*)\\)"));
+    static const QRegularExpression undoCommand(QStringLiteral("lockscope-cli (restore .*)"));
     const QString undo = undoCommand.match(QString::fromUtf8(result.out)).captured(1).remove(u'\'');
     QVERIFY2(undo.contains(QLatin1StringView("--environment staging")), result.out.constData());
     m_cli->clearEnvironment(QStringLiteral("LOCKSCOPE_URI"));
