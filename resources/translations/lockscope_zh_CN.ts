@@ -4820,7 +4820,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>fence</source>
-        <translation>栅栏令牌</translation>
+        <translation>防护令牌</translation>
     </message>
     <message>
         <source>waiters</source>
@@ -6466,7 +6466,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>no quorum</source>
-        <translation>未达法定数</translation>
+        <translation>未达到多数</translation>
     </message>
     <message>
         <source>LIBRARY</source>
@@ -10658,7 +10658,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>The server does not report its status</source>
-        <translation>服务器不报告其状态</translation>
+        <translation>服务器未提供状态信息</translation>
     </message>
     <message>
         <source>A server is unreachable</source>
@@ -11979,7 +11979,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>no quorum</source>
-        <translation>未达法定数</translation>
+        <translation>未达到多数</translation>
     </message>
     <message>
         <source>cannot read the file</source>
@@ -15856,7 +15856,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>no quorum</source>
-        <translation>未达法定数</translation>
+        <translation>未达到多数</translation>
     </message>
     <message>
         <source>Holder</source>
@@ -16156,7 +16156,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>Fencing token:</source>
-        <translation>栅栏令牌：</translation>
+        <translation>防护令牌：</translation>
     </message>
     <message>
         <source>%1, elements: %2</source>
@@ -20985,7 +20985,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>permission denied. Your account must belong to the group that owns the socket</source>
-        <translation>权限不足。你的账户必须属于拥有该套接字的用户组</translation>
+        <translation>权限不足。您的账户必须属于拥有该套接字的用户组</translation>
     </message>
     <message>
         <source>lockscope-cli is not in the PATH on the recorder&apos;s host or pod</source>
@@ -20993,7 +20993,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>you lack the Kubernetes permission to create pods/exec in this namespace</source>
-        <translation>你没有在此命名空间中创建 pods/exec 的 Kubernetes 权限</translation>
+        <translation>您没有在此命名空间中创建 pods/exec 的 Kubernetes 权限</translation>
     </message>
     <message>
         <source>the recorder does not evaluate alert rules, because it runs without --alerts</source>
