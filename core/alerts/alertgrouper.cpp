@@ -8,6 +8,9 @@
 
 #include <algorithm>
 
+// An eviction, flush, restart or failover explains `lost`, and `fence-back` for five minutes. A restart or failover
+// also explains `holder-gone` and `renewals-missed` of earlier holds for one minute.
+
 namespace lockscope {
 
 namespace {

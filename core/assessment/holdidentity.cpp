@@ -10,6 +10,13 @@
 
 #include <algorithm>
 
+// A later command recognizes a hold by its token together with one of these facts:
+// - The expiry time is unchanged, or the key has not been accessed since. For an uncontended lock with a random token
+//   and no TTL, an access within three seconds counts as Lockscope's own read.
+// - The token contains its creation time.
+// The next hold can write any other token again, even a random one. A remembered age is proven only for a token with a
+// timestamp, or for a random token with an unchanged TTL.
+
 namespace lockscope {
 
 namespace {

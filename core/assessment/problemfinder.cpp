@@ -22,6 +22,10 @@
 #include <map>
 #include <span>
 
+// The locks of one process are one problem. If their tokens name no process, locks are joined if their renewals stopped
+// together, if they expired together, if they were acquired within 3 s and then abandoned, or if their holders'
+// connections from one host have closed.
+
 namespace lockscope {
 
 namespace {

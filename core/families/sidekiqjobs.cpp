@@ -7,6 +7,9 @@
 #include <deque>
 #include <memory>
 
+// If a sidekiq-unique-jobs lock has no TTL and is a minute old, its job is looked up every five minutes among Sidekiq's
+// scheduled, retrying, queued and running jobs. The lock is abandoned if two searches, 12 s apart, miss the job.
+
 namespace lockscope {
 
 namespace {

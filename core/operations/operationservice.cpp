@@ -19,6 +19,21 @@
 
 using namespace std::chrono_literals;
 
+// The flow of a release:
+// - Each target consists of a lock and the token of one holder. readImpact() reads the lock, finds connections that may
+//   belong to the holder, and checks permissions. ReleaseReview builds one plan for the dry run and the real run.
+// - CommandGate enforces the read-only and production settings, and the audit log stores the intent and the key's
+//   value.
+// - LockRouter finds the key's master, LockTarget addresses one server or a quorum, and ActFlow runs the family's
+//   script. Without scripts, string locks are released in a transaction. A lost reply makes the outcome unknown
+//   (docs/adr/0008).
+// - The lock's row is removed only when the watch engine detects that the lock is gone.
+//
+// For Lockscope's own locks, LockTarget calls AcquireFlow and QuorumRound instead; a single server is a quorum of one.
+// An operation first waits for the topology, and then for its connections. The timeout applies to each wait separately,
+// and an operation that is canceled while waiting is never sent. MOVED, ASK and TRYAGAIN mean that the command did not
+// run, so it is sent again. After a failover, unsent commands go to the new master.
+
 namespace lockscope {
 
 namespace {

@@ -25,6 +25,26 @@
 #include <zlib.h>
 #include <zstd.h>
 
+// The file format. Version 2 only adds to version 1. Numbers are little-endian, and times are Unix milliseconds.
+//
+//   Offset  Contents
+//   0       LOCKSCOPE-RECORDING and a line feed
+//   20      Version, 2 bytes
+//   24      When an announcement was last dropped, or 0; 8 bytes
+//   32      The writer's last heartbeat, 8 bytes
+//   40      The open segment's sequence and end offset, 8 bytes each
+//   56      Since when the recorder cannot save, or 0; 8 bytes
+//   64      168 index entries of 48 bytes each
+//   8128    Segments
+//
+// An index entry has five 8-byte fields: sequence (0 if unused), offset, length (0 if open), start time and end time.
+// The flags (1 if a gap precedes the segment) and a CRC-32 follow, 4 bytes each.
+//
+// A segment is one zstd stream that begins with all current locks. It is flushed in chunks of at most 24 KiB of
+// uncompressed data. Each chunk is preceded by its length and a CRC-32 of the sequence (as a varint) and the chunk, 4
+// bytes each. Entries consist of a type byte and varints, zigzag-encoded if signed; recordingentries.cpp defines the
+// types.
+
 namespace lockscope {
 
 using namespace segmentfile;

@@ -3,6 +3,11 @@
 
 #include <algorithm>
 
+// A deadlock that began before the trace is observed only with thread IDs and repeated attempts. It is probable if each
+// client holds and waits on one otherwise idle connection. It is also probable after 10 s if each process or host has
+// one waiter and sends only heartbeats. A client is known to be waiting if it repeats a unique token, subscribes,
+// blocks, or retries at least every 2 s and does little else.
+
 namespace lockscope {
 
 namespace {

@@ -10,6 +10,13 @@
 #include <algorithm>
 #include <array>
 
+// A failed SET NX resets the key's idle time. If that happens three times, at most 25 s apart, while the value and the
+// deadline stay the same, the lock is probably polled. Renewals and reads by this or another Lockscope do not count.
+// Polling ends with the hold, or after at least 12 s without an access.
+//
+// A new or renewed lock is checked twice in its first 15 s, or between renewals, at 20 locks per second at most. A lock
+// that another client has accessed is checked every 2 to 5 s: at most 1,000 locks, and 100 per second.
+
 namespace lockscope {
 
 namespace {

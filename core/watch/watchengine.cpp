@@ -5,6 +5,21 @@
 #include "watch/quorumtable.h"
 #include "watch/watcheddatabases.h"
 
+// The flow of an event:
+// - `del`, `expired` and `evicted` events are applied directly; any other event triggers a read.
+// - The read queue removes duplicates. It serves keys that are due first, then changed or visible keys, and then the
+//   rest.
+// - Deadlines use the local monotonic clock, and a key is read when its deadline passes (docs/adr/0009).
+// - Changes to one lock are merged until the consumer pulls them (docs/adr/0005).
+// - So that an operation need not wait for all pending reads, the engine pauses them (AwaitedWork), for at most 40 ms
+//   at a time and half of the time in total.
+// - LockMemory attaches evidence from traces and earlier processes to each delta before any consumer sees it. It reads
+//   the recordings in the background, and gives their holds to the watch, which restores the ages.
+//
+// ServerTopology finds the masters. WatchedDatabases keeps a watcher and a tracker for each database on each master.
+// All databases and cluster nodes share one table, so a key keeps its row when it migrates. Each Redlock master has its
+// own table, and QuorumTable merges these tables into one row per lock.
+
 namespace lockscope {
 
 namespace {

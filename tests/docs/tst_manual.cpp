@@ -42,7 +42,7 @@ Page readPage(const QString& path)
         if (bare.startsWith(QLatin1StringView("```"))) {
             isInBlock = !isInBlock;
             if (isInBlock)
-                page.blocks.append({ bare.mid(3), {} });
+                page.blocks.append({ bare.mid(3).section(u' ', 0, 0), {} });
         } else if (isInBlock) {
             page.blocks.last().lines.append(bare);
         } else {
@@ -141,6 +141,7 @@ private Q_SLOTS:
     void theChineseWordForLibraryIsUnambiguous();
     void whatPeopleSearchForIsOnItsPage();
     void theExampleOfAFamilyIsGood();
+    void theProseStaysWithinItsBudget();
 
 private:
     [[nodiscard]] QStringList typedArguments(const QString& command) const;
@@ -248,9 +249,26 @@ void ManualTest::theReadmeNamesEveryPage()
 {
     QFETCH(const QString, readme);
     const QString text = readPage(readme).text;
-    for (const QString& page : source().entryList({ QStringLiteral("*.md") }, QDir::Files)
-            + QDir(source().filePath(QStringLiteral("docs"))).entryList({ QStringLiteral("*.md") }, QDir::Files))
-        QVERIFY2(page == readme || text.contains(page + QLatin1Char(')')), qPrintable(page));
+    for (const QString& page : allPages()) {
+        if (!page.contains(u'/') || (page.startsWith(u"docs/") && !page.startsWith(u"docs/adr/")))
+            QVERIFY2(page == readme || text.contains(page + QLatin1Char(')')), qPrintable(page));
+    }
+}
+
+/// Code blocks, generated pages and Markdown's punctuation are not prose.
+void ManualTest::theProseStaysWithinItsBudget()
+{
+    constexpr qsizetype mostWords = 32'000;
+    static const QRegularExpression word(QStringLiteral(R"(\S*[\p{L}\p{N}]\S*)"));
+    qsizetype words = 0;
+    for (const QString& page : allPages()) {
+        if (page != u"README.md" && (!page.startsWith(u"docs/") || page.startsWith(u"docs/reference/")))
+            continue;
+        for (auto matches = word.globalMatch(readPage(page).text); matches.hasNext(); matches.next())
+            ++words;
+    }
+    qInfo("%lld words", qint64(words));
+    QCOMPARE_LT(words, mostWords);
 }
 
 void ManualTest::everyCommandAndOptionIsOnAPage()

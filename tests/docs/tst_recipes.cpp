@@ -41,7 +41,7 @@ const QHash<QString, QList<QByteArray>>& expectedTexts()
 {
     static const QHash<QString, QList<QByteArray>> texts {
         { QStringLiteral("Find the holder of a lock"),
-            { "token        web-3:2231:", "alive?", "to be released", "\"event\":\"found\"" } },
+            { "token        web-3:2231:", "alive?", "MONITOR", "lock:orders:42" } },
         { QStringLiteral("Find stuck locks"),
             { "no_ttl: ", "lock:orders:42", "lock:forever", "KEY\tOWNER\tHELD\nlock:forever\t" } },
         { QStringLiteral("Release the locks of a failed host"),

@@ -149,8 +149,13 @@ ManualWindow::ManualWindow(QWidget* parent)
 
 void ManualWindow::listPages()
 {
-    const QStringList pages = QDir(manualFolder()).entryList({ QStringLiteral("*.md") });
-    for (const QString& page : pages) {
+    QStringList pages = QDir(manualFolder()).entryList({ QStringLiteral("*.md") });
+    for (const QString& folder : { QStringLiteral("incidents/"), QStringLiteral("reference/") }) {
+        const QStringList names = QDir(manualFolder() + folder).entryList({ QStringLiteral("*.md") });
+        for (const QString& name : names)
+            pages += folder + name;
+    }
+    for (const QString& page : std::as_const(pages)) {
         if (page == u"architecture.md" || page == u"internals.md" || page == u"testing.md")
             continue; // pages for developers open only through links
         const QString heading = manualPageText(page).section(u'\n', 0, 0);

@@ -10,6 +10,11 @@
 #include <array>
 #include <deque>
 
+// An open hold can also be a possible lock that has not changed for a minute, unless more than three similar keys
+// exist. A declared usual hold excuses an open hold. So does the role queued_job, and schedule or throttle if the key
+// has a TTL. A library's queued_job lock without a TTL is excused for an hour, or for as long as its job is found. A
+// leader is excused only while it renews.
+
 namespace lockscope {
 
 namespace {

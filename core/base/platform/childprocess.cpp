@@ -8,6 +8,16 @@
 
 #include <unistd.h>
 
+// A child runs in its own process group, is terminated when Lockscope exits, and is killed and reaped when the object
+// that started it is destroyed. A password command, or a command that runs under a lock, stays in Lockscope's process
+// group if that group is the terminal's foreground job. The parent-death signal reaches only the child itself, so
+// ChildOptions::guardsGroup adds a shell, shown as `lockscope-guard`, that signals the whole group when Lockscope dies.
+//
+// Without Linux, the code in this folder falls back to: a guard instead of the parent-death signal; `ps` instead of
+// /proc; CLOCK_MONOTONIC and QTimer instead of CLOCK_BOOTTIME and timerfd; fcntl and writes of at most PIPE_BUF bytes
+// instead of atomic close-on-exec and non-blocking writes. Disk space is then reused but not freed, and errors do not
+// name the process that locks a file. Heap tuning, thread priorities, logind and D-Bus have no fallback.
+
 namespace lockscope {
 
 namespace {

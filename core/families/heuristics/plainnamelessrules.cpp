@@ -9,6 +9,20 @@
 
 // Strings whose name has no word for a lock. They need other evidence in the name, the value or the TTL.
 
+// A key of an unknown library is a lock if it has:
+// - a lock-like name, and a token, sentence or record of a holder, elements that look like holders, or a hash field
+//   such as `owner`;
+// - a TTL, and a name that suggests work in progress, a scheduled job or an exclusive role;
+// - a TTL of up to 5 minutes, and a random token, a host and process, or `locked`;
+// - a TTL, the name of an operation, and a random token;
+// - at most five similar keys, a TTL, and a weaker sign: a flag under an operation's name, a token that lasts up to 30
+//   minutes, or the key's own expiry time, unless the name describes a time (`closes-at`).
+//
+// The last word of a name has the most weight: `token_refresh:42` can be a lock, whereas `refresh_token:42` stores a
+// token. A flag or short token with a TTL of up to 5 minutes under a neutral name is a possible lock. So is a key
+// without a TTL that would be a lock with one, and any renewed key whose value identifies a holder. A watch promotes a
+// possible lock that is renewed three times at similar intervals with the same value.
+
 namespace lockscope {
 
 namespace {

@@ -3,6 +3,12 @@
 
 #include "lab/model/stressconfig.h"
 
+// A slow pipe or a starved process must not cause a violation. A section therefore starts when the lab reads the grant,
+// and ends before the lab requests the release. It is checked only until the later of its lease's earliest expiry and
+// its planned end (hold time plus injected delays), both counted from the request. With renewals, the hold time counts
+// only after a renewal fails. A grant that arrives after both times is a late grant. The linearizability check ignores
+// refusals, because their meaning varies between libraries.
+
 namespace lockscope {
 
 namespace {

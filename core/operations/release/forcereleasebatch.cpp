@@ -17,6 +17,10 @@
 
 #include <algorithm>
 
+// If every holder writes the same token, a lock is skipped when it has disappeared since the preview, or when its
+// deadline or stored acquisition time has changed. For a string without a TTL, WATCH detects any write. The script
+// verifies the deadline itself, and runs in the transaction of the WATCH.
+
 namespace lockscope {
 
 namespace {

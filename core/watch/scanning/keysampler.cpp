@@ -3,6 +3,10 @@
 
 #include <algorithm>
 
+// If a family's pattern, such as `sess_*`, matches over 500 keys, each SCAN call is repeated with TYPE, and matching
+// keys of another type are sampled too. Screened keys are grouped by name pattern, type, size and TTL range. Sixteen
+// keys of each group are read, or all if the group contains a lock.
+
 namespace lockscope {
 
 namespace {

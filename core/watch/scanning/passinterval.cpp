@@ -3,6 +3,11 @@
 
 #include <algorithm>
 
+// Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 10,000 keys, the pause is ten times the
+// previous scan, up to two minutes. With 32 or more databases, each is scanned less often. SWAPDB, REPLICAOF and ACL
+// SETUSER generate no events, so each scan looks for them in INFO commandstats and then rereads the keys. Otherwise, a
+// lock's value is read every ten minutes, or if its TTL is unexpected.
+
 namespace lockscope {
 
 namespace {

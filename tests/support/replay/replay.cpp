@@ -84,6 +84,8 @@ void Replay::publish()
     m_ledger.apply(delta, find);
     if (m_period)
         m_period->take(delta);
+    if (const QueryMatcher* matcher = m_period ? m_period->matcher() : nullptr)
+        m_story.take(delta, *matcher, m_server.nowMs());
     m_meter.take(delta);
     for (const QList<Notice> told = m_judge.take(delta, { m_server.now(), m_server.nowMs() });
          const Notice& notice : told) {
@@ -128,6 +130,8 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     m_trace = nullptr;
     publish();
     ProblemReport report = m_period->report(&m_answer);
+    if (const QueryMatcher* matcher = m_period->matcher(); matcher && m_answer)
+        m_answer->story = m_story.story(*matcher, {}, m_period->trace());
     m_period.reset();
     return report;
 }

@@ -4,6 +4,7 @@
 #include "alerts/alertjudge.h"
 #include "assessment/evidenceledger.h"
 #include "assessment/observationperiod.h"
+#include "reports/diagnosis/observedstory.h"
 #include "reports/lockmeter.h"
 #include "support/replay/modelwatch.h"
 #include "support/replay/modelworkload.h"
@@ -47,6 +48,7 @@ private:
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;
     std::optional<QueryAnswer> m_answer;
+    ObservedStory m_story;
     TraceScope m_scope;
     std::optional<TraceAnalysis> m_analysis;
     NodeTrace* m_trace = nullptr; // while MONITOR runs
