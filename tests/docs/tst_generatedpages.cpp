@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int exampleWidth = 100;
+constexpr int exampleWidth = 80;
 constexpr char exampleConfigHome[] = "/home/ops/.config";
 constexpr char exampleSandboxUri[] = "unix:///tmp/lockscope-AbCdEf/redis.sock";
 

@@ -29,6 +29,7 @@ private:
     [[nodiscard]] QString configFile(const QString& name) const { return m_cli->path(u"config/lockscope/"_s + name); }
 
     std::unique_ptr<CliFixture> m_cli;
+    int m_receivedAlerts = 0;
 };
 
 void CliFirstStepsTest::init()
@@ -73,12 +74,11 @@ void CliFirstStepsTest::theHelpIsEnoughForAFirstWebhook()
     QCOMPARE(help.captured(1), configFile(u"alerts.conf"_s));
     QTcpServer receiver;
     QVERIFY(receiver.listen(QHostAddress::LocalHost));
-    int alerts = 0;
-    connect(&receiver, &QTcpServer::newConnection, this, [&] {
-        QTcpSocket* socket = receiver.nextPendingConnection();
-        connect(socket, &QTcpSocket::readyRead, socket, [socket, &alerts] {
+    connect(&receiver, &QTcpServer::newConnection, this, [this, server = &receiver] {
+        QTcpSocket* socket = server->nextPendingConnection();
+        connect(socket, &QTcpSocket::readyRead, socket, [this, socket] {
             if (socket->readAll().contains("Test alert")) {
-                ++alerts;
+                ++m_receivedAlerts;
                 socket->write("HTTP/1.0 204 No Content\r\n\r\n");
             }
         });
@@ -89,7 +89,7 @@ void CliFirstStepsTest::theHelpIsEnoughForAFirstWebhook()
     const std::unique_ptr<QProcess> test = m_cli->start(help.captured(3).split(u' '));
     QTRY_COMPARE_WITH_TIMEOUT(test->state(), QProcess::NotRunning, 30'000);
     QVERIFY2(test->exitCode() == 0, test->readAllStandardError().constData());
-    QCOMPARE(alerts, 2);
+    QCOMPARE(m_receivedAlerts, 2);
 }
 
 void CliFirstStepsTest::aCheckOfAnotherFamiliesFileNamesTheOneInUse()
