@@ -2,6 +2,7 @@
 #include "assessment/endedproblems.h"
 
 #include "assessment/commoncause.h"
+#include "assessment/holdidentity.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "families/lockrole.h"
@@ -89,7 +90,10 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
     // A verdict that more observation has withdrawn was no problem.
     const bool hasLostEvidence = suspect.lastWithProblem && !suspect.latest->extras->evidence
         && end - evidenceIn(*suspect.lastWithProblem).reviewedAt <= threshold::currentEvidence;
-    const SharedLock& lock = hasLostEvidence ? suspect.lastWithProblem : suspect.latest;
+    SharedLock lock = hasLostEvidence ? suspect.lastWithProblem : suspect.latest;
+    // A presumption cannot be confirmed any more, but it must not hide what the watch has seen by itself.
+    if (evidenceIn(*lock).isPresumed())
+        lock = provenRecord(*lock);
     const Assessment verdict = assess(*lock, end);
     const bool wasAwaited = ending == HoldEnd::Expired && !event.hold.wasShortened && isAwaitedMutex(*lock, verdict);
     if (!isHoldWarning(verdict) && !wasAwaited)

@@ -2,10 +2,10 @@
 // `lockscope-cli diagnose NAME`: how soon a terminal shows the first matches among a million keys, and how long the
 // search of a week's recording takes.
 #include "bench/benchreport.h"
+#include "bench/recordedweek.h"
 #include "recording/search/recordingsearch.h"
 #include "support/pseudoterminal.h"
 #include "support/tracefixture.h"
-#include "support/writtenrecording.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -34,22 +34,15 @@ bool measureKeys()
     return bench::report("search, one lock of 1 000 000 keys", {}, { { "first match, s", seconds, goalSeconds } });
 }
 
-/// Five holds a second on 1,000 keys. The only match is the oldest hold, so the whole file has to be read.
+/// 40 events a second. The only match is the oldest hold, so the whole file has to be read.
 bool measureRecording()
 {
-    constexpr qint64 startMs = 1'700'000'000'000;
-    constexpr qint64 weekMs = 7LL * 24 * 3600 * 1000;
+    constexpr quint32 eventsPerSecond = 40;
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("week.lockrec"));
-    qint64 holds = 0;
-    {
-        WrittenRecording written(file, startMs);
-        written.hold("job-lock:default:weeklyInvoice", 100);
-        for (; written.nowMs() < startMs + weekMs; ++holds) {
-            written.hold("lock:orders:" + QByteArray::number(holds % 1000), 100);
-            written.wait(100);
-        }
-    }
+    if (!bench::recordWeek(
+            file, QDateTime::currentMSecsSinceEpoch(), eventsPerSecond, "job-lock:default:weeklyInvoice"))
+        return false;
     QElapsedTimer timer;
     timer.start();
     Result<Recording> recording = Recording::open(file);
@@ -57,7 +50,8 @@ bool measureRecording()
         = recording && !searchRecording(*recording, LockQuery::ofArgument("weekly-invoice")).matches.isEmpty();
     const double seconds = isFound ? double(timer.elapsed()) / 1000 : bench::notMeasured;
     return bench::report("search, the oldest hold of a week's recording",
-        { { QStringLiteral("holds"), holds }, { QStringLiteral("bytes"), QFileInfo(file).size() } },
+        { { QStringLiteral("events_per_second"), qint64(eventsPerSecond) },
+            { QStringLiteral("bytes"), QFileInfo(file).size() } },
         { { "first match, s", seconds, goalSeconds } });
 }
 

@@ -9,7 +9,8 @@
 namespace lockscope::bench {
 
 /// Acquires or releases each lock in turn, with random tokens.
-inline void toggle(LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, QRandomGenerator& random)
+inline void toggle(
+    LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, QRandomGenerator& random, const QByteArray& key = {})
 {
     static const FamilyId plain = FamilyRegistry::instance().byName("plain");
     LockEvent& event = delta.events.emplace_back();
@@ -17,7 +18,7 @@ inline void toggle(LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, Q
     if (!lock) {
         LockRecord record;
         record.id = id;
-        record.key = "lock:orders:" + QByteArray::number(id.slot);
+        record.key = key.isEmpty() ? QByteArray("lock:orders:" + QByteArray::number(id.slot)) : key;
         record.token = QByteArray::number(random.generate64(), 16);
         record.family = plain;
         record.firstSeen = record.acquiredAt = record.verifiedAt = pastTime(atMs);
@@ -34,8 +35,8 @@ inline void toggle(LockDelta& delta, SharedLock& lock, LockId id, qint64 atMs, Q
         delta.removed.push_back(std::exchange(lock, {})->id);
 }
 
-/// Writes seven days of holds of `lock:orders:*`, which end at `endMs`.
-inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond)
+/// Writes seven days of holds of `lock:orders:*`, which end at `endMs`. The oldest hold is of `firstKey`, if set.
+inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond, QByteArray firstKey = {})
 {
     const qint64 startMs = endMs - 7 * 24 * 3'600'000LL;
     auto segments = SegmentWriter::open(file, {}, startMs);
@@ -54,7 +55,7 @@ inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond)
         delta.status.completeness.complete = true;
         ++generation;
         for (quint32 slot = 0; slot < locks.size(); ++slot)
-            toggle(delta, locks[slot], { slot, generation }, atMs, random);
+            toggle(delta, locks[slot], { slot, generation }, atMs, random, std::exchange(firstKey, {}));
         writer.write(delta, pastTime(atMs), atMs);
         writer.flush();
         writer.tick(pastTime(atMs));

@@ -43,6 +43,26 @@ bool coversRemembered(const Problem& observed, const Problem& remembered)
     return (observed.kind == remembered.kind || isOfSameHold) && concernSameLocks(observed, remembered);
 }
 
+/// A recorder takes every access to a key for a waiter. The accesses continue, and a trace has shown that they are
+/// reads.
+bool isDisprovedByTrace(const Problem& remembered)
+{
+    const auto hasOnlyReaders = [](const SharedLock& lock) {
+        return lock->extras->doubts && lock->extras->doubts->isPolled() && evidenceIn(*lock).isTraced()
+            && !assess(*lock).isContended;
+    };
+    return remembered.kind == ProblemKind::Blocking && remembered.waiters < 0 && !remembered.locks.empty()
+        && std::ranges::all_of(remembered.locks, hasOnlyReaders);
+}
+
+/// Whether the observation's remark is about the hold of a remembered problem.
+bool repeatsRemembered(const Problem& remark, const Problem& remembered)
+{
+    const bool isOfSameHold
+        = !remembered.hasEnded() || (remark.hasEnded() && remark.startedAtMs < remembered.endedAtMs);
+    return isOfSameHold && concernSameLocks(remark, remembered);
+}
+
 QString rememberedEndingText(HoldEnd ending)
 {
     switch (ending) {
@@ -99,7 +119,8 @@ void RememberedProblems::addTo(std::vector<Problem>& problems) const
 {
     const size_t observed = problems.size();
     for (const Problem& remembered : m_problems) {
-        if (std::ranges::none_of(std::span(problems).first(observed),
+        if (!isDisprovedByTrace(remembered)
+            && std::ranges::none_of(std::span(problems).first(observed),
                 [&remembered](const Problem& own) { return coversRemembered(own, remembered); }))
             problems.push_back(remembered);
     }
@@ -108,8 +129,7 @@ void RememberedProblems::addTo(std::vector<Problem>& problems) const
     const std::vector<Problem> added(problems.begin() + ptrdiff_t(observed), problems.end());
     std::erase_if(problems, [&added](const Problem& own) {
         return !own.remembered && own.severity == TraceSeverity::Info && own.keys.size() == 1
-            && std::ranges::any_of(
-                added, [&own](const Problem& one) { return !one.hasEnded() && concernSameLocks(own, one); });
+            && std::ranges::any_of(added, [&own](const Problem& one) { return repeatsRemembered(own, one); });
     });
 }
 

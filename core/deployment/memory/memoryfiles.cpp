@@ -56,10 +56,11 @@ LockRecord liveHoldOf(LockRecord lock, SteadyTime::duration shift, SteadyTime wa
 /// One pass over all sources.
 class MemoryReader {
 public:
-    MemoryReader(const MemoryPlaces& places, const RecallQuery& query)
+    MemoryReader(const MemoryPlaces& places, const RecallQuery& query, const Clock& clock)
         : m_places(places)
         , m_query(query)
-        , m_now(EvidenceMoment::of(SystemClock::instance()))
+        , m_clock(clock)
+        , m_now(EvidenceMoment::of(clock))
         , m_untilMs(query.observedSinceMs == 0 ? m_now.wallMs : query.observedSinceMs)
         , m_sinceMs(query.sinceMs.value_or(m_untilMs - defaultRecallPeriod.count()))
     {
@@ -109,6 +110,7 @@ private:
 
     const MemoryPlaces& m_places;
     const RecallQuery& m_query;
+    const Clock& m_clock;
     const EvidenceMoment m_now;
     const qint64 m_untilMs;
     const qint64 m_sinceMs;
@@ -194,7 +196,7 @@ bool MemoryReader::readRecording(const Source& source)
         m_contents.memory.gaps.append(unreadableMemorySpot(recording.error()));
     if (!recording)
         return false;
-    const RecordedSpan span = recording->span();
+    const RecordedSpan span = recording->span(m_clock);
     if (m_places.needsHolds)
         readHolds(*recording, source);
     if (span.lastMs - source.offsetMs < m_sinceMs)
@@ -208,13 +210,13 @@ bool MemoryReader::readRecording(const Source& source)
 void MemoryReader::readHolds(Recording& recording, const Source& source)
 {
     qint64 atMs = source.file == m_places.ownRecording ? m_places.startedMs : m_now.wallMs + source.offsetMs;
-    if (const std::optional<RecordedGap> gap = recording.unrecordedAt(atMs))
+    if (const std::optional<RecordedGap> gap = recording.unrecordedAt(atMs, m_clock))
         atMs = gap->sinceMs;
     if (atMs == 0)
         return;
-    const qint64 recordedMs = std::min(atMs, recording.span().lastMs);
+    const qint64 recordedMs = std::min(atMs, recording.span(m_clock).lastMs);
     recording.readWhile([limit = QDeadlineTimer(longestHoldsRead)] { return !limit.hasExpired(); });
-    const PastLocks past = recording.at(atMs);
+    const PastLocks past = recording.at(atMs, m_clock);
     if (recording.wasEnded())
         return addGap(MemoryText::tr("The recording has too many locks to look up their ages"), false);
     if (past.gap && past.gap->reason == GapReason::Damaged)
@@ -246,7 +248,7 @@ void MemoryReader::readGroups(const Source& source)
     if (recording->wasEnded())
         return addGap(MemoryText::tr("The recording is too large to read the activity of the lock groups"), false);
     m_contents.memory.groups = recordedGroups(history, query.sinceMs, query.untilMs, -source.offsetMs);
-    const bool isExpected = source.kind == MemorySource::Recorder || recording->span().wasInterrupted;
+    const bool isExpected = source.kind == MemorySource::Recorder || recording->span(m_clock).wasInterrupted;
     addRecordedGaps(history, source, isExpected);
 }
 
@@ -317,9 +319,9 @@ EvidenceFiles EvidenceFiles::of(const QList<ConnectionSpec>& specs)
     return { base + u".evidence.json", base + u".ages.json", base + u".events.json" };
 }
 
-MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query)
+MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query, const Clock& clock)
 {
-    return MemoryReader(places, query).read();
+    return MemoryReader(places, query, clock).read();
 }
 
 Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs)

@@ -50,7 +50,8 @@ struct MemoryContents {
 };
 
 /// A source that is damaged, full, behind or too large to read in time becomes a gap.
-[[nodiscard]] MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query);
+[[nodiscard]] MemoryContents readMemory(
+    const MemoryPlaces& places, const RecallQuery& query, const Clock& clock = SystemClock::instance());
 /// Adds incidents to EvidenceFiles::events. Errors: Storage, NotSupported.
 [[nodiscard]] Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs);
 /// The blind spot of a source that cannot be read.

@@ -209,6 +209,19 @@ ProblemReport diagnosisOf(const Scenario& scenario, qint64 delayMs, bool isTrace
     return Replay(stage.workload, isTraced).diagnose(shortest);
 }
 
+/// A diagnosis at time 0, after a recorder has run since the start of the capture, or else for two minutes.
+ProblemReport recordedDiagnosisOf(const Scenario& scenario, bool isTraced)
+{
+    const qint64 recordedMs = scenario.capture.isEmpty() ? 120'000 : (1 - scenario.captureStartMs / 1000) * 1000;
+    Stage stage(scenario, -recordedMs);
+    Replay recorder(stage.workload, false);
+    recorder.record();
+    recorder.watchFor(Milliseconds(recordedMs));
+    Replay replay(stage.workload, isTraced);
+    replay.remember(recorder);
+    return replay.diagnose();
+}
+
 /// The groups with a problem, and the leads.
 QSet<QByteArray> doubtedGroups(const ProblemReport& report)
 {
@@ -218,6 +231,16 @@ QSet<QByteArray> doubtedGroups(const ProblemReport& report)
             groups.insert(group.glob);
     }
     return groups;
+}
+
+bool repeatsAWarningAsRemark(const ProblemReport& report)
+{
+    return std::ranges::any_of(report.problems, [&report](const Problem& remark) {
+        return remark.severity == TraceSeverity::Info && std::ranges::any_of(report.problems, [&](const Problem& one) {
+            return one.severity != TraceSeverity::Info && one.rule == remark.rule && one.keys == remark.keys
+                && one.endedAtMs == remark.endedAtMs;
+        });
+    });
 }
 
 QByteArray comparison(const ProblemReport& one, const ProblemReport& other)
@@ -239,6 +262,8 @@ private Q_SLOTS:
     void aSecondDiagnosisAgrees();
     void aNameLosesNoFinding_data() { addRows(); }
     void aNameLosesNoFinding();
+    void aRecorderLosesNoFinding_data() { addRows(); }
+    void aRecorderLosesNoFinding();
 
 private:
     void addRows(bool onlySteady = false) const;
@@ -380,6 +405,26 @@ void ScenariosTest::aNameLosesNoFinding()
     QCOMPARE(answer.matchedAs, key.isEmpty() ? MatchedAs::Nothing : MatchedAs::Name);
     QCOMPARE(named.groups.isEmpty(), key.isEmpty());
     QVERIFY(key.isEmpty() || doubtedGroups(named).contains(plain.groups.first().glob));
+}
+
+void ScenariosTest::aRecorderLosesNoFinding()
+{
+    QFETCH(const qsizetype, index);
+    const Scenario& scenario = m_scenarios.at(index);
+    for (const bool isTraced : { true, false }) {
+        const ProblemReport plain = diagnosisOf(scenario, 0, isTraced);
+        const ProblemReport recorded = recordedDiagnosisOf(scenario, isTraced);
+        const QByteArray both = (isTraced ? "traced: " : "passive: ") + comparison(plain, recorded);
+        QVERIFY(recorded.memory && recorded.memory->sources.contains(MemorySource::Recorder));
+        QVERIFY2(answerOf(recorded) <= answerOf(plain), both.constData());
+        // Only memory can tell some of these healthy workloads from a fault.
+        if (isTraced || !scenario.flags.contains("passive-cannot-tell"))
+            QVERIFY2(doubtedGroups(recorded).contains(doubtedGroups(plain)), both.constData());
+        // The recorder has no trace, so its guesses must not outlast one.
+        if (isTraced && isSteady(scenario) && answerOf(plain) == Answer::Working)
+            QVERIFY2(!recorded.hasWarnings(), both.constData());
+        QVERIFY2(!repeatsAWarningAsRemark(recorded), both.constData());
+    }
 }
 
 QTEST_GUILESS_MAIN(ScenariosTest)

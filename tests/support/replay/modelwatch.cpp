@@ -8,9 +8,9 @@
 
 namespace lockscope::replay {
 
-ModelWatch::ModelWatch(ModelServer& server)
+ModelWatch::ModelWatch(ModelServer& server, std::shared_ptr<HoldHistory> holds)
     : m_server(server)
-    , m_tracker(server, {})
+    , m_tracker(server, { .holds = std::move(holds) })
 {
     std::ignore = m_server.takeNotifications();
     m_tracker.setPlace(0, 0);

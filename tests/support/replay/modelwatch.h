@@ -10,8 +10,8 @@ namespace lockscope::replay {
 /// Drives the product's LockTracker from a ModelServer, as the watch engine does from a connection with notifications.
 class ModelWatch {
 public:
-    /// Scans the server, which outlives this object.
-    explicit ModelWatch(ModelServer& server);
+    /// Scans the server, which outlives this object. The watch starts from `holds`, and adds what it learns.
+    ModelWatch(ModelServer& server, std::shared_ptr<HoldHistory> holds);
 
     /// Reads the keys that have changed.
     void takeNotifications();

@@ -29,7 +29,7 @@ Replay::Replay(ModelWorkload& workload, bool isTraced, const QByteArray& stored)
     : m_workload(workload)
     , m_server(workload.server())
     , m_startMs(m_server.nowMs())
-    , m_watch(m_server)
+    , m_watch(m_server, m_holds)
     , m_ledger(m_server)
     , m_meter(m_server)
     , m_isTraced(isTraced)
@@ -86,6 +86,8 @@ void Replay::publish()
         m_period->take(delta);
     if (const QueryMatcher* matcher = m_period ? m_period->matcher() : nullptr)
         m_story.take(delta, *matcher, m_server.nowMs());
+    if (m_recording)
+        m_recording->take(delta);
     m_meter.take(delta);
     for (const QList<Notice> told = m_judge.take(delta, { m_server.now(), m_server.nowMs() });
          const Notice& notice : told) {
@@ -119,6 +121,8 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     m_period.emplace(std::min(std::max(limit, shortest), Milliseconds(leftMs)), m_server);
     if (m_scope.query)
         m_period->ask(*m_scope.query);
+    if (m_recorder && m_recorder->m_recording && m_holds->addFromJson(m_recorder->m_holds->toJson()))
+        m_recorder->m_recording->recall(m_watch, *m_holds, *m_period);
     publish();
     if (m_isTraced)
         startTrace();

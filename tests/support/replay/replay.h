@@ -6,9 +6,10 @@
 #include "assessment/observationperiod.h"
 #include "reports/diagnosis/observedstory.h"
 #include "reports/lockmeter.h"
-#include "support/replay/modelwatch.h"
+#include "support/replay/modelrecording.h"
 #include "support/replay/modelworkload.h"
 #include "trace/traceanalysis.h"
+#include "watch/holds/holdhistory.h"
 
 namespace lockscope::replay {
 
@@ -19,6 +20,10 @@ public:
     /// Starts at the workload's current time. `stored` is the evidence file of an earlier process, or empty.
     Replay(ModelWorkload& workload, bool isTraced, const QByteArray& stored = {});
 
+    /// Writes what this process sees from now on, as `record` does.
+    void record() { m_recording.emplace(m_server); }
+    /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
+    void remember(Replay& recorder) { m_recorder = &recorder; }
     /// Gives the diagnosis an argument. Call it before diagnose().
     void ask(const LockQuery& query) { m_scope.query = query; }
     /// Of the latest diagnosis with an argument.
@@ -44,7 +49,10 @@ private:
     ModelWorkload& m_workload;
     ModelServer& m_server;
     const qint64 m_startMs;
+    const std::shared_ptr<HoldHistory> m_holds = std::make_shared<HoldHistory>();
     ModelWatch m_watch;
+    std::optional<ModelRecording> m_recording;
+    Replay* m_recorder = nullptr;
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;
     std::optional<QueryAnswer> m_answer;
