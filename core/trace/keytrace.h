@@ -55,6 +55,13 @@ public:
     /// A script that looks like a release found nothing to delete at another key.
     void noteReleaseOfOtherKey(const LockEffect& effect);
 
+    /// A reading has shown that an earlier script, which offered a token, failed on the key's type.
+    void noteWrongType()
+    {
+        ++m_counts.wrongTypeCalls;
+        m_hasProtocol = true;
+    }
+
     /// See KeyWaits.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
     void unpark(const PeerRef& peer, qint64 nowUs);

@@ -75,6 +75,13 @@ bool hasWrongType(const TracedKey& key, const LockEffect& effect)
     return storesString && (effect.kind == Check || effect.expiresUs == traceNever);
 }
 
+/// Whether a script has looked for its token in a collection. That fails if the key is a string.
+bool asksCollectionForToken(const LockEffect& effect)
+{
+    return effect.verb == MonitorVerb::Script && effect.kind == LockEffect::Kind::Check && effect.asksToAcquire
+        && effect.type != KeyType::String && !effect.servesOtherWork && looksLikeLockToken(effect.token);
+}
+
 KeyState memberStateIn(const TracedKey& key, const TraceReading& reading)
 {
     const std::string_view value = traceView(reading.sample.value);
@@ -223,6 +230,7 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
         failure.hasWrongType = true;
         return apply(*key, failure, {});
     }
+    key->wasAskedAsCollection = key->trace.needsReading() && asksCollectionForToken(effect);
     if (effect.kind == LockEffect::Kind::Grant && std::exchange(key->type, effect.type) != effect.type)
         key->wasExamined = false;
     return apply(*key, effect, effect.token);
@@ -538,6 +546,9 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     key.wasWritten = key.wasWritten || key.isPinned;
     if (!key.trace.apply(state, readUs))
         requestReading(key);
+    // A job that runs once a minute may not try again during the trace.
+    else if (std::exchange(key.wasAskedAsCollection, false) && reading.exists && key.type == KeyType::String)
+        key.trace.noteWrongType();
     key.story.follow(key.trace, nullptr, std::max(readUs, m_nowUs));
 }
 

@@ -33,6 +33,7 @@ struct TracedKey {
     bool storesDeadline = false; ///< the latest holder wrote the time at which its hold expires
     bool isUnreadable = false; ///< the server refused a reading
     bool isQueuedForReading = false;
+    bool wasAskedAsCollection = false; ///< by a lock script, while the key's type was unknown
     quint64 epoch = 0;
     qint64 touchedUs = 0;
     qint64 readUs = 0;

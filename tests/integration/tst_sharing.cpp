@@ -144,6 +144,7 @@ private Q_SLOTS:
     void addressesAreChecked();
     void theSocketIsForTheGroupAndReplacesNothing();
     void aLaptopReadsHistoryAndAlertsAndSilences();
+    void aLaptopFindsANameInTheRecordersPast();
     void oneRecorderSharesSeveralDeployments();
     void aFaultyRecorderIsNamed_data();
     void aFaultyRecorderIsNamed();
@@ -228,6 +229,21 @@ void SharingTest::aLaptopReadsHistoryAndAlertsAndSilences()
     QCOMPARE(team.ask(u"b"_s, u"alerts silence billing --for 0"_s).status, 0);
     QTRY_VERIFY_WITH_TIMEOUT(silence().isEmpty(), 30'000);
     QCOMPARE(team.cli.ask({ "GET", "lock:billing" }), "worker-2:4712");
+}
+
+void SharingTest::aLaptopFindsANameInTheRecordersPast()
+{
+    Team team;
+    QVERIFY(team.startRecorder({}));
+    team.cli.ask({ "SET", "job-lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "PX", "1500" });
+    QTRY_VERIFY_WITH_TIMEOUT(team.ask(u"probe"_s, u"history weekly-invoice"_s).out.contains("expired"), 30'000);
+    const QString line = u"diagnose weekly-invoice --no-trace --duration 3s --json"_s;
+    QCOMPARE(team.run(u"a"_s, line).json().value(u"query")[u"matched_as"].toString(), u"nothing");
+    const CliResult result = team.ask(u"b"_s, line);
+    const QJsonObject match = result.json().value(u"matches")[0].toObject();
+    QCOMPARE(match[u"key"].toString(), u"job-lock:weeklyInvoice");
+    QVERIFY(!match[u"held"].toBool() && match[u"last_held_at"].isString());
+    VERIFY_CONTAINS(result.out, R"("event":"expired")");
 }
 
 void SharingTest::oneRecorderSharesSeveralDeployments()

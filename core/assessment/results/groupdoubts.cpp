@@ -65,6 +65,8 @@ MaybeDoubt failingDoubt(const GroupCase& group, const ErrorTrend::Failure& error
     GroupDoubt doubt { { .cause = LeadCause::ErrorReplies, .count = errors.count, .errorCode = errors.code } };
     for (const TracedLock* lock : group.tracedLocks)
         doubt.keys += lock->key;
+    if (group.watched)
+        doubt.keys += group.watched->lapses.keys;
     return doubt;
 }
 

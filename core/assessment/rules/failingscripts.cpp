@@ -1,29 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/rules/periodrules.h"
 
+#include "assessment/rules/tracedfailures.h"
 #include "assessment/thresholds.h"
 
 namespace lockscope::rules {
 
 namespace {
-
-/// One problem for each group in which `count` is above 0, with its sum.
-std::map<LockPlace, Problem> scriptFailuresByGroup(const TraceReport& trace, qint64 TracedLock::*count)
-{
-    std::map<LockPlace, Problem> groups;
-    for (const TracedLock& lock : trace.locks) {
-        if (lock.*count == 0)
-            continue;
-        Problem& problem = groups
-                               .try_emplace({ lock.database, groupPatternOf(lock.key) },
-                                   Problem::of(Rule::CommandErrors, TraceSeverity::Warning, TraceCertainty::Probable))
-                               .first->second;
-        problem.database = lock.database;
-        problem.keys += lock.key;
-        problem.values.count += lock.*count;
-    }
-    return groups;
-}
 
 /// Whether a release has succeeded in the group, or a holder has shown that it was still working at the expiry.
 bool doReleaseScriptsWork(const TraceReport& trace, const LockPlace& place)
@@ -45,14 +28,15 @@ bool doReleaseScriptsWork(const TraceReport& trace, const LockPlace& place)
 /// for each: the code is plain ERR if an ACL denies a command inside a script.
 std::vector<Problem> failingScripts(const TraceReport& trace, const ErrorTrend& errors)
 {
+    const Problem pattern = Problem::of(Rule::CommandErrors, TraceSeverity::Warning, TraceCertainty::Probable);
     std::vector<Problem> problems;
-    for (auto& [place, problem] : scriptFailuresByGroup(trace, &TracedLock::wrongTypeCalls)) {
+    for (auto& [place, problem] : tracedFailuresByGroup(trace, &TracedLock::wrongTypeCalls, pattern)) {
         problem.values.errorCode = "WRONGTYPE";
         if (problem.values.count >= threshold::failingSamples)
             problems.push_back(std::move(problem));
     }
     const ErrorTrend::Failure failure = errors.recentErrors("ERR");
-    for (auto& [place, problem] : scriptFailuresByGroup(trace, &TracedLock::checkedExpiries)) {
+    for (auto& [place, problem] : tracedFailuresByGroup(trace, &TracedLock::checkedExpiries, pattern)) {
         // The server's counters are sampled, so they lag behind the trace.
         if (problem.values.count < threshold::conclusiveExpiries || 2 * failure.count < problem.values.count
             || doReleaseScriptsWork(trace, place))

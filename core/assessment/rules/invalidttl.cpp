@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/rules/periodrules.h"
+#include "assessment/rules/tracedfailures.h"
 #include "assessment/thresholds.h"
 
 namespace lockscope::rules {
@@ -8,20 +9,9 @@ namespace lockscope::rules {
 /// problem.
 std::vector<Problem> invalidTtl(const TraceReport& trace)
 {
-    std::map<LockPlace, Problem> byGroup;
-    for (const TracedLock& lock : trace.locks) {
-        if (lock.rejectedAttempts == 0)
-            continue;
-        Problem& problem = byGroup
-                               .try_emplace({ lock.database, groupPatternOf(lock.key) },
-                                   Problem::of(Rule::InvalidTtl, TraceSeverity::Warning, TraceCertainty::Observed))
-                               .first->second;
-        problem.database = lock.database;
-        problem.keys += lock.key;
-        problem.values.count += lock.rejectedAttempts;
-    }
+    const Problem pattern = Problem::of(Rule::InvalidTtl, TraceSeverity::Warning, TraceCertainty::Observed);
     std::vector<Problem> problems;
-    for (auto& [group, problem] : byGroup) {
+    for (auto& [group, problem] : tracedFailuresByGroup(trace, &TracedLock::rejectedAttempts, pattern)) {
         if (problem.values.count >= threshold::failingSamples)
             problems.push_back(std::move(problem));
     }

@@ -89,8 +89,9 @@ ProblemReport countedProblems(ProblemReport report, const QueryAnswer& answer)
 QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const ProblemFinder& finder,
     std::vector<SharedLock> held, const TraceReport* trace)
 {
+    const EvidenceMoment now { report.takenAt, report.takenAtMs };
     for (const SharedLock& lock : held)
-        matcher.takeHeld(*lock, report.takenAtMs);
+        matcher.takeHeld(*lock, lock->state == LockState::Stale ? now.wallOf(lock->verifiedAt) : now.wallMs);
     addReportedMatches(matcher, report, finder);
     QueryAnswer answer { matcher.query(), matcher.matchedAs(), matcher.matches(), report };
     const auto isRelated = [&matcher](const Problem& problem) { return isRelatedProblem(problem, matcher); };

@@ -58,8 +58,8 @@ QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, 
     if (answer.matchedAs != MatchedAs::Name && !report.groups.isEmpty())
         return {};
     QStringList lines { AnswerWords::tr("Keys that match \"%1\":").arg(displayText(answer.query.text())) };
-    for (const QStringList matches
-         = matchLines(answer.matches, report.databases, isFull ? QueryMatcher::mostMatches : mostBriefMatches);
+    for (const QStringList matches = matchLines(
+             answer.matches, report.databases, isFull ? QueryMatcher::mostMatches : mostBriefMatches, report.takenAtMs);
          const QString& line : matches)
         lines += u"   " + line;
     const auto elsewhere = std::ranges::find_if(

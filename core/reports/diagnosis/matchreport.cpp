@@ -15,9 +15,9 @@ struct MatchText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Search)
 };
 
-QString matchStateText(const LockMatch& match)
+QString matchStateText(const LockMatch& match, qint64 nowMs)
 {
-    if (match.isHeld)
+    if (match.isHeld && (match.lastHeldMs == 0 || match.lastHeldMs >= nowMs))
         return match.isLock ? MatchText::tr("held") : MatchText::tr("possible lock");
     if (match.lastHeldMs > 0)
         return MatchText::tr("last seen held at %1").arg(wallTimeText(match.lastHeldMs));
@@ -26,11 +26,11 @@ QString matchStateText(const LockMatch& match)
 
 } // namespace
 
-QStringList matchLines(const QList<LockMatch>& matches, const QList<qint32>& databases, qsizetype most)
+QStringList matchLines(const QList<LockMatch>& matches, const QList<qint32>& databases, qsizetype most, qint64 nowMs)
 {
     QStringList lines;
     for (const QList<LockMatch> shown = matches.mid(0, most); const LockMatch& match : shown) {
-        QStringList facts { match.storedName, matchStateText(match) };
+        QStringList facts { match.storedName, matchStateText(match, nowMs) };
         if (match.hasWaiters)
             facts += MatchText::tr("clients wait for it");
         if (databases != QList { match.database })

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void listAndShowNameSimilarKeys();
     void diagnoseReportsTheMatchesAndTheRest();
     void diagnoseTellsTheStoryOfAKeyThatAppears();
+    void aMatchOnALostServerShowsWhenItWasHeld();
 };
 
 void CliNamesTest::historyTakesAKeyAPatternOrAName()
@@ -133,6 +134,19 @@ void CliNamesTest::diagnoseTellsTheStoryOfAKeyThatAppears()
     QVERIFY2(
         refusals[u"client"].toString() == waiter.address() && refusals[u"count"].toInt() > 1, result.out.constData());
     QVERIFY(!result.out.contains("3f6c1b0e9a7d"));
+}
+
+void CliNamesTest::aMatchOnALostServerShowsWhenItWasHeld()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "SET", "job-lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
+    const auto process
+        = fixture.cli.start(QStringLiteral("diagnose weekly-invoice --yes --force --duration 9s").split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    fixture.server->kill();
+    const CliResult result = CliFixture::finish(*process);
+    QVERIFY2(result.out.contains("job-lock:weeklyInvoice  (last seen held at "), result.out.constData());
+    QCOMPARE(result.status, 3);
 }
 
 QTEST_GUILESS_MAIN(CliNamesTest)
