@@ -3,10 +3,12 @@
 
 #include "audit/auditplace.h"
 #include "deployment/auditbook.h"
+#include "deployment/memory/memoryfiles.h"
 #include "deployment/recordingplace.h"
 #include "recording/announcements/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/incidentfile.h"
+#include "recording/incidenttracker.h"
 
 #include <algorithm>
 
@@ -115,6 +117,29 @@ Status addPastIncidents(Incident& incident, const QString& recording, const QStr
 }
 
 } // namespace
+
+QList<RecordedIncident> withDiagnosedIncidents(
+    QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs, const HistoryQuery& query)
+{
+    QList<RecordedIncident> diagnosed
+        = readIncidents(EvidenceFiles::of(specs).events).value_or(QList<RecordedIncident>());
+    for (RecordedIncident& one : diagnosed) {
+        const auto isSame = [&one](const RecordedIncident& known) {
+            const qint64 gapMs = std::max(one.startedMs - known.lastSeenMs, known.startedMs - one.lastSeenMs);
+            return known.kind == one.kind && known.database == one.database && gapMs <= IncidentTracker::graceMs
+                && known.keys.contains(one.keys.value(0));
+        };
+        one.isFromDiagnosis = true;
+        const auto known = std::ranges::find_if(recorded, isSame);
+        if (known != recorded.end() && !known->story.value(0).isTraced && !one.story.isEmpty())
+            known->story = one.story;
+        else if (known == recorded.end() && one.endedMs != 0 && isSelectedIncident(one, query))
+            recorded.append(one);
+    }
+    std::stable_sort(
+        recorded.begin(), recorded.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
+    return recorded;
+}
 
 Result<QList<RecordedIncident>> recordedIncidents(
     const QString& recording, const HistoryQuery& query, const QString& auditFile)

@@ -17,4 +17,9 @@ namespace lockscope {
 [[nodiscard]] Status addIncidentHistory(
     Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile, const QString& file = {});
 
+/// Adds the losses and overlaps that diagnoses on this computer have reported for the deployment, with their stories.
+/// A recorder has no trace, and can miss them. The result is in the order of the start. Blocks.
+[[nodiscard]] QList<RecordedIncident> withDiagnosedIncidents(
+    QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs, const HistoryQuery& query);
+
 } // namespace lockscope

@@ -120,6 +120,8 @@ RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdent
     incident.lastSeenMs = incident.endedMs = problem.endedAtMs;
     incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, problem.endedAtMs) : problem.endedAtMs;
     incident.ending = problem.ending == HoldEnd::StillHeld ? HoldEnd::Unknown : problem.ending;
+    if (problem.finding)
+        incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
     for (size_t i = 0; problem.ending != HoldEnd::StillHeld && i < problem.locks.size(); ++i) {
         const LockRecord& lock = *problem.locks[i];
         incident.holds.append({ .key = lock.key,

@@ -58,6 +58,7 @@ struct RecordedIncident {
     qint64 clockSetByMs = 0; ///< during the incident. Its times include this change, but earlier actions do not
     HoldEnd ending = HoldEnd::StillHeld;
     LockStory story {}; ///< at most mostStoredStoryEvents; empty for old incidents
+    bool isFromDiagnosis = false; ///< read from the evidence of an earlier command instead of a recorder; not stored
     QList<AuditEntry> actions; ///< oldest first; read from the audit log, and not stored
 };
 

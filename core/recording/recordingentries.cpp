@@ -674,7 +674,8 @@ void EntryReader::readHolder(ByteUnpacker& in)
     m_holders.insert(token, holder);
 }
 
-std::optional<qint64> EntryReader::optionalTime(ByteUnpacker& in) const
+/// Inlined, because returning the optional through memory took a seventh of the time of a search.
+[[gnu::always_inline]] inline std::optional<qint64> EntryReader::optionalTime(ByteUnpacker& in) const
 {
     const quint64 folded = in.number();
     if (folded == 0)

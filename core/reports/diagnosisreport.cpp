@@ -112,9 +112,7 @@ QString latestActionsText(const Incident& incident, bool isFull)
 IncidentSection rememberedSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
 {
     constexpr qsizetype mostBriefLines = 4;
-    const QList<MemorySource> sources
-        = incident.diagnosis.memory ? incident.diagnosis.memory->sources : QList<MemorySource>();
-    const QString title = sources == QList { MemorySource::Evidence }
+    const QString title = problem.remembered->isFromDiagnosis
         ? IncidentText::tr("%1. %2 (seen by an earlier diagnosis)")
         : IncidentText::tr("%1. %2 (reported by the recorder)");
     IncidentSection section { title.arg(QString::number(index + 1), pastIncidentTitle(*problem.remembered)),

@@ -59,6 +59,13 @@ void settleAttemptsDuring(const TracedHold& hold, KeyWaits& waits, qint64 lastEx
         waits.dropPossibleAcquisitions();
 }
 
+/// Whether the client's host has acquired this hold with a value that names no holder.
+bool clearsOwnFlag(const TracedHold& hold, const PeerRef& peer)
+{
+    return hold.isExact && hold.isCertain && !hold.isPlainWrite && !hold.token.isDistinct
+        && isSameHost(hold.peers.latest(), peer);
+}
+
 } // namespace
 
 KeyTrace::KeyTrace(qint64 nowUs)
@@ -815,6 +822,12 @@ void KeyTrace::storePlainWrite(const LockEffect& effect, const TokenFacts& token
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 {
     const PeerRef& peer = effect.peer();
+    // A lock that counts its holders, or stores a flag, is released by writing 0.
+    if (m_holds.size() == 1 && isUnlockedValue(effect.token) && clearsOwnFlag(m_holds.front(), peer)) {
+        endHold(m_holds.front(), effect);
+        m_isKnown = true;
+        return false;
+    }
     if (m_holds.size() == 1 && m_counts.releases > 0)
         m_mistakes.judgeCheckedWrite(effect, m_holds.front(), m_waits.foundFreeUs(peer));
     TracedHold* hold = m_holds.size() == 1 && m_holds.front().token.id == token.id ? &m_holds.front() : nullptr;

@@ -292,7 +292,8 @@ void NodeSummarizer::addStalledKeys(
         TracedLockSummary summary = summarize(key->id, *key);
         const TracedLock& lock = summary.lock;
         const bool isRefusedForever = !lock.ttlMs && lock.refusalsOnHold >= threshold::blockingRefusals;
-        if ((!isRefusedForever && lock.waitingCount <= 0) || nameSenseOf(lock.key).ofOutcome
+        // One refusal by data is enough, because a job that runs once a minute may not try again during the trace.
+        if ((!isRefusedForever && lock.waitingCount <= 0 && !lock.holdsData) || nameSenseOf(lock.key).ofOutcome
             || knownRoleOf(lock.key, FamilyId::None).role != LockRole::Mutex)
             continue;
         if (groups.isEmpty())

@@ -54,7 +54,8 @@ struct TracedKey {
     [[nodiscard]] bool mayBeStalled() const
     {
         return member.isEmpty() && !trace.holds().empty() && !trace.needsReading()
-            && (trace.waits().refusalsOnHold() > 1 || (isNamedLock && !trace.waits().polls().empty()));
+            && (trace.waits().refusalsOnHold() > (collision.isEvident() ? 0 : 1)
+                || (isNamedLock && !trace.waits().polls().empty()));
     }
     [[nodiscard]] bool showsRefusals() const { return trace.waits().failedAttempts() > 0 && isLock(); }
     [[nodiscard]] qint64 approximateBytes() const;

@@ -183,6 +183,7 @@ private:
     void writeHolds(Session& session, const LockHistory& history) const;
     void tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const;
     void writeStatistics(Session& session, const LockHistory& history) const;
+    [[nodiscard]] Result<QList<RecordedIncident>> knownIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeActions(Session& session, const HistoryQuery& query) const;
     void noteForced(Session& session, LockHistory& history) const;
@@ -297,14 +298,22 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
     writeTable(session, rows);
 }
 
+Result<QList<RecordedIncident>> HistoryCommand::knownIncidents(Session& session, const HistoryQuery& query) const
+{
+    const DeploymentOptions& deployment = invocation().deployment;
+    Result<QList<RecordedIncident>> recorded = recordedIncidents(recordingFile(session), query, deployment.auditFile);
+    // A file that the operator names may be of any deployment.
+    if (!recorded || !m_file.isEmpty())
+        return recorded;
+    return withDiagnosedIncidents(std::move(*recorded), deployment.specs, query);
+}
+
 /// Only a trace knows the clients, so the stories of incidents replace the recording's where they exist.
 void HistoryCommand::tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const
 {
     constexpr qsizetype mostBriefLines = 20;
     LockStory story = storyOf(history);
-    const QList<RecordedIncident> incidents
-        = recordedIncidents(recordingFile(session), query, invocation().deployment.auditFile)
-              .value_or(QList<RecordedIncident>());
+    const QList<RecordedIncident> incidents = knownIncidents(session, query).value_or(QList<RecordedIncident>());
     for (const RecordedIncident& incident : incidents) {
         LockStory traced = incident.story;
         traced.removeIf([&query](const StoryEvent& event) {
@@ -352,8 +361,7 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
 Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& query) const
 {
     constexpr int labelWidth = 8;
-    const Result<QList<RecordedIncident>> incidents
-        = recordedIncidents(recordingFile(session), query, invocation().deployment.auditFile);
+    const Result<QList<RecordedIncident>> incidents = knownIncidents(session, query);
     if (!incidents)
         return fail(incidents.error());
     for (const RecordedIncident& incident : *incidents) {

@@ -35,9 +35,9 @@ QStringList briefedLines(const Recall& recall)
     QStringList lines;
     for (size_t i = 0; i < std::min(recall.problems.size(), mostBriefedItems); ++i) {
         const Problem& problem = recall.problems[i];
-        lines += (!isRecorded        ? Cli::tr("Seen by an earlier diagnosis. %1")
-                : problem.hasEnded() ? Cli::tr("Earlier incident from the recorder. %1")
-                                     : Cli::tr("Current incident from the recorder. %1"))
+        lines += (problem.remembered->isFromDiagnosis ? Cli::tr("Seen by an earlier diagnosis. %1")
+                : problem.hasEnded()                  ? Cli::tr("Earlier incident from the recorder. %1")
+                                                      : Cli::tr("Current incident from the recorder. %1"))
                      .arg(pastIncidentTitle(*problem.remembered));
         for (const auto& [label, text] : pastIncidentLines(*problem.remembered))
             lines += u"   " + fitted(label, labelWidth) + u' ' + text;

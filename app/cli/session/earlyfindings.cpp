@@ -8,9 +8,11 @@
 #include "cli/output/terminalstyle.h"
 #include "cli/session/session.h"
 #include "cli/session/terminalprompt.h"
+#include "reports/diagnosis/wordwrap.h"
 
 #include <array>
 
+#include <termios.h>
 #include <unistd.h>
 
 namespace lockscope::cli {
@@ -22,6 +24,22 @@ constexpr Milliseconds earlyFindingInterval { 250 };
 constexpr int mostEarlyFindings = 12;
 /// With thousands of problems, the assessment must leave the time to the observation.
 constexpr int restAfterAssessment = 10;
+
+/// The echo of Enter has moved the cursor below the status line.
+void eraseEchoedLine(Session& session)
+{
+    if (termios mode {}; ::tcgetattr(STDIN_FILENO, &mode) == 0 && (mode.c_lflag & ECHO) != 0)
+        session.streams().err->write("\r\x1b[K\x1b[A\x1b[K");
+}
+
+/// Breaks the note between words, and keeps its subject whole.
+void noteFinding(Session& session, const QString& text, const QString& subject)
+{
+    const QString prefix = QStringLiteral("lockscope-cli: ");
+    WordWrap wrap(TerminalStyle::of(session.streams().err).width);
+    wrap.keepWhole(subject);
+    session.note(wrap.line(prefix, text).mid(prefix.size()).chopped(1));
+}
 
 } // namespace
 
@@ -62,8 +80,10 @@ void EarlyFindings::acceptEnter()
     QObject::connect(input, &QSocketNotifier::activated, input, [this, input, isInForeground] {
         input->setEnabled(false);
         std::array<char, 4096> line {};
-        if (isInForeground() && ::read(STDIN_FILENO, line.data(), line.size()) > 0)
+        if (isInForeground() && ::read(STDIN_FILENO, line.data(), line.size()) > 0) {
+            eraseEchoedLine(m_session);
             m_period.finish();
+        }
     });
 }
 
@@ -81,7 +101,7 @@ void EarlyFindings::showLeads(const ProblemReport& report)
             continue;
         m_shownLeads.insert(group);
         const LeadText text = leadText(lead, report);
-        m_session.note(Cli::tr("unverified so far: %1  %2").arg(text.subject, text.facts));
+        noteFinding(m_session, Cli::tr("unverified so far: %1  %2").arg(text.subject, text.facts), text.subject);
     }
 }
 
@@ -96,8 +116,10 @@ void EarlyFindings::showWarnings(const ProblemReport& report)
         for (const QByteArray& key : keys)
             m_shown.insert({ int(problem.kind), { problem.database, key } });
         if (m_shown.size() - before == keys.size() && m_lines++ < mostEarlyFindings) {
-            m_session.note(Cli::tr("found so far: %1  %2  %3")
-                               .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem)));
+            noteFinding(m_session,
+                Cli::tr("found so far: %1  %2  %3")
+                    .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem)),
+                problemSubject(problem));
         }
     }
 }

@@ -130,6 +130,8 @@ bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
         return isHeldAsMutex(group);
     if (releasesOfCase(group) * threshold::throttleExpiriesPerRelease >= expired.lead.count)
         return true;
+    // A busy throttle shows itself within one observation. Memory must not excuse a job that never releases its lock.
+    const qint64 remembered = group.remembered ? group.remembered->expiries : 0;
     const QByteArray key = expired.keys.value(0);
     if (isRoleKnown || nameSenseOf(key).ofOutcome)
         return false;
@@ -141,7 +143,7 @@ bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
         = [](const TracedLock* lock) { return lock->contendedExpiries > 0 && !lock->isUsedAsThrottle; };
     return rules::isMutexLibrary(family) || (group.watched && group.watched->lapses.wasRenewed)
         || (seen.role != LockRole::Throttle && std::ranges::any_of(group.tracedLocks, wasAwaited))
-        || (expired.lead.count < threshold::conclusiveExpiries && hasLockLikeName(key));
+        || expired.lead.count - remembered < threshold::conclusiveExpiries;
 }
 
 MaybeDoubt unbalancedDoubt(const GroupCase& group, qint64 nowMs)
@@ -300,6 +302,12 @@ MaybeDoubt possibleLockDoubt(const GroupCase& group, SteadyTime now)
     const PossibleLock& oldest = **std::ranges::min_element(group.possible, {}, &PossibleLock::unchangedSince);
     const auto until = [](SteadyTime from, SteadyTime to) { return std::chrono::floor<Milliseconds>(to - from); };
     if (until(oldest.unchangedSince, now) < threshold::oldHold || oldest.deadline <= now)
+        return {};
+    // The key of a flag or a counter remains after its release.
+    const auto isReleased = [&oldest](const TracedLock* lock) {
+        return lock->key == oldest.key && lock->state == TracedLock::State::Free;
+    };
+    if (std::ranges::any_of(group.tracedLocks, isReleased))
         return {};
     return GroupDoubt { { .cause = LeadCause::PossibleLock,
                             .count = 1,

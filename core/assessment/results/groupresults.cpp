@@ -183,7 +183,8 @@ void addGroupResults(
     for (const PossibleLock& key : finder.possibleLocks())
         cases.ofKey(key.database, key.key).possible.push_back(&key);
 
-    const ErrorTrend::Failure errors = finder.errors().recentErrors("ERR");
+    const ErrorTrend::Failure denials = finder.errors().recentErrors("NOPERM");
+    const ErrorTrend::Failure errors = denials.count > 0 ? denials : finder.errors().recentErrors("ERR");
     QList<GroupSummary> groups;
     for (const GroupCase& group : cases.all()) {
         if (std::optional<GroupSummary> result = resultOfCase(group, report, errors))

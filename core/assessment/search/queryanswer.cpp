@@ -4,7 +4,10 @@
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/suspicions.h"
+#include "assessment/thresholds.h"
+#include "families/heuristics/plainfamily.h"
 
+#include <QCoreApplication>
 #include <QSet>
 
 #include <algorithm>
@@ -13,7 +16,8 @@ namespace lockscope {
 
 namespace {
 
-void addReportedMatches(QueryMatcher& matcher, const ProblemReport& report, const ProblemFinder& finder)
+void addReportedMatches(
+    QueryMatcher& matcher, const ProblemReport& report, const ProblemFinder& finder, const TraceReport* trace)
 {
     const auto matchOfKey = [&matcher](qint32 database, const QByteArray& key, bool isLock) {
         return LockMatch { .database = database, .key = key, .fit = matcher.query().fit(key), .isLock = isLock };
@@ -30,8 +34,41 @@ void addReportedMatches(QueryMatcher& matcher, const ProblemReport& report, cons
     }
     for (const PossibleLock& possible : finder.possibleLocks()) {
         LockMatch match = matchOfKey(possible.database, possible.key, false);
-        match.isHeld = match.exists = true;
+        const TracedLock* traced = trace ? trace->find(possible.database, possible.key) : nullptr;
+        match.exists = true;
+        match.isHeld = !traced || traced->state != TracedLock::State::Free;
         matcher.add(match);
+    }
+}
+
+/// Only the trace knows the holds in other databases, and those of keys that a scan does not recognize.
+void addTracedHolds(QueryMatcher& matcher, const TraceReport& trace, qint64 nowMs)
+{
+    const qint64 endMs = trace.startedMs + trace.durationMs;
+    const bool isCurrent = trace.stop == TraceStop::None && Milliseconds(nowMs - endMs) <= threshold::slowestRetry;
+    for (const TracedLock& lock : trace.locks) {
+        if (lock.state != TracedLock::State::Held || !lock.hasActivity())
+            continue;
+        matcher.add({ .database = lock.database,
+            .key = lock.key,
+            .fit = matcher.query().fit(lock.key),
+            .isLock = true,
+            .isHeld = isCurrent,
+            .lastHeldMs = isCurrent ? nowMs : endMs });
+    }
+}
+
+/// The job's lock may be stuck in a database that was only searched.
+void addUndiagnosedDatabase(ProblemReport& report, const QueryAnswer& answer)
+{
+    const auto elsewhere = std::ranges::find_if(answer.matches, [&report](const LockMatch& match) {
+        return !report.databases.contains(match.database) && (match.isHeld || match.exists)
+            && (match.isLock || hasLockLikeName(match.key));
+    });
+    if (elsewhere != answer.matches.end() && !report.databases.isEmpty()) {
+        report.coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
+            QCoreApplication::translate("lockscope::Search", "A matching lock is in database %1")
+                .arg(elsewhere->database) });
     }
 }
 
@@ -64,7 +101,9 @@ void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const 
     const auto suspects = std::ranges::count_if(held, [&named](const SharedLock& lock) {
         return isProbablyStuck(*lock) && !named.contains({ lock->database, lock->key });
     });
-    report.lockCount = held.size();
+    const auto matching
+        = std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && match.isLock; });
+    report.lockCount = std::max(quint64(held.size()), quint64(matching));
     report.otherSuspects = std::min(report.otherSuspects, quint64(suspects));
     report.possibleLocks = quint64(
         std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && !match.isLock; }));
@@ -92,7 +131,9 @@ QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const Probl
     const EvidenceMoment now { report.takenAt, report.takenAtMs };
     for (const SharedLock& lock : held)
         matcher.takeHeld(*lock, lock->state == LockState::Stale ? now.wallOf(lock->verifiedAt) : now.wallMs);
-    addReportedMatches(matcher, report, finder);
+    addReportedMatches(matcher, report, finder, trace);
+    if (trace)
+        addTracedHolds(matcher, *trace, report.takenAtMs);
     QueryAnswer answer { matcher.query(), matcher.matchedAs(), matcher.matches(), report };
     const auto isRelated = [&matcher](const Problem& problem) { return isRelatedProblem(problem, matcher); };
     std::erase_if(report.problems, std::not_fn(isRelated));
@@ -105,6 +146,7 @@ QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const Probl
     std::erase_if(held, [&matcher](const SharedLock& lock) { return !matcher.concerns(*lock); });
     limitGroupsToMatches(report, matcher, finder, held, trace);
     countMatchingLocks(report, answer, held);
+    addUndiagnosedDatabase(report, answer);
     answer.unrelated.groups.removeIf([&report](const GroupSummary& other) {
         return !needsAttention(other)
             || std::ranges::any_of(std::as_const(report.groups), [&](const GroupSummary& own) {

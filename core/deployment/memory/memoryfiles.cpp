@@ -152,7 +152,7 @@ void MemoryReader::readEvidence()
             return m_places.selection.accepts(key, event.database, event.holds.value(0).family.toUtf8());
         };
         if (event.lastSeenMs >= m_sinceMs && std::ranges::any_of(event.keys, isWatched))
-            m_contents.incidents.append({ event });
+            m_contents.incidents.emplace_back(SourceIncident { event }).incident.isFromDiagnosis = true;
     }
 }
 

@@ -171,6 +171,18 @@ bool isStoryOfOneLock(const LockStory& story)
     });
 }
 
+/// Whether one client acquires the lock for another, as a producer does for the worker of its job.
+bool isReleasedByOthers(const LockStory& story)
+{
+    QHash<QByteArray, QString> acquirers;
+    return std::ranges::any_of(story, [&acquirers](const StoryEvent& event) {
+        if (event.isTraced && event.step == StoryStep::Acquired)
+            acquirers.insert(event.key, event.client);
+        return event.isTraced && event.step == StoryStep::Released
+            && acquirers.value(event.key, event.client) != event.client;
+    });
+}
+
 /// An acquisition by another client soon after an expiry or a loss, and that ending; nulls if there is none. A
 /// holder that has crashed looks the same as one that still works.
 std::pair<const StoryEvent*, const StoryEvent*> latestTakeover(const LockStory& story)
@@ -181,6 +193,7 @@ std::pair<const StoryEvent*, const StoryEvent*> latestTakeover(const LockStory& 
     };
     QHash<std::pair<qint32, QByteArray>, Hold> holds;
     std::pair<const StoryEvent*, const StoryEvent*> latest;
+    const bool isHandedOn = isReleasedByOthers(story);
     for (const StoryEvent& event : story) {
         Hold& hold = holds[{ event.database, event.key + event.field }];
         if (event.step == StoryStep::Expired || event.step == StoryStep::Lost || event.step == StoryStep::Deleted)
@@ -190,7 +203,7 @@ std::pair<const StoryEvent*, const StoryEvent*> latestTakeover(const LockStory& 
         const StoryEvent* loss = hold.loss;
         const QString& loser = !loss ? event.client : loss->step == StoryStep::Deleted ? loss->other : loss->client;
         if (loss && hold.acquiredMs > 0 && event.atMs - loss->atMs <= loss->atMs - hold.acquiredMs
-            && loser != event.client && knownRoleOf(event.key, FamilyId::None).role == LockRole::Mutex)
+            && (loser != event.client || isHandedOn) && knownRoleOf(event.key, FamilyId::None).role == LockRole::Mutex)
             latest = { &event, loss };
         hold = { event.atMs };
     }

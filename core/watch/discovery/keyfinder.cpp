@@ -12,6 +12,8 @@ namespace {
 
 /// For each fit, and for keys with and without a lock's name, so that a million cache entries cannot hide a lock.
 constexpr qsizetype mostFoundKeys = 100;
+/// On a slow link, a scan of more keys can use up the time limit, so smaller databases come first.
+constexpr quint64 longScanKeys = 10'000;
 
 QByteArray lockOfWaitersChannel(const QByteArray& channel)
 {
@@ -88,6 +90,8 @@ void KeyFinder::searchPlace()
     }
     // Unlike EXISTS, TYPE has never reset the idle time. The other masters of a cluster reply with an error.
     m_connection->send({ "TYPE", m_query.text() }, [this, database](const Result<ReplyView>& reply) {
+        if (m_place.isPostponed)
+            return endPlace(true);
         if (reply && reply->bytes() != "none")
             add({ .database = database, .key = m_query.text(), .fit = NameFit::Words, .exists = true });
         // The operator has asked for no scans on the master.
@@ -106,14 +110,23 @@ void KeyFinder::addOtherDatabases()
         qsizetype next = 0;
         while (next < m_places.size() && !m_places[next].isFirstOfMaster)
             ++next;
-        for (const QList<qint32> databases = factsIn(reply->bytes()).databases.keys();
-             const qint32 database : databases) {
-            if (database == m_place.spec.database || m_watch.databases.numbers.contains(database))
-                continue;
+        const QMap<qint32, quint64> sizes = factsIn(reply->bytes()).databases;
+        QList<qint32> others = sizes.keys();
+        others.removeIf(
+            [this](qint32 one) { return one == m_place.spec.database || m_watch.databases.numbers.contains(one); });
+        std::ranges::sort(others, {}, [&sizes](qint32 one) { return std::pair(sizes.value(one), one); });
+        QList<Place> small;
+        for (const qint32 database : std::as_const(others)) {
             Place other { m_place.spec };
             other.spec.database = database;
-            m_places.insert(next++, other);
+            if (sizes.value(database) <= longScanKeys && sizes.value(m_place.spec.database) > longScanKeys)
+                small.append(other);
+            else
+                m_places.insert(next++, other);
         }
+        m_place.isPostponed = !small.isEmpty();
+        if (m_place.isPostponed)
+            m_places = small + QList { Place { m_place.spec } } + m_places;
     });
 }
 

@@ -27,6 +27,7 @@ private:
     struct Place {
         ConnectionSpec spec;
         bool isFirstOfMaster = false;
+        bool isPostponed = false; ///< it is queued again, behind much smaller databases
     };
 
     void searchNext();

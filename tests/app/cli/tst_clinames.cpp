@@ -28,6 +28,9 @@ private Q_SLOTS:
     void diagnoseReportsTheMatchesAndTheRest();
     void diagnoseTellsTheStoryOfAKeyThatAppears();
     void aMatchOnALostServerShowsWhenItWasHeld();
+    void aLockInAnotherDatabaseIsNoAllClear();
+    void aLargeDatabaseDoesNotDelayASmallOne();
+    void aProvenOverlapIsRemembered();
 };
 
 void CliNamesTest::historyTakesAKeyAPatternOrAName()
@@ -147,6 +150,67 @@ void CliNamesTest::aMatchOnALostServerShowsWhenItWasHeld()
     const CliResult result = CliFixture::finish(*process);
     QVERIFY2(result.out.contains("job-lock:weeklyInvoice  (last seen held at "), result.out.constData());
     QCOMPARE(result.status, 3);
+}
+
+void CliNamesTest::aLockInAnotherDatabaseIsNoAllClear()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "DEBUG", "POPULATE", "20000", "cache:page", "16" });
+    fixture.client.run({ "SET", "state:weeklyInvoice", "done" });
+    TracedApplication job(fixture.server->port());
+    job.run({ "SELECT", "3" });
+    job.run({ "SET", "lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
+    const auto process
+        = fixture.cli.start(QStringLiteral("diagnose weekly-invoice --yes --force --duration 9s").split(u' '));
+    const QByteArray text
+        = finishWhile(*process, [&] { job.tryLock("lock:weeklyInvoice", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d"); }).out;
+    QVERIFY2(
+        text.contains("lock:weeklyInvoice  (held, database 3)") && text.contains("Locks held: 1"), text.constData());
+    QVERIFY2(
+        text.contains("A matching lock is in database 3") && !text.contains("No problems found."), text.constData());
+    QVERIFY2(text.contains("state:weeklyInvoice"), text.constData());
+}
+
+void CliNamesTest::aLargeDatabaseDoesNotDelayASmallOne()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    fixture.client.run({ "DEBUG", "POPULATE", "200000", "cache:page", "16" });
+    fixture.client.run({ "SELECT", "3" });
+    fixture.client.run({ "SET", "lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
+    // With this budget, the scan of database 0 outlasts the search.
+    const CliResult result = runNameCommand(
+        fixture, QStringLiteral("diagnose weekly-invoice --no-trace --duration 9s --budget 1000 --json"));
+    QVERIFY2(result.out.contains("not all key names were searched"), result.out.constData());
+    QCOMPARE(result.json().value(u"matches")[0][u"db"].toInt(), 3);
+}
+
+void CliNamesTest::aProvenOverlapIsRemembered()
+{
+    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TracedApplication first(fixture.server->port());
+    TracedApplication second(fixture.server->port());
+    const auto process = fixture.cli.start(QStringLiteral("diagnose --yes --force --duration 8s").split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    first.run({ "DEL", "lock:export" });
+    first.run({ "SET", "lock:export", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "NX", "PX", "700" });
+    QTRY_COMPARE(fixture.client.run({ "TYPE", "lock:export" }).text, "none");
+    second.tryLock("lock:export", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d");
+    QTRY_VERIFY(fixture.client.run({ "PTTL", "lock:export" }).text.toInt() < 299'500);
+    first.renew("lock:export", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b");
+    QVERIFY(CliFixture::finish(*process).out.contains("Lease too short"));
+    second.run({ "DEL", "lock:export" });
+
+    const QByteArray later = runNameCommand(fixture, QStringLiteral("diagnose export --no-trace --duration 2s")).out;
+    QVERIFY2(later.contains("seen by an earlier diagnosis") && later.contains("The work may have run twice"),
+        later.constData());
+    // This recorder has missed the incident.
+    const auto recorder = fixture.cli.start({ QStringLiteral("record") });
+    const auto history = [&fixture] { return runNameCommand(fixture, QStringLiteral("history --incidents")); };
+    QTRY_COMPARE_WITH_TIMEOUT(history().status, 0, 30'000);
+    const QByteArray incidents = history().out;
+    recorder->terminate();
+    std::ignore = CliFixture::finish(*recorder);
+    QVERIFY2(incidents.contains("Lease too short") && incidents.contains("<- overlap of"), incidents.constData());
 }
 
 QTEST_GUILESS_MAIN(CliNamesTest)

@@ -85,6 +85,7 @@ private Q_SLOTS:
     void chineseIsBrokenBetweenLetters();
     void onlyAnObservedWarningEndsAPeriod();
     void aContinuousWatchKeepsTheOldestHolds();
+    void aReleasedFlagIsNoPossibleLock();
 };
 
 void GroupResultsTest::aRegularJobThatStopsIsALead()
@@ -116,9 +117,12 @@ void GroupResultsTest::rememberedExpiriesAreALead()
     QCOMPARE(resultWords(report), u"unbalanced");
     QCOMPARE(report.groups.first().keys, job.expiredKeys);
     QVERIFY(leadText(report.groups.first(), report).facts.startsWith(u"2 of 11 holds expired"));
-    // A throttle's keys always expire.
+    // One observed expiry would be a lead, so more remembered ones are too, unless the name explains them.
     job.releases = 0;
     job.expiries = 9;
+    QCOMPARE(resultWords(resultsOf(locks, {}, { job })), u"unbalanced");
+    job.pattern = "cooldown:mail:*";
+    job.keys = job.expiredKeys = { "cooldown:mail:4" };
     QCOMPARE(resultWords(resultsOf(locks, {}, { job })), u"expected");
 }
 
@@ -272,6 +276,23 @@ void GroupResultsTest::aContinuousWatchKeepsTheOldestHolds()
     delta.reset = true;
     held.take(delta);
     QVERIFY(held.sample().oldest.empty());
+}
+
+void GroupResultsTest::aReleasedFlagIsNoPossibleLock()
+{
+    for (const TracedLock::State state : { TracedLock::State::Free, TracedLock::State::Unknown }) {
+        AssessedLocks locks;
+        LockDelta delta;
+        delta.status.possibleSample = { { .key = "sync-mutex", .unchangedSince = locks.clock.now() - 65s } };
+        locks.finder.take(delta);
+        TracedLock flag = locks.traced("sync-mutex", 0, 0);
+        flag.state = state;
+        flag.acquisitions = flag.releases = 1;
+        const TraceReport trace = locks.report({ flag });
+        ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+        addGroupResults(report, locks.finder, {}, &trace);
+        QCOMPARE(resultWords(report) == u"open_hold", state != TracedLock::State::Free);
+    }
 }
 
 QTEST_GUILESS_MAIN(GroupResultsTest)

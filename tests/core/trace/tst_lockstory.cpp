@@ -74,6 +74,8 @@ private Q_SLOTS:
     void twoAccountsTellNothingTwice();
     void anIncidentKeepsTheStoryOfAnotherProcess();
     void anIncidentHasAStoryWithoutATrace();
+    void aProducerCanQueueItsJobTwice();
+    void writingZeroReleasesAFlagButNotAToken();
 };
 
 void LockStoryTest::aLateDeleteShowsTheOverlap()
@@ -194,6 +196,30 @@ void LockStoryTest::anIncidentHasAStoryWithoutATrace()
     tracker.update({});
     const QString holder = u'#' + tokenFingerprint(storyToken(1));
     QCOMPARE(stepsOf(tracker.incidents().value(0).story), QStringLiteral("%1:found %1:expired").arg(holder));
+}
+
+void LockStoryTest::aProducerCanQueueItsJobTwice()
+{
+    for (const bool isReleasedByWorker : { true, false }) {
+        MonitorCapture capture = namedWorkers();
+        capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
+        capture.wait(9000);
+        capture.setNx("10.0.0.1:1", storyKey, storyToken(2));
+        capture.wait(2000);
+        capture.command(isReleasedByWorker ? "10.0.0.2:1" : "10.0.0.1:1", { "DEL", storyKey });
+        QCOMPARE(doubleRunText(storyReportOf(capture).story).contains(u"may have run twice"), isReleasedByWorker);
+    }
+}
+
+void LockStoryTest::writingZeroReleasesAFlagButNotAToken()
+{
+    for (const bool isFlag : { true, false }) {
+        MonitorCapture capture = namedWorkers();
+        capture.setNx("10.0.0.1:1", storyKey, isFlag ? "1" : storyToken(1));
+        capture.wait(1000);
+        capture.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
+        QCOMPARE(stepsOf(storyReportOf(capture).story), isFlag ? u"a:acquired a:released" : u"a:acquired a:overwrote");
+    }
 }
 
 QTEST_GUILESS_MAIN(LockStoryTest)

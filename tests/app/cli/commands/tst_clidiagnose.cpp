@@ -236,14 +236,16 @@ void CliDiagnoseTest::enterFinishesWithAReport()
         fixture.client.run({ "SET", "lock:export", ContendedLock::token });
         const QByteArray dump = fixture.client.run({ "DUMP", "lock:export" }).text;
         fixture.client.run({ "RESTORE", "lock:export", "64800000", dump, "REPLACE", "IDLETIME", "7200" });
-        PseudoTerminal terminal(200, 40);
+        PseudoTerminal terminal(100, 60);
         const auto process = terminal.start(program, words(command), fixture.cli.environment());
         QVERIFY(terminal.waitFor("unverified so far: lock:export"));
+        QVERIFY(terminal.waitFor("\n               ")); // the note continues below its prefix
         QVERIFY(terminal.waitFor(" / 1 m ")); // the time that remains of 70 s
         QVERIFY(terminal.waitFor("Press Enter to finish."));
         terminal.type("\n");
         QVERIFY(terminal.waitFor("No problem was proven"));
         QVERIFY(terminal.waitFor("1. Unverified  lock:export"));
+        QVERIFY(terminal.waitUntilGone(QStringLiteral("Press Enter")));
         QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
         QCOMPARE(process->exitCode(), 0);
     }
