@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # test.sh [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
 # With -R NAME, it builds only what those tests need, in the dev preset unless --release is specified.
+# test.sh --libraries [PATTERN…] tests the CLI against real lock libraries instead, which needs Java, Go and Node.js.
 set -euo pipefail
 script=${BASH_SOURCE[0]}
 while [[ -L $script ]]; do
@@ -11,13 +12,14 @@ done
 root=$(CDPATH='' cd -P "$(dirname "$script")" && pwd)
 source "$root/scripts/packages.sh"
 
-install=yes from=auto chosen=no named=no release=no
+install=yes from=auto chosen=no named=no release=no libraries=no
 options=(--output-on-failure) # bash 3.2 treats an empty array as unset
 for argument in "$@"; do
     case $argument in
     --no-install) install=no && continue ;;
     --conda) from=conda && continue ;;
     --release) release=yes && continue ;;
+    --libraries) libraries=yes && continue ;;
     -R* | --tests-regex*) named=yes ;;
     -E* | -L* | -I* | -N | --tests-* | --label-* | --exclude-* | --show-only* | --rerun-failed) chosen=yes ;;
     esac
@@ -29,6 +31,18 @@ cd "$root"
 [[ $named == no || $release == yes || $preset != release ]] || preset=dev
 quiet=(--)
 [[ -t 1 ]] || quiet+=(--quiet)
+
+if [[ $libraries == yes ]]; then
+    read -r -d '' -a toolchains < <(missing_toolchains) || true
+    if [[ -n ${toolchains[*]:-} ]] && ! try_packages "$install" "${toolchains[@]}"; then
+        complain "--libraries needs ${toolchains[*]} or their equivalents on the PATH: $obstacle"
+        exit 2
+    fi
+    say "building the CLI (build/$preset)"
+    build_preset "$root" "$preset" --target lockscope-cli "${quiet[@]}"
+    exec tests/libraries/run.sh "build/$preset/app/cli/lockscope-cli" "${options[@]:1}"
+fi
+
 # An option -j given to test.sh comes later and wins.
 tests=(ctest --preset "$preset" --parallel 8)
 

@@ -34,7 +34,7 @@ if [[ ${1:-} == "" || $1 == --changed ]]; then
     echo "lint.sh: clang-format on ${#sources[@]} files"
     clang-format --dry-run --Werror "${sources[@]}" || status=1
     echo "lint.sh: shellcheck"
-    shellcheck -x run.sh test.sh .ci/run scripts/*.sh || status=1
+    shellcheck -x run.sh test.sh .ci/run scripts/*.sh tests/libraries/run.sh || status=1
     if git grep -nE 'random_device|QRandomGenerator::(global|system|securelySeeded)' -- 'tests/*tst_*.cpp'; then
         echo "lint.sh: a test must take its seed from testSeed()"
         status=1

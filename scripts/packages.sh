@@ -42,6 +42,17 @@ complain() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
 
 has_program() { command -v "$1" >/dev/null; }
 
+# Prints the packages of the toolchains that tests/libraries needs and that are not on the PATH.
+missing_toolchains() {
+    has_program javac || echo default-jdk-headless
+    has_program mvn || echo maven
+    has_program go || echo golang-go
+    has_program node || echo nodejs
+    has_program npm || echo npm
+    python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
+    [[ -s /etc/ssl/certs/ca-certificates.crt || $(uname) != Linux ]] || echo ca-certificates
+}
+
 # macOS has a display unless the user has logged in through SSH.
 has_display() {
     if [[ $(uname) == Darwin ]]; then

@@ -23,6 +23,8 @@ void ErrorTrend::take(const WatchStatus& status)
                 || std::chrono::seconds(now.uptimeSeconds - run.value().lastSeconds) > threshold::expiryStreakGap;
         });
         for (auto it = now.byCode.begin(); !isFirst && it != now.byCode.end(); ++it) {
+            if (it.key() == "ERRORSTATS_DISABLED")
+                continue;
             const qint64 added = *it - before.byCode.value(it.key());
             if (added > 0 && (it.key() == "NOPERM" || it.key() == "ERR")) {
                 Run& run = node.commonErrors[it.key()];

@@ -537,6 +537,14 @@ void ProblemFinder::addOwnLimits(Coverage& coverage) const
             FinderText::tr("Only the first %1 holds that ended with a problem were kept")
                 .arg(EndedProblems::mostHolds) });
     }
+    for (const NodeStatus& node : m_status.nodes) {
+        if (node.errors.byCode.contains("ERRORSTATS_DISABLED")) {
+            coverage.add({ BlindSpot::Kind::NotChecked,
+                FinderText::tr("%1 has stopped counting errors (ERRORSTATS_DISABLED), so failing lock commands may be "
+                               "missed. CONFIG RESETSTAT enables the counters again")
+                    .arg(node.name) });
+        }
+    }
     for (const QList<BlindSpot> gaps = m_memory ? m_memory->gaps : QList<BlindSpot>(); const BlindSpot& gap : gaps)
         coverage.add(gap);
 }

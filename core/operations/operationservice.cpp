@@ -254,7 +254,7 @@ template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T
         intent.server = place.server;
         intent.database = act.place.database < 0 ? place.database : act.place.database;
         intent.action = act.action;
-        intent.family = target.isQuorum() ? "redlock" : "plain";
+        intent.family = target.isQuorum() ? "redlock" : act.family.isEmpty() ? "plain" : act.family;
         intent.key = act.key;
         intent.tokenFingerprint = fingerprintOf(act.token);
         intent.reason = *act.audit;
@@ -324,8 +324,8 @@ void OperationService::acquire(const AcquireRequest& request, Completion<Acquire
             answered(std::move(grant));
         });
     };
-    perform<AcquireGrant>(
-        { auditaction::acquire, request.key, request.token, request.place, request.audit, take, request.wait },
+    perform<AcquireGrant>({ auditaction::acquire, request.key, request.token, request.place, request.audit, take,
+                              request.wait, request.family },
         std::move(completion));
 }
 

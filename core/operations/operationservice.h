@@ -79,6 +79,7 @@ private:
         std::optional<QString> audit; ///< recorded, with this reason
         Act<T> act;
         Milliseconds wait { 0 };
+        QByteArray family {}; ///< empty: a string
     };
 
     [[nodiscard]] ActContext auditPlaceOf(const QStringList& servers) const;

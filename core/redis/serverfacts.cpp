@@ -110,7 +110,8 @@ ServerFacts factsIn(QByteArrayView info)
     if (const qint64 cached = infoNumber(info, "number_of_cached_scripts"); cached >= 0)
         facts.scripts = cached + infoNumber(info, "number_of_functions", 0);
     facts.evictedScripts = infoNumber(info, "evicted_scripts", 0);
-    for (const char* code : { "NOSCRIPT", "OOM", "READONLY", "NOREPLICAS", "MISCONF", "NOPERM", "CROSSSLOT", "ERR" }) {
+    for (const char* code : { "NOSCRIPT", "OOM", "READONLY", "NOREPLICAS", "MISCONF", "NOPERM", "CROSSSLOT", "ERR",
+             "ERRORSTATS_DISABLED" }) {
         const QByteArray field = QByteArray("errorstat_") + code;
         if (const QByteArray value = infoField(info, field); value.startsWith("count="))
             facts.errorReplies.insert(code, value.sliced(qstrlen("count=")).toLongLong());

@@ -216,8 +216,11 @@ void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTr
 void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& node)
 {
     const auto addSeeds = [&node, database](const Result<ReplyView>& reply) {
-        if (!reply)
+        if (!reply) {
+            if (isRefusal(reply.error()))
+                node.setReached(TraceLimit::Channels);
             return;
+        }
         QByteArrayList channels;
         for (const ReplyView channel : *reply)
             channels += channel.toByteArray();
@@ -227,8 +230,12 @@ void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& nod
         const QByteArray pattern = QByteArray(start) + '*';
         connection.send({ "PUBSUB", "CHANNELS", pattern }, addSeeds);
         // In a cluster, Redisson uses sharded subscriptions if the server has them.
-        if (connection.spec().memberOf == Topology::Cluster)
-            connection.send({ "PUBSUB", "SHARDCHANNELS", pattern }, addSeeds);
+        if (connection.spec().memberOf != Topology::Cluster)
+            continue;
+        connection.send({ "PUBSUB", "SHARDCHANNELS", pattern }, [addSeeds](const Result<ReplyView>& reply) {
+            if (reply || reply.error().kind == ErrorKind::Permission)
+                addSeeds(reply);
+        });
     }
 }
 
@@ -253,6 +260,8 @@ void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node
         const auto add = [&node, total = std::make_shared<qint64>(0), isAmbiguous,
                              isSelected = selection.select(lock.key->database), db = lock.key->database,
                              name = lock.key->key](const Result<ReplyView>& reply) {
+            if (!reply && reply.error().kind == ErrorKind::Permission)
+                node.setReached(TraceLimit::Subscribers);
             if (!reply || !*isSelected)
                 return;
             const qint64 count = (reply->isArray() ? reply->at(1) : *reply).toInteger();

@@ -25,6 +25,10 @@ constexpr TraceLimitRow traceLimitRows[] = {
     { QT_TRANSLATE_NOOP("lockscope::Trace", "a shared lock has more holders than the trace can list"), false },
     { QT_TRANSLATE_NOOP("lockscope::Trace", "new locks appeared faster than the trace could read them"), false },
     { QT_TRANSLATE_NOOP("lockscope::Trace", "subscribed or queued waiters could not be counted for every lock"), true },
+    { QT_TRANSLATE_NOOP("lockscope::Trace",
+          "clients that wait on Redisson's channels may be missing, because the server refused to list the channels "
+          "(+pubsub|channels +pubsub|shardchannels)"),
+        true },
     { QT_TRANSLATE_NOOP("lockscope::Trace", "too many locks were contended to check all of them for deadlocks"), true },
     { QT_TRANSLATE_NOOP("lockscope::Trace", "the trace report omits some locks without waiters"), false },
     { QT_TRANSLATE_NOOP("lockscope::Trace", "the trace report omits some locks with waiters"), true },

@@ -14,6 +14,7 @@ enum class TraceLimit : quint8 {
     Holders,
     Readings,
     Subscribers,
+    Channels, ///< the server refused to list them
     WaitGraph,
     ReportedLocks, ///< locks without waiters were left out of the report
     ReportedContendedLocks,

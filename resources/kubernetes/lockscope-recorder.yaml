@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A recorder for one Redis deployment. Set the image and LOCKSCOPE_URI below, and then run:
-#   kubectl -n NAMESPACE create secret generic lockscope-recorder --from-file=password=FILE
+#   tr -d '\r\n' <FILE | kubectl -n NAMESPACE create secret generic lockscope-recorder --from-file=password=/dev/stdin
 #   kubectl -n NAMESPACE apply -f lockscope-recorder.yaml
 # Operators connect with: --recorder kube://NAMESPACE/deploy/lockscope-recorder
 apiVersion: v1
@@ -86,7 +86,8 @@ spec:
           ports:
             - name: metrics
               containerPort: 9717
-          # The page also responds while Redis is down, so an outage neither restarts the recorder nor stops its scrapes.
+          # The page also responds while Redis is down, so an outage does not restart a running recorder. A recorder that
+          # starts during an outage exits, and Kubernetes restarts it until Redis responds; LockscopeAway reports that.
           readinessProbe:
             httpGet: {path: /metrics, port: metrics}
             timeoutSeconds: 5

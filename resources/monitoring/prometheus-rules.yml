@@ -5,12 +5,16 @@ groups:
   - name: lockscope
     rules:
       - alert: LockscopeAway
-        expr: up{job="lockscope"} == 0
+        # A recorder is known by its job, by the label of the Kubernetes manifest, or by the metrics that it used to serve.
+        expr: >-
+          up{job="lockscope"} == 0
+          or up{app_kubernetes_io_name="lockscope-recorder"} == 0
+          or (up == 0 and on (job, instance) max_over_time(lockscope_up[1d]))
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the Lockscope recorder is down"
-          description: "Locks are not being monitored. Run: systemctl status 'lockscope-record@*'"
+          description: "Locks are not being monitored. Run: {{ if $labels.app_kubernetes_io_name }}kubectl logs deploy/lockscope-recorder{{ else }}systemctl status 'lockscope-record@*'{{ end }}"
       - alert: RedisAway
         expr: lockscope_up == 0
         for: 1m

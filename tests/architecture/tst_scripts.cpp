@@ -162,6 +162,8 @@ private Q_SLOTS:
     void bothProgramsAreInstalledWithoutRoot();
     void oneBuildRunsAtATime();
     void namedTestsBuildOnlyThemselves();
+    void onlyTheLibrarySuiteNeedsToolchains();
+    void theManifestsSecretHasNoNewline();
     void theScriptsAvoidNewerShellFeatures();
     void anOldToolGivesOneMessage_data();
     void anOldToolGivesOneMessage();
@@ -380,6 +382,36 @@ void ScriptsTest::bothProgramsAreInstalledWithoutRoot()
             QByteArray(result.errors + result.calls).constData());
         QVERIFY(!result.calls.contains("sudo") && result.errors.contains("not on your PATH"));
     }
+}
+
+void ScriptsTest::onlyTheLibrarySuiteNeedsToolchains()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    const StubSystem system("root debian");
+    system.write("checkout/tests/libraries/run.sh", "#!/bin/sh\necho \"suite $*\" >>\"$SYSTEM/calls\"\nexit 7\n");
+    const QByteArray plain = system.run("test.sh").calls;
+    QVERIFY2(plain.contains("ctest") && !plain.contains("maven") && !plain.contains("suite"), plain.constData());
+
+    system.stub("go", "");
+    const ScriptResult result = system.run("test.sh --libraries huey");
+    QVERIFY2(result.calls.contains(" maven") && !result.calls.contains("golang"), result.calls.constData());
+    QVERIFY2(result.calls.endsWith("suite build/release/app/cli/lockscope-cli huey\n"), result.calls.constData());
+    QCOMPARE(result.status, 7);
+}
+
+/// The recorder reads the password from a variable, where a final newline would be part of it.
+void ScriptsTest::theManifestsSecretHasNoNewline()
+{
+    const StubSystem system("debian");
+    system.write("FILE", "secret\n");
+    const QString manifest = QString::fromUtf8(
+        fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/kubernetes/lockscope-recorder.yaml")));
+    const QString command = manifest.split(u'\n').filter(u"create secret"_s).value(0).mid(1);
+    QProcess shell;
+    shell.setWorkingDirectory(system.path(""));
+    shell.start(u"sh"_s, { u"-c"_s, u"kubectl() { for last; do :; done; cat \"${last##*=}\"; }; "_s + command });
+    QVERIFY(shell.waitForFinished(60'000));
+    QCOMPARE(shell.readAllStandardOutput(), "secret"_ba);
 }
 
 void ScriptsTest::namedTestsBuildOnlyThemselves()

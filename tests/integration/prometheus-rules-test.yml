@@ -71,3 +71,15 @@ tests:
             exp_annotations:
               summary: "g: 2 plain locks have no TTL"
               description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --uri "URI" --filter state:no_ttl'
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="kubernetes-pods",instance="h",app_kubernetes_io_name="lockscope-recorder"}', values: '0x30'}
+      - {series: 'up{job="locks",instance="i"}', values: '1x9 0x20'}
+      - {series: 'lockscope_up{job="locks",instance="i"}', values: '1x9'}
+      - {series: 'up{job="kubernetes-pods",instance="j",app_kubernetes_io_name="shop"}', values: '0x30'}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="LockscopeAway",alertstate="firing"})
+        eval_time: 29m
+        exp_samples:
+          - {labels: '{instance="h"}', value: 1}
+          - {labels: '{instance="i"}', value: 1}

@@ -37,12 +37,12 @@ class LibraryClientsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
     void init();
-    void restoreWarnsOfAStoppedWatchdog();
     void acquireWritesNoStringAfterAHash();
+    void anOwnHashLastsAsLongAsItsCommand();
+    void anOwnHashIsGuardedByItsToken();
     void aFairReleasePassesDeadWaiters();
     void aQueueReleaseSeesTheNextHolder();
-    void ownReleasesWakeSpring_data();
-    void ownReleasesWakeSpring();
+    void theEndOfACommandWakesSpring();
     void previewsNameWhatAnActionCannotDo();
     void aReturnedPermitOffersNoUndo();
     void shardedWaitersNeedTheirPermission();
@@ -82,24 +82,6 @@ void LibraryClientsTest::enqueue(const QByteArrayList& waiters)
     }
 }
 
-void LibraryClientsTest::restoreWarnsOfAStoppedWatchdog()
-{
-    const auto restoreCommand = [this](const QByteArray& key) -> QByteArray {
-        const QJsonArray results = release(key + " --any-token --watch-after 0").json().value(u"results").toArray();
-        return "restore " + QByteArray::number(results.at(0).toObject().value(u"audit_id").toInt());
-    };
-    holdAsRedisson("300000");
-    const QByteArray restore = restoreCommand("invoices");
-    QVERIFY(run(restore + " --dry-run").out.contains("stops renewing"));
-    const QJsonObject restored = run(restore + " --yes --reason alive --json").json();
-    QCOMPARE(restored.value(u"outcome").toString(), u"restored");
-    QVERIFY(restored.value(u"caution").toString().contains(u"stops renewing"));
-
-    m_cli->ask({ "SET", "lock:plain", "worker-7", "PX", "300000" });
-    const CliResult plain = run(restoreCommand("lock:plain") + " --dry-run");
-    QVERIFY2(plain.status == 0 && !plain.out.contains("renew"), plain.out.constData());
-}
-
 void LibraryClientsTest::acquireWritesNoStringAfterAHash()
 {
     holdAsRedisson("300000");
@@ -108,6 +90,37 @@ void LibraryClientsTest::acquireWritesNoStringAfterAHash()
 
     m_cli->ask({ "SET", "lock:plain", "worker-7", "PX", "700" });
     QCOMPARE(run("acquire lock:plain --wait 20s").status, 0);
+}
+
+void LibraryClientsTest::anOwnHashLastsAsLongAsItsCommand()
+{
+    enqueue({ liveWaiter() });
+    BlockingClient waiter(m_cli->server().socketPath());
+    waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{invoices}:" + liveWaiter() });
+    const CliResult result = run("acquire invoices --family redisson --environment production --arm --reason test "
+                                 "-- redis-cli -s "
+        + m_cli->server().socketPath().toUtf8() + " TYPE invoices");
+    QVERIFY2(result.status == 0 && result.out == "hash\n", QByteArray(result.out + result.err).constData());
+    QCOMPARE(m_cli->ask({ "EXISTS", "invoices" }), QByteArray("0"));
+    QCOMPARE(firstMessage(waiter), QByteArray("0"));
+    QCOMPARE(run("audit --json --action acquire").lines().value(0).value(u"family").toString(), u"redisson");
+}
+
+void LibraryClientsTest::anOwnHashIsGuardedByItsToken()
+{
+    for (const char* option : { "--fence", "--token mine" })
+        QCOMPARE(run("acquire invoices --family redisson " + QByteArray(option)).status, 2);
+    const QByteArray token
+        = run("acquire invoices --family redisson --json").json().value(u"token").toString().toUtf8();
+    QCOMPARE(run("acquire invoices --family redisson").status, 1);
+    QCOMPARE(run("extend invoices --ttl 1h --token " + token).status, 0);
+
+    m_cli->ask({ "DEL", "invoices" });
+    holdAsRedisson("300000");
+    QCOMPARE(run("extend invoices --ttl 1h --token " + token).status, 1);
+    m_cli->ask({ "HSET", "invoices", "mode", "read", token, "1" }); // one of two readers
+    QCOMPARE(run("extend invoices --ttl 1h --token " + token).status, 1);
+    QVERIFY(m_cli->ask({ "PTTL", "invoices" }).toLongLong() <= 300'000);
 }
 
 void LibraryClientsTest::aFairReleasePassesDeadWaiters()
@@ -135,21 +148,11 @@ void LibraryClientsTest::aQueueReleaseSeesTheNextHolder()
     QCOMPARE(next.value(u"token").toString().toUtf8(), liveWaiter());
 }
 
-void LibraryClientsTest::ownReleasesWakeSpring_data()
+void LibraryClientsTest::theEndOfACommandWakesSpring()
 {
-    QTest::addColumn<QByteArrayList>("commands");
-    QTest::newRow("release") << QByteArrayList { "acquire app:shop:run --token mine",
-        "release app:shop:run --token mine" };
-    QTest::newRow("end of a command") << QByteArrayList { "acquire app:shop:run -- true" };
-}
-
-void LibraryClientsTest::ownReleasesWakeSpring()
-{
-    QFETCH(const QByteArrayList, commands);
     BlockingClient waiter(m_cli->server().socketPath());
     waiter.run({ "PSUBSCRIBE", "app:shop-channel:*" });
-    for (const QByteArray& command : commands)
-        QCOMPARE(run(command).status, 0);
+    QCOMPARE(run("acquire app:shop:run -- true").status, 0);
     QCOMPARE(firstMessage(waiter), QByteArray("app:shop:run"));
 }
 

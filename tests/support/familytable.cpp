@@ -12,6 +12,8 @@ constexpr const char* head = R"(# Lock families
 This table lists the supported lock libraries, how they store locks in Redis, and how holders react to a force-release.
 The build target `update_families` generates this file.
 
+The [tests](../docs/testing.md#real-libraries) run Redisson 3.52.0 and 4.8.0 (except its latch), Spring Integration 7.2.0, ShedLock 6.10.0, redsync 4.18.1, rueidislock 1.0.80, BullMQ 6.9.0 for Node.js and Huey 3.5.4, as well as Debian's versions of redis-py, dogpile.cache, Symfony and Laravel. Other libraries and versions are described from their source code, and are tested only with imitations of their keys.
+
 | Family | Libraries | Keys | Token | Lease and renewal | After a force-release |
 |---|---|---|---|---|---|
 )";

@@ -6,6 +6,7 @@
 #include "common/style/icons.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/messagestrip.h"
+#include "families/model/ownlocks.h"
 #include "operations/durationedit.h"
 #include "operations/grantpanel.h"
 #include "operations/keyfield.h"
@@ -41,6 +42,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_locks(locks)
     , m_key(new KeyField(deployment, this))
     , m_database(new QComboBox(this))
+    , m_family(new QComboBox(this))
     , m_ttl(new DurationEdit(tr("TTL"), Milliseconds(1), locks->masters() > 1 ? defaultRedlockTtl : defaultTtl, this))
     , m_wait(new DurationEdit(tr("Wait"), Milliseconds(0), Milliseconds(0), this))
     , m_fence(new QCheckBox(tr("With a &fencing token"), this))
@@ -104,13 +106,13 @@ void AcquireDialog::build(const Start& start)
 void AcquireDialog::buildForm(const Start& start)
 {
     const int masters = m_locks->masters();
-    auto* explanation
-        = new QLabel(masters > 1 ? tr("Acquires a Redlock on %1 independent masters. A majority must grant the lock "
-                                      "before the TTL elapses. The lock expires after the TTL.")
-                                       .arg(masters)
-                                 : tr("Runs SET key token NX PX ttl with a new random token. The lock is "
-                                      "acquired only if it is free, and expires after the TTL."),
-            this);
+    auto* explanation = new QLabel(masters > 1
+            ? tr("Acquires a Redlock on %1 independent masters. A majority must grant the lock "
+                 "before the TTL elapses. The lock expires after the TTL.")
+                  .arg(masters)
+            : tr("Acquires the lock with a new random token if it is free. A plain lock is written with "
+                 "SET key token NX PX ttl. The lock expires after the TTL."),
+        this);
     explanation->setWordWrap(true);
     m_fence->setToolTip(tr("A fencing token is a number that increases each time the lock is acquired. The protected "
                            "resource can use it to reject writes from a previous holder."));
@@ -124,13 +126,21 @@ void AcquireDialog::buildForm(const Start& start)
     m_key->setDatabase(place().database);
     if (!start.key.isEmpty())
         m_key->setKey(start.key);
+    m_family->setObjectName(QStringLiteral("family"));
+    m_family->setToolTip(
+        tr("Most libraries wait for a plain string. Redisson waits only for a lock in its own format."));
+    m_family->addItem(tr("plain, unless Redisson uses this server"));
+    for (const QByteArrayList families = ownLockFamilies(); const QByteArray& family : families)
+        m_family->addItem(QString::fromLatin1(family), family);
     auto* form = new QFormLayout;
     form->addRow(tr("&Key:"), m_key);
     form->addRow(tr("&Database:"), m_database);
+    form->addRow(tr("F&ormat:"), m_family);
     form->addRow(tr("&TTL:"), m_ttl);
     form->addRow(tr("&Maximum wait:"), m_wait);
     form->addRow(QString(), m_fence);
     form->addRow(QString(), m_renew);
+    showFormRow(form, m_family, masters <= 1);
     showFormRow(form, m_database, start.databases.size() > 1 || start.databases.value(0) != 0);
     auto* box = new QVBoxLayout(this);
     box->addWidget(explanation);
@@ -188,6 +198,8 @@ void AcquireDialog::take(const QByteArray& key)
     request.ttl = m_ttl->duration();
     request.wait = m_wait->duration();
     request.fence = m_fence->isChecked();
+    request.family = m_family->currentData().toByteArray();
+    request.check = LibraryCheck::Refuse;
     request.audit = QStringLiteral("acquired manually in the window");
     m_message->clear();
     m_since.start();
@@ -257,7 +269,8 @@ void AcquireDialog::setBusy(bool busy)
 
 void AcquireDialog::updateButtons()
 {
-    for (QWidget* input : std::initializer_list<QWidget*> { m_key, m_database, m_ttl, m_wait, m_fence, m_renew })
+    for (QWidget* input :
+        std::initializer_list<QWidget*> { m_key, m_database, m_family, m_ttl, m_wait, m_fence, m_renew })
         input->setEnabled(!m_busy);
     m_acquire->setEnabled(!m_busy && !m_key->isEmpty());
 }

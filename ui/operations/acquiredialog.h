@@ -60,6 +60,7 @@ private:
     QElapsedTimer m_since; // the request was sent
     KeyField* m_key;
     QComboBox* m_database;
+    QComboBox* m_family;
     DurationEdit* m_ttl;
     DurationEdit* m_wait;
     QCheckBox* m_fence;

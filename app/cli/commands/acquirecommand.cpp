@@ -9,6 +9,7 @@
 #include "cli/session/progress.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
+#include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "locks/fencing.h"
 
@@ -129,6 +130,9 @@ Result<int> AcquireCommand::run(Session& session)
     request.fence = m_fence;
     request.wait = m_wait;
     request.audit = auditReason(invocation());
+    request.family = invocation().typed.families.value(0).toUtf8();
+    // An operator can choose the family and try again, but a script must keep working.
+    request.check = TerminalPrompt::isPossible() ? LibraryCheck::Refuse : LibraryCheck::Warn;
     if (!m_child.isEmpty()) {
         if (const Status possible = checkScripts(session, request.key); !possible)
             return fail(possible.error());
@@ -143,6 +147,8 @@ Result<int> AcquireCommand::run(Session& session)
     }
     if (!grant)
         return fail(grant.error());
+    if (!grant->caution.isEmpty())
+        session.complain(grant->caution);
     if (session.interrupted()) {
         giveBack(session, *grant);
         return session.exitStatus(0);

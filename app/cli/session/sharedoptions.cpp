@@ -11,6 +11,7 @@
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
+#include "families/model/ownlocks.h"
 #include "redis/urioption.h"
 #include "sharing/recorderaddress.h"
 
@@ -39,7 +40,7 @@ Result<QList<FamilyId>> familyIds(const QStringList& names)
     return ids;
 }
 
-/// The family of a lock of our own follows from the masters: one holds a plain lock, several hold a Redlock.
+/// Several masters hold a Redlock, and one master holds an own lock of any other family.
 Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& specs)
 {
     int masters = 0;
@@ -52,8 +53,9 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
         if (name == QLatin1StringView("redlock") && masters == 1)
             return usage(
                 Cli::tr("--family redlock requires several independent masters: specify --uri once per master"));
-        if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
-            return usage(Cli::tr("to acquire a lock, set --family to plain or redlock, not '%1'").arg(name));
+        if (!ownLockFamilies().contains(name.toUtf8()) && name != QLatin1StringView("redlock"))
+            return usage(Cli::tr("to acquire a lock, set --family to %1 or redlock, not '%2'")
+                             .arg(QString::fromLatin1(ownLockFamilies().join(", ")), name));
     }
     return {};
 }

@@ -206,8 +206,27 @@ std::optional<bool> isTtlFresh(const LockRecord& lock, SteadyTime now)
     return lock.remaining(now) + defaults->renewalInterval * 3 / 2 + threshold::slack >= defaults->ttl;
 }
 
+/// Whether a scheduled job has not finished, while one client had to skip several runs. A job that finishes and keeps
+/// its lock shortens the TTL, so its lock expires earlier than the lease that the clients request.
+bool makesRunsSkip(const GroupCase& group, const LockRecord& lock, SteadyTime now)
+{
+    const KnownRole role = roleOf(lock);
+    const Milliseconds lease = evidenceIn(lock).lease;
+    if (role.role != LockRole::Schedule || role.source != RoleSource::Family || role.isLeftToExpire
+        || role.usualHold > 0ms || rules::isTakenOver(lock) || !lock.hasDeadline() || lease <= 0ms
+        || lock.heldFor(now) + lock.remaining(now) + threshold::slack < lease)
+        return false;
+    // The first attempt may have lost the race for this hold.
+    const auto skipsRuns = [](const TracedWaiter& client) { return client.attempts > threshold::blockingRefusals; };
+    return std::ranges::any_of(group.tracedLocks, [&](const TracedLock* traced) {
+        return traced->key == lock.key && std::ranges::any_of(traced->waiters, skipsRuns);
+    });
+}
+
 bool isHoldExcused(const GroupCase& group, const LockRecord& lock, const Lead& hold, SteadyTime now)
 {
+    if (makesRunsSkip(group, lock, now))
+        return false;
     const KnownRole role = roleOf(lock);
     if (role.role == LockRole::Leader)
         return rules::isTakenOver(lock);
@@ -245,8 +264,9 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         return lead;
     if (facts.mayStillRenew() || lock.state == LockState::Minority)
         return {};
-    const Milliseconds old
-        = usual > 0ms ? std::max(youngestOpenHold(lock), threshold::unusualHoldFactor * usual) : threshold::oldHold;
+    const Milliseconds old = usual > 0ms || makesRunsSkip(group, lock, now)
+        ? std::max(youngestOpenHold(lock), threshold::unusualHoldFactor * usual)
+        : threshold::oldHold;
     const std::optional<bool> isFresh = isTtlFresh(lock, asOf);
     // The application may have chosen a shorter TTL than its library's default.
     const bool isOverdue = facts.haveRenewalsStopped || facts.liveness == Liveness::Gone

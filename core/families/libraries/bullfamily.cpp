@@ -10,7 +10,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* bullNameAndToken = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a Bull job key");
+constexpr const char* bullNameAndToken
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a job key of Bull, or of BullMQ's Elixir worker");
 constexpr const char* otherPrefix
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key with the suffix of a Bull job lock");
 constexpr const char* bullMqNameAndToken
@@ -85,9 +86,9 @@ std::unique_ptr<LockFamily> makeBullFamily()
 {
     return std::make_unique<BullFamily>(StringFamily::Description {
         .name = "bull",
-        .facts = { "Bull (Node.js)", "`bull:QUEUE:JOB:lock`: string, beside the job's hash",
-            "UUID version 4 of the queue object", "30 s by default, renewed every 15 s", bullAfterwards, bullDanger,
-            LockAct::Shorten },
+        .facts = { "Bull (Node.js), and the Elixir worker of BullMQ, which writes the same token",
+            "`bull:QUEUE:JOB:lock`: string, beside the job's hash", "UUID version 4 of the queue object",
+            "30 s by default, renewed every 15 s", bullAfterwards, bullDanger, LockAct::Shorten },
         .recognise = recogniseBull,
         .sizes = { 36, 36 },
         .releaseExplanation = bullExplanation,

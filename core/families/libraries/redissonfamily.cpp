@@ -163,6 +163,7 @@ public:
             { "6a3d31570dc6f4b0bd32bcdc8e75667747c6f635", "renewal", version },
             { "dad0f8d619e548e04f21fb48d50be5034df3adae", "spin acquire", version },
             { "46b5551ba403d6152a7a6eca122e08728d6c8c66", "fenced acquire", version },
+            { "8f6ed299ffd259f0539c20f89253998c0777ea75", "fair acquire", "Redisson 4.8" },
             { "71ed11d4e4818119ac560b3d670a7f08256afc46", "fair force-release", version } };
     }
 

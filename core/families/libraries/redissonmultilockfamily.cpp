@@ -155,6 +155,11 @@ public:
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
+    [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
+    {
+        return { { "eba4f75b2998ef1ead8e55019d89d93d85dadf60", "acquire", "Redisson 4.8" } };
+    }
+
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
     {
         return { { token.left(token.indexOf(':')), token + expireTime.toByteArray(), token + lockCount.toByteArray() },

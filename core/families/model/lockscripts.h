@@ -19,6 +19,9 @@ namespace lockscope {
 [[nodiscard]] const LuaScript& releaseScript();
 /// releaseScript() that also wakes the Spring Integration clients that may be waiting for an operator's own lock.
 [[nodiscard]] const LuaScript& wakingReleaseScript();
+/// The scripts for the lock that this token holds, which may be a hash (ownlocks.h).
+[[nodiscard]] const LuaScript& extendScriptFor(QByteArrayView token);
+[[nodiscard]] const LuaScript& releaseScriptFor(QByteArrayView token, const LuaScript& ofString);
 /// The commands that run the last two for one lock, as the gate lets them pass for as long as the lease lasts. The new
 /// TTL is the only argument that is open.
 [[nodiscard]] KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until);

@@ -2,11 +2,14 @@
 #include "operations/execute/acquireflow.h"
 
 #include "base/randomtoken.h"
+#include "families/fingerprintprobe.h"
 #include "families/model/lockscripts.h"
+#include "families/model/ownlocks.h"
 #include "locks/fencing.h"
 #include "operations/execute/leftoverrelease.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/model/operationtext.h"
+#include "redis/link/linkwaiter.h"
 
 #include <QPointer>
 #include <QRandomGenerator>
@@ -25,6 +28,7 @@ constexpr int longestPauseMs = 250; // not reached itself
 constexpr auto settlePatience = 2000ms;
 // The same for who has given up waiting.
 constexpr auto cancelPatience = 700ms;
+constexpr auto reconnectPatience = 5000ms;
 // Each of these tries means that somebody else took and left the lock between two of our steps.
 constexpr int mostStaleTries = 16;
 
@@ -94,6 +98,13 @@ bool mayChange(ErrorKind kind)
     return kind == ErrorKind::Taken || kind == ErrorKind::NoQuorum || kind == ErrorKind::Expired;
 }
 
+QByteArray newOwnToken(const AcquireRequest& request, qint64 fence)
+{
+    if (QByteArray token = newOwnHashToken(request.family); !token.isEmpty())
+        return token;
+    return request.fence ? fencedToken(fence) : signedToken();
+}
+
 Error unanswered()
 {
     return makeError(
@@ -137,14 +148,54 @@ AcquireFlow::~AcquireFlow()
 void AcquireFlow::start()
 {
     m_giveUpAt = m_clock.now() + m_request.wait;
-    begin();
+    if (m_request.family.isEmpty() && m_request.check != LibraryCheck::None && m_masters.size() == 1)
+        checkLibraries();
+    else
+        begin();
+}
+
+/// A free lock has no key that could show its library, so the key's name and the server's scripts have to.
+void AcquireFlow::checkLibraries()
+{
+    m_state = State::Checking;
+    if (const QString obstacle = ownLockObstacle(m_request.key); !obstacle.isEmpty()) {
+        report(fail(ErrorKind::NotSupported,
+            OperationText::tr("%1. To write a string anyway, choose the format plain (--family)").arg(obstacle)));
+        return drain();
+    }
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    probeFingerprints(*m_masters.first(), registry, [self = QPointer(this), &registry](const ServedLibraries& served) {
+        QByteArrayList names;
+        for (const FoundFingerprint& found : served.fingerprints)
+            names += QByteArray(registry.name(found.family).data(), registry.name(found.family).size());
+        if (self && self->m_state == State::Checking)
+            self->onLibraries(names);
+    });
+}
+
+void AcquireFlow::onLibraries(const QByteArrayList& served)
+{
+    if (const QString caution = ownStringCaution(served); !caution.isEmpty()) {
+        m_caution = OperationText::tr("%1. Choose the format of the lock (--family): %2")
+                        .arg(caution, QString::fromLatin1(ownLockFamilies().join(", ")));
+        if (m_request.check == LibraryCheck::Refuse) {
+            report(fail(ErrorKind::NotSupported, m_caution));
+            return drain();
+        }
+    }
+    // A proxy may close the connection at a command that it does not know.
+    const auto onLink = [self = QPointer(this)](const Status&) {
+        if (self && self->m_state == State::Checking)
+            self->begin();
+    };
+    new LinkWaiter(*m_masters.first(), reconnectPatience, LinkWaiter::Until::Refusal, onLink, this);
 }
 
 void AcquireFlow::cancel()
 {
     if (std::exchange(m_isCancelled, true))
         return;
-    if (m_state == State::Pausing) {
+    if (m_state == State::Pausing || m_state == State::Checking) {
         m_pause.stop();
         report(fail(ErrorKind::Cancelled));
         drain();
@@ -195,19 +246,25 @@ void AcquireFlow::attempt()
     m_state = State::Trying;
     // A new one for every try: what is still to be released of the last one must not meet this one.
     if (m_isOwnToken)
-        m_request.token = m_request.fence ? fencedToken(m_fence) : signedToken();
+        m_request.token = newOwnToken(m_request, m_fence);
     const QByteArray ttl = QByteArray::number(m_request.ttl.count());
     QuorumRound::Question question;
     question.timeout = roundTime(m_request.ttl, m_masters.size());
     m_sentAt = m_clock.now();
-    if (m_request.fence) {
-        question.ask = [this, ttl](Connection& master, ReplyHandler handler) {
-            // The release of a try that is over must not be overtaken by its acquire.
-            auto isWanted = [self = QPointer(this), sentAt = m_sentAt] {
-                return self && self->m_state == State::Trying && self->m_sentAt == sentAt;
-            };
+    // The release of a try that is over must not be overtaken by its acquire.
+    const auto isWanted = [self = QPointer(this), sentAt = m_sentAt] {
+        return self && self->m_state == State::Trying && self->m_sentAt == sentAt;
+    };
+    if (const OwnHashScripts* hash = ownHashScripts(m_request.token)) {
+        question.ask = [this, ttl, hash, isWanted](Connection& master, ReplyHandler handler) {
+            runScript(
+                master, hash->acquire, { m_request.key }, { m_request.token, ttl }, std::move(handler), 0ms, isWanted);
+        };
+        question.judge = judgeSet;
+    } else if (m_request.fence) {
+        question.ask = [this, ttl, isWanted](Connection& master, ReplyHandler handler) {
             runScript(master, fencedAcquireScript(), { m_request.key, fencingCounterKey(m_request.key) },
-                { m_request.token, ttl, QByteArray::number(m_fence) }, std::move(handler), 0ms, std::move(isWanted));
+                { m_request.token, ttl, QByteArray::number(m_fence) }, std::move(handler), 0ms, isWanted);
         };
         question.judge = judgeFenced;
     } else {
@@ -246,6 +303,7 @@ AcquireGrant AcquireFlow::grantFrom(const std::vector<RoundAnswer>& answers, Mil
     if (m_masters.size() > 1)
         grant.nodes = nodeAnswers(nodeNames(m_masters), answers, grant.validUntil);
     grant.place = m_request.place;
+    grant.caution = m_caution;
     return grant;
 }
 
@@ -306,7 +364,7 @@ void AcquireFlow::onPatienceOver()
 /// Clients that keep this lock in a hash or another structure would fail on our string instead of waiting for it.
 void AcquireFlow::checkHolderType()
 {
-    if (m_error.kind != ErrorKind::Taken || std::exchange(m_isTypeAsked, true))
+    if (m_error.kind != ErrorKind::Taken || ownHashScripts(m_request.token) || std::exchange(m_isTypeAsked, true))
         return;
     for (Connection* master : m_masters) {
         master->send({ "TYPE", m_request.key }, [self = QPointer(this)](const Result<ReplyView>& reply) {
@@ -325,8 +383,8 @@ void AcquireFlow::onHolderType(QByteArrayView type)
     m_typeConflict = makeError(ErrorKind::NotSupported,
         OperationText::tr("the holder's library stores this lock as a %1, but acquire writes a string, so that "
                           "library's clients would fail with WRONGTYPE instead of waiting. To keep them out, take the "
-                          "lock over from its holder")
-            .arg(QString::fromLatin1(type)));
+                          "lock over from its holder, or choose its format (--family) if it is one of these: %2")
+            .arg(QString::fromLatin1(type), QString::fromLatin1(ownLockFamilies().sliced(1).join(", "))));
 }
 
 void AcquireFlow::tryAgainOrReport()

@@ -16,10 +16,10 @@ namespace lockscope {
 /// its connection lets it: 0.
 [[nodiscard]] Milliseconds roundTime(Milliseconds ttl, qsizetype masters);
 
-/// One acquire, on one server or on a quorum: (Counting →) Trying → Done where a quorum gave it in time; otherwise
-/// Undoing → Pausing and again, as long as the request waits. What an unheard master may have kept is released there
-/// when it can be heard again (Draining), after the caller has the answer. The handler is called exactly once, at the
-/// latest by the destructor.
+/// One acquire, on one server or on a quorum: (Checking →) (Counting →) Trying → Done where a quorum gave it in time;
+/// otherwise Undoing → Pausing and again, as long as the request waits. What an unheard master may have kept is
+/// released there when it can be heard again (Draining), after the caller has the answer. The handler is called exactly
+/// once, at the latest by the destructor.
 class AcquireFlow final : public QObject {
     Q_OBJECT
 public:
@@ -39,8 +39,10 @@ Q_SIGNALS:
     void finished(); ///< the handler was called and nothing is left to release
 
 private:
-    enum class State : quint8 { Counting, Trying, Undoing, Pausing, Draining, Done };
+    enum class State : quint8 { Checking, Counting, Trying, Undoing, Pausing, Draining, Done };
 
+    void checkLibraries();
+    void onLibraries(const QByteArrayList& served);
     void begin();
     void count();
     void onCounted(const std::vector<RoundAnswer>& answers);
@@ -67,6 +69,7 @@ private:
     bool m_isStale = false; // the last try came with a fencing number that somebody else has had meanwhile
     bool m_isTypeAsked = false; // of the key that made us wait
     std::optional<Error> m_typeConflict; // that key is no string
+    QString m_caution; // for the grant
     int m_staleTries = 0;
     qint64 m_fence = 1; // of the current try; of one server a guess, until its counter is known
     Error m_error; // of the last try

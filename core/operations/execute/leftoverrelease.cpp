@@ -32,8 +32,8 @@ void LeftoverRelease::send()
                 return;
             if (!link || expired)
                 return self->finish({});
-            runScript(self->m_connection, releaseScript(), { self->m_lease.key }, { self->m_lease.token },
-                [self](const Result<ReplyView>& reply) {
+            runScript(self->m_connection, releaseScriptFor(self->m_lease.token, releaseScript()), { self->m_lease.key },
+                { self->m_lease.token }, [self](const Result<ReplyView>& reply) {
                     if (self)
                         self->onReply(reply);
                 });

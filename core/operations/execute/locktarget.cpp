@@ -3,6 +3,7 @@
 
 #include "base/diagnosis.h"
 #include "families/model/lockscripts.h"
+#include "families/model/ownlocks.h"
 #include "families/model/releasescripts.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/actflow.h"
@@ -246,6 +247,12 @@ void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> ha
 {
     if (request.key.isEmpty() || request.ttl < 1ms)
         return handler(fail(ErrorKind::Usage, OperationText::tr("a lock requires a key and a TTL of at least 1 ms")));
+    if (!newOwnHashToken(request.family).isEmpty() && (isQuorum() || request.fence || !request.token.isEmpty())) {
+        return handler(fail(ErrorKind::Usage,
+            OperationText::tr(
+                "a %1 lock needs a single master, and cannot have a fencing token or a token of your choice")
+                .arg(QString::fromLatin1(request.family))));
+    }
     auto* flow = new AcquireFlow(m_masters, m_clock, request, std::move(handler), this);
     connect(flow, &AcquireFlow::finished, this, [this, flow] {
         flow->setParent(nullptr); // nobody counts it any more
@@ -278,8 +285,8 @@ void LockTarget::extend(const ExtendRequest& request, Handler<AcquireGrant> hand
         return handler(fail(ErrorKind::Usage, OperationText::tr("the TTL must be at least 1 ms")));
     QuorumRound::Question question;
     question.ask = [request](Connection& master, ReplyHandler answered) {
-        runScript(master, extendScript(), { request.key }, { request.token, QByteArray::number(request.ttl.count()) },
-            std::move(answered));
+        runScript(master, extendScriptFor(request.token), { request.key },
+            { request.token, QByteArray::number(request.ttl.count()) }, std::move(answered));
     };
     question.timeout = request.ttl;
     question.grace = std::min<Milliseconds>(roundTime(request.ttl, m_masters.size()), lastAnswers);
@@ -329,7 +336,8 @@ void LockTarget::releasePlain(const ReleaseRequest& request, Handler<void> handl
 {
     QuorumRound::Question question;
     question.ask = [request](Connection& master, ReplyHandler answered) {
-        runScript(master, wakingReleaseScript(), { request.key }, { request.token }, std::move(answered));
+        runScript(master, releaseScriptFor(request.token, wakingReleaseScript()), { request.key }, { request.token },
+            std::move(answered));
     };
     question.timeout = releaseTimeout;
     question.grace = lastAnswers;
@@ -358,13 +366,13 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
             ErrorKind::NotSupported, OperationText::tr("the lock has no token to check; use force-release instead")));
     ForceReleaseTarget target { request.key, seen.family, request.token };
     target.partly = true;
-    auto ended = [self = QPointer(this), request, isString = seen.type == "string", handler = std::move(handler)](
-                     const ForceReleaseResult& result) mutable {
+    auto ended = [self = QPointer(this), request, isOwnForm = seen.type == "string" || ownHashScripts(request.token),
+                     handler = std::move(handler)](const ForceReleaseResult& result) mutable {
         // A string is free as soon as it is gone, whoever else should have been told. What was taken while writes were
         // armed may be given back by the plain script alone.
         const bool isForbidden = result.error
             && (result.error->kind == ErrorKind::Permission || result.error->kind == ErrorKind::NotArmed);
-        if (self && isString && isForbidden)
+        if (self && isOwnForm && isForbidden)
             return self->releasePlain(request, std::move(handler));
         handler(heldStatus(result));
     };

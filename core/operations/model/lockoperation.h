@@ -44,6 +44,12 @@ struct NodeAnswer {
     SteadyTime validUntil {}; ///< Yes to an acquire or an extension: the lease on this master, drift allowed for
 };
 
+/// What an acquire without a family does if a string may not suit the library that uses the key.
+enum class LibraryCheck : quint8 {
+    None,
+    Warn, ///< refuses a key that is named like such a library's, and otherwise sets AcquireGrant::caution
+    Refuse, ///< refuses in both cases, with NotSupported
+};
 struct AcquireRequest {
     QByteArray key;
     QByteArray token; ///< empty: a fresh signedToken()
@@ -52,6 +58,8 @@ struct AcquireRequest {
     bool fence = false; ///< with a fencing token from the counter beside the lock (locks/fencing.h)
     LockLocation place {};
     std::optional<QString> audit {}; ///< recorded, with this reason, before anything is sent; else not
+    QByteArray family {}; ///< one of ownLockFamilies(); empty: a string, after `check`
+    LibraryCheck check = LibraryCheck::None;
 };
 struct AcquireGrant {
     QByteArray key;
@@ -62,6 +70,7 @@ struct AcquireGrant {
     std::optional<qint64> fence {}; ///< larger than that of every holder before
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs
     LockLocation place {};
+    QString caution {}; ///< translated: how this lock may harm a library's clients; usually empty
 };
 
 struct ExtendRequest {

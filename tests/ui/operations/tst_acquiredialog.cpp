@@ -10,6 +10,7 @@
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -33,6 +34,7 @@ private Q_SLOTS:
     void aKeyThatIsNoTextIsTakenOver();
     void takesAndShowsTheToken();
     void theDatabaseIsChosen();
+    void theFormatIsChosen();
     void showsWhyNot();
     void releasesWhatWasTaken();
     void extends();
@@ -114,6 +116,18 @@ void AcquireDialogTest::theDatabaseIsChosen()
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->acquires().size(), 1);
     QCOMPARE(m_fake->acquires().first().place.database, 3);
+}
+
+void AcquireDialogTest::theFormatIsChosen()
+{
+    take();
+    QVERIFY(m_fake->acquires().first().family.isEmpty());
+    QCOMPARE(m_fake->acquires().first().check, LibraryCheck::Refuse);
+
+    open(1);
+    m_dialog->findChild<QComboBox*>(QStringLiteral("family"))->setCurrentText(QStringLiteral("redisson"));
+    take();
+    QCOMPARE(m_fake->acquires().first().family, QByteArray("redisson"));
 }
 
 void AcquireDialogTest::whatIsShownCanBeTyped_data()

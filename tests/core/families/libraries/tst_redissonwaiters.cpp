@@ -62,10 +62,7 @@ public:
     {
         return m_commands.run({ "EVAL", m_script, "1", "orders", m_who, deadline }).number == 1;
     }
-    void subscribe(const QByteArray& channel, const QByteArray& command = "SUBSCRIBE")
-    {
-        m_subscription.run({ command, channel });
-    }
+    void subscribe(const QByteArray& channel) { m_subscription.run({ "SUBSCRIBE", channel }); }
     /// The payloads that have arrived: all that was published before the server answers this PING.
     QByteArrayList heard()
     {
@@ -101,14 +98,13 @@ const QByteArrayList wakeOne { "0" };
 
 } // namespace
 
+/// The cases that tests/libraries does not stage with the real library.
 class TestRedissonWaiters : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
     void cleanup();
-    void reentrant();
-    void shardedSubscription();
     void fairWakesTheFirstLiveWaiterOnly();
     void writerWaitsForTheLastReader();
     void readersWaitForTheWriter();
@@ -159,39 +155,6 @@ QByteArrayList TestRedissonWaiters::release(
     for (const BlockingClient::Answer& item : answer.items)
         words.append(item.text);
     return answer.type == '*' ? words : QByteArrayList { answer.text };
-}
-
-void TestRedissonWaiters::reentrant()
-{
-    client().run({ "EVAL", takeReentrant, "1", "orders", holderA });
-    client().run({ "EVAL", takeReentrant, "1", "orders", holderA });
-    Waiter waiter(socket(), takeReentrant, waiterA);
-    QVERIFY(!waiter.tryLock());
-    waiter.subscribe("redisson_lock__channel:{orders}");
-    QVERIFY(!waiter.tryLock());
-
-    QCOMPARE(release("redisson", holderB), QByteArrayList({ "changed", holderA }));
-    QCOMPARE(waiter.heard(), nothing);
-    QVERIFY(!waiter.tryLock());
-
-    QCOMPARE(release("redisson", holderA), QByteArrayList({ "released", holderA }));
-    QCOMPARE(waiter.heard(), wakeOne);
-    QVERIFY(waiter.tryLock());
-
-    QCOMPARE(release("redisson", holderA), QByteArrayList({ "changed", waiterA }));
-    QCOMPARE(release("redisson", holderA, "orders", true), QByteArrayList({ "released", waiterA }));
-    QCOMPARE(release("redisson", holderA), QByteArrayList({ "gone" }));
-}
-
-void TestRedissonWaiters::shardedSubscription()
-{
-    client().run({ "EVAL", takeReentrant, "1", "orders", holderA });
-    Waiter waiter(socket(), takeReentrant, waiterA);
-    waiter.subscribe("redisson_lock__channel:{orders}", "SSUBSCRIBE");
-    QCOMPARE(release("redisson", holderB), QByteArrayList({ "changed", holderA }));
-    QCOMPARE(waiter.heard(), nothing);
-    QCOMPARE(release("redisson", holderA), QByteArrayList({ "released", holderA }));
-    QCOMPARE(waiter.heard(), wakeOne);
 }
 
 void TestRedissonWaiters::fairWakesTheFirstLiveWaiterOnly()

@@ -1,0 +1,76 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# run.sh CLI [PATTERN…]: installs the pinned lock libraries, and tests this lockscope-cli against them. See README.md.
+set -euo pipefail
+here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=scripts/packages.sh
+source "$here/../../scripts/packages.sh"
+[[ -x ${1:-} ]] || { complain "the first argument must be the path of lockscope-cli" && exit 2; }
+
+installed=${LOCKSCOPE_LIBRARIES_DIR:-$here/../../build/libraries}
+mkdir -p "$installed"
+installed=$(CDPATH='' cd -P "$installed" && pwd)
+
+# The install functions run in an empty folder that contains copies of their sources.
+install_java() {
+    # These programs end before the optimizing compiler of the JVM pays off.
+    MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --file ./*.pom.xml -DoutputDirectory="$PWD/jars" \
+        org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies &&
+        javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp 'jars/*' -d classes ./*.java
+}
+
+# Debian's Go is too old for the libraries, and that of Debian 12 cannot switch toolchains by itself. Go publishes its
+# toolchains as modules, which any version can download.
+install_go() {
+    local go=go needed root
+    needed=$(sed -n 's/^go //p' go.mod)
+    if [[ $(printf '%s\n' "go$needed" "$(cd / && go env GOVERSION)" | sort -V | head -n 1) != "go$needed" ]]; then
+        root=golang.org/toolchain@v0.0.1-go$needed.$(cd / && go env GOOS)-$(cd / && go env GOARCH)
+        (cd / && go mod download "$root") && cp -R "$(cd / && go env GOMODCACHE)/$root" toolchain &&
+            chmod -R u+w toolchain && chmod -R u+x toolchain/bin toolchain/pkg/tool || return
+        go=$PWD/toolchain/bin/go
+        unset GOROOT
+    fi
+    CGO_ENABLED=0 "$go" build -buildvcs=false -gcflags='all=-N -l' -o worker worker.go
+}
+
+install_node() { npm ci --ignore-scripts --no-audit --no-fund; }
+
+install_python() { python3 -m venv venv && venv/bin/pip install --disable-pip-version-check --requirement requirements.txt; }
+
+# provide NAME FUNCTION SOURCE…: installs into the folder NAME, unless it was installed from the same sources.
+provide() (
+    folder=$installed/$1 function=$2
+    shift 2
+    cd "$here"
+    wanted=$({ echo "$folder" && cat run.sh "$@"; } | cksum)
+    [[ $(cat "$folder/.installed" 2>/dev/null) != "$wanted" ]] || exit 0
+    say "installing ${folder##*/}"
+    # A registry may fail a request now and then.
+    for _ in 1 2; do
+        cd "$here" && rm -rf "$folder" && mkdir "$folder" && cp "$@" "$folder" && cd "$folder" || exit
+        "$function" >install.log 2>&1 </dev/null && echo "$wanted" >.installed && exit 0
+    done
+    cat install.log >&2
+    complain "could not install ${folder##*/}"
+    exit 2
+)
+
+exec 9>"$installed/.lock"
+lock_build_folder wait
+# Maven's local repository is not safe for concurrent use.
+{
+    provide redisson3 install_java java/{redisson3.pom.xml,Worker.java,RedissonWorker.java} &&
+        provide redisson4 install_java java/{redisson4.pom.xml,Worker.java,RedissonWorker.java} &&
+        provide spring install_java java/{spring.pom.xml,Worker.java,SpringWorker.java}
+} &
+maven=$!
+status=0
+provide go install_go go/{go.mod,go.sum,worker.go} &&
+    provide node install_node node/{package.json,package-lock.json,worker.js} &&
+    provide python install_python python/{requirements.txt,worker.py} || status=$?
+wait "$maven" || status=$?
+((status == 0)) || exit "$status"
+exec 9>&-
+
+exec "$installed/python/venv/bin/python" -B "$here/suite.py" "$installed" "$@"
