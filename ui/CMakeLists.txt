@@ -3,11 +3,8 @@ file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS "*.h" "*.cpp"
 if(NOT Qt6Keychain_FOUND)
     list(FILTER ui_sources EXCLUDE REGEX "/(keychaintask|sessionbus)\\.(h|cpp)$")
 endif()
-# A million holds in a picture are the one hot path here.
-set(lane_sources "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinelanes.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinepicture.cpp")
-list(REMOVE_ITEM ui_sources ${lane_sources})
 
-lockscope_add_library(lockscope_ui ${ui_sources} $<TARGET_OBJECTS:lockscope_lanes>)
+lockscope_add_library(lockscope_ui ${ui_sources})
 target_include_directories(lockscope_ui PUBLIC "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_ui PUBLIC lockscope_lab Qt6::Widgets Qt6::Svg)
 if(Qt6DBus_FOUND)
@@ -26,9 +23,3 @@ endif()
 target_compile_options(lockscope_ui PRIVATE ${LOCKSCOPE_LIGHTLY})
 lockscope_run_moc(lockscope_ui)
 lockscope_compile_in_batches(lockscope_ui)
-
-add_library(lockscope_lanes OBJECT ${lane_sources})
-target_include_directories(lockscope_lanes PRIVATE "${PROJECT_SOURCE_DIR}/ui")
-target_link_libraries(lockscope_lanes PRIVATE lockscope_lab Qt6::Widgets)
-lockscope_reuse_core_headers(lockscope_lanes)
-lockscope_compile_in_batches(lockscope_lanes)

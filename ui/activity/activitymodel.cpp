@@ -93,7 +93,7 @@ ActivityModel::ActivityModel(int capacity, QObject* parent)
     m_shownLately.setSingleShot(true);
     m_shownLately.setInterval(showInterval);
     connect(&m_shownLately, &QTimer::timeout, this, [this] {
-        if (m_paused || m_waiting.size == 0)
+        if (m_waiting.size == 0)
             return;
         m_shownLately.start();
         showWaiting();
@@ -137,7 +137,7 @@ void ActivityModel::append(EventBatch events)
     if (m_waiting.size > m_capacity)
         m_waiting.drop(m_waiting.size - m_capacity);
     // Of one lock few come, and what is said of it beside the list has to agree with it.
-    if (m_paused || (m_shownLately.isActive() && !m_filter))
+    if (m_shownLately.isActive() && !m_filter)
         return;
     m_shownLately.start();
     showWaiting();
@@ -156,8 +156,7 @@ void ActivityModel::setFilter(const std::optional<ActivityFilter>& filter)
 {
     if (filter == m_filter)
         return;
-    if (!m_paused)
-        showWaiting();
+    showWaiting();
     m_filter = filter;
     refill();
 }
@@ -168,19 +167,6 @@ void ActivityModel::setUntil(qint64 ms)
         return;
     m_untilMs = ms;
     refill();
-}
-
-void ActivityModel::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    refill();
-}
-
-void ActivityModel::setPaused(bool paused)
-{
-    m_paused = paused;
-    if (!paused)
-        showWaiting();
 }
 
 const LockEvent* ActivityModel::eventAt(int row) const
@@ -246,7 +232,7 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
 
 bool ActivityModel::accepts(const LockEvent& event) const
 {
-    if ((m_untilMs > 0 && event.atMs > m_untilMs) || !m_period.overlaps(event.atMs, event.atMs))
+    if (m_untilMs > 0 && event.atMs > m_untilMs)
         return false;
     if (!m_filter || event.kind == LockEventKind::Gap)
         return true;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
 #include "locks/lockevent.h"
 
 #include <QAbstractTableModel>
@@ -28,9 +27,8 @@ struct ActivityFilter {
 /// Shared by all that show them: copying tens of thousands a second would cost more than showing them.
 using EventBatch = std::shared_ptr<const std::vector<LockEvent>>;
 
-/// The newest events, newest first, in a ring of bounded size; of all locks or of one. Paused it keeps collecting and
-/// shows nothing new until it goes on. Of all locks what follows closely is shown together, four times a second. GUI
-/// thread.
+/// The newest events, newest first, in a ring of bounded size. Without a filter, the rows change at most four times a
+/// second. GUI thread.
 class ActivityModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -50,9 +48,6 @@ public:
     void setFilter(const std::optional<ActivityFilter>& filter);
     /// Only what had happened by then, by the wall clock; 0: everything.
     void setUntil(qint64 ms);
-    void setPeriod(const SelectedPeriod& period);
-    void setPaused(bool paused);
-    [[nodiscard]] bool isPaused() const { return m_paused; }
 
     [[nodiscard]] const LockEvent* eventAt(int row) const; ///< null beyond the end
 
@@ -83,12 +78,10 @@ private:
     const std::size_t m_capacity;
     Ring m_all; // at most m_capacity
     std::deque<const LockEvent*> m_shown; // oldest first: those of m_all that the filter accepts
-    Ring m_waiting; // arrived while paused or just after others; at most m_capacity
+    Ring m_waiting; // arrived just after others; at most m_capacity
     QTimer m_shownLately; // what arrives while it runs waits for its end
     std::optional<ActivityFilter> m_filter;
     qint64 m_untilMs = 0;
-    SelectedPeriod m_period;
-    bool m_paused = false;
 };
 
 } // namespace lockscope

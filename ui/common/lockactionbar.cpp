@@ -24,8 +24,8 @@ LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"), true);
     m_show->setToolTip(tr("Show in the lock table"));
-    m_trace = addButton("traceLocks", tr("Evidence"), QStringLiteral("trace"), !isCompact);
-    m_trace->setToolTip(tr("Show the wait graph, the holder and the waiters (F6)"));
+    m_history = addButton("historyOfLocks", tr("History"), QStringLiteral("history"), !isCompact);
+    m_history->setToolTip(tr("Show what happened, with the holders and waiters (F6)"));
     m_release = addButton("releaseLocks", tr("Release…"), QStringLiteral("force-release"), true);
     m_release->setToolTip(tr("Review and force-release (Del)"));
     m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"), !isCompact);
@@ -35,7 +35,7 @@ LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
     if (isCompact)
         setNarrow(false);
     connect(m_show, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Show); });
-    connect(m_trace, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Trace); });
+    connect(m_history, &QToolButton::clicked, this, [this] { request(LockRequest::Action::History); });
     connect(m_release, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Release); });
     connect(m_copyMenu, &QMenu::aboutToShow, this, &LockActionBar::fillCopyMenu);
     takeKeysOf(this);
@@ -73,10 +73,10 @@ void LockActionBar::setSubject(const LockSubject& subject)
     m_release->setEnabled(!subject.isEmpty() && subject.mostReleased != 0);
     // Several rows have these buttons, so a screen reader needs the key to tell them apart.
     const QString key = subject.locks.isEmpty() ? QString() : displayText(subject.locks.constFirst().key, 80);
-    for (QToolButton* button : { m_show, m_trace, m_release, m_copy })
+    for (QToolButton* button : { m_show, m_history, m_release, m_copy })
         button->setAccessibleName(key.isEmpty() ? button->text() : QString(button->text() + u' ' + key));
     m_show->setEnabled(!subject.isEmpty());
-    m_trace->setEnabled(!subject.isEmpty());
+    m_history->setEnabled(!subject.isEmpty());
     m_copy->setEnabled(!subject.locks.isEmpty() || m_commands);
 }
 
@@ -86,12 +86,8 @@ void LockActionBar::takeKeysOf(QWidget* widget) { widget->installEventFilter(thi
 
 void LockActionBar::request(LockRequest::Action action)
 {
-    if (m_subject.isEmpty())
-        return;
-    LockRequest event(action, m_subject);
-    event.ignore();
-    for (QWidget* receiver = parentWidget(); receiver && !event.isAccepted(); receiver = receiver->parentWidget())
-        QCoreApplication::sendEvent(receiver, &event);
+    if (!m_subject.isEmpty())
+        sendLockRequest(*this, action, m_subject);
 }
 
 bool LockActionBar::eventFilter(QObject* watched, QEvent* event)
@@ -104,7 +100,7 @@ bool LockActionBar::eventFilter(QObject* watched, QEvent* event)
         return false;
     // Del is taken even without a subject: the window's shortcut would aim at the table's selection.
     if (event->type() == QEvent::KeyPress && (!isRelease || m_release->isEnabled()))
-        request(isRelease ? LockRequest::Action::Release : LockRequest::Action::Trace);
+        request(isRelease ? LockRequest::Action::Release : LockRequest::Action::History);
     event->accept();
     return true;
 }

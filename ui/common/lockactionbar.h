@@ -10,14 +10,14 @@ class QToolButton;
 
 namespace lockscope {
 
-/// The Show, Evidence, Release and Copy as buttons, which work alike wherever a lock appears. GUI thread.
+/// The Show, History, Release and Copy as buttons, which work alike wherever a lock appears. GUI thread.
 class LockActionBar final : public QWidget {
     Q_OBJECT
 public:
     /// A shell command with its menu text.
     using Command = std::pair<QString, QString>;
 
-    /// `isCompact`: Evidence and Copy as have no text.
+    /// `isCompact`: History and Copy as have no text.
     explicit LockActionBar(QWidget* parent, bool isCompact = false);
 
     /// For a compact bar in a narrow window: only Release keeps its text.
@@ -27,7 +27,7 @@ public:
     void setOffersRelease(bool offersRelease);
     /// Copy as calls `commands` when its menu opens. Without this function, the menu offers only the keys.
     void setCommands(std::function<QList<Command>()> commands) { m_commands = std::move(commands); }
-    /// While `widget` or one of its children has the focus, Del releases and F6 shows the evidence of the subject.
+    /// While `widget` or one of its children has the focus, Del releases and F6 shows the history of the subject.
     void takeKeysOf(QWidget* widget);
     void request(LockRequest::Action action);
 
@@ -41,7 +41,7 @@ private:
     LockSubject m_subject;
     std::function<QList<Command>()> m_commands;
     QToolButton* m_show = nullptr;
-    QToolButton* m_trace = nullptr;
+    QToolButton* m_history = nullptr;
     QToolButton* m_release = nullptr;
     QToolButton* m_copy = nullptr;
     QMenu* m_copyMenu;

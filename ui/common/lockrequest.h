@@ -3,6 +3,7 @@
 
 #include "locks/lockrecord.h"
 
+#include <QCoreApplication>
 #include <QEvent>
 
 namespace lockscope {
@@ -18,6 +19,8 @@ struct LockSubject {
     QList<Lock> locks;
     QString filter {}; ///< instead of `locks`: all that match
     qsizetype mostReleased = -1; ///< Release takes only the first locks; 0: it is not offered; -1: all
+    QByteArray pattern {}; ///< for History, instead of `locks`: the glob of a group
+    qint64 atMs = 0; ///< for History: the time of interest by the wall clock; 0 if there is none
 
     [[nodiscard]] bool isEmpty() const { return locks.isEmpty() && filter.isEmpty(); }
 };
@@ -25,7 +28,7 @@ struct LockSubject {
 /// Asks the tab to act on locks. Like a key event, it passes from a widget to its parents until one accepts it.
 class LockRequest final : public QEvent {
 public:
-    enum class Action : quint8 { Show, Trace, Release };
+    enum class Action : quint8 { Show, History, Release };
     static constexpr auto eventType = QEvent::Type(QEvent::User + 1);
 
     LockRequest(Action wanted, LockSubject about)
@@ -38,5 +41,13 @@ public:
     const Action action;
     const LockSubject subject;
 };
+
+inline void sendLockRequest(const QObject& sender, LockRequest::Action action, const LockSubject& subject)
+{
+    LockRequest event(action, subject);
+    event.ignore();
+    for (QObject* receiver = sender.parent(); receiver && !event.isAccepted(); receiver = receiver->parent())
+        QCoreApplication::sendEvent(receiver, &event);
+}
 
 } // namespace lockscope

@@ -18,7 +18,6 @@ enum class Setting : quint8 {
     WindowGeometry,
     WindowState,
     TableLayout,
-    ActivityLayout,
     RecentUris,
     HideEnded,
     ReducedMotion,
@@ -33,7 +32,6 @@ enum class Setting : quint8 {
     RecordingMegabytes, ///< 0: the default
     RecordingDays, ///< 0: the default
     RecordingTokenPrefix,
-    ShowTimeline,
     Panels, ///< the visible panels of the Locks page, as JSON
     OpenTabs, ///< JSON; see shell/storedtabs.h
     Language, ///< a locale name; empty: the system language

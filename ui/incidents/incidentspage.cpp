@@ -103,6 +103,7 @@ IncidentsPage::IncidentsPage(QString auditFile, const AlertWatch& alerts, QWidge
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &IncidentsPage::reload);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &IncidentsPage::showStory);
+    connect(m_list, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::History); });
 }
 
 QWidget* IncidentsPage::buildStory()
@@ -240,7 +241,7 @@ void IncidentsPage::showStory()
         return;
     m_story->showIncident(*incident, m_alerts.notices());
     // A stored incident has no tokens, so a release from here could hit a later holder.
-    LockSubject subject { .locks = {}, .mostReleased = 0 };
+    LockSubject subject { .locks = {}, .mostReleased = 0, .atMs = incident->lastSeenMs };
     for (const QByteArray& key : incident->keys)
         subject.locks.append({ key, incident->database });
     m_actions->setSubject(subject);

@@ -6,7 +6,7 @@
 #include "base/text/bytetext.h"
 #include "common/selectedperiod.h"
 #include "common/widgets/labels.h"
-#include "incidents/waitdiagram.h"
+#include "families/model/ownerhints.h"
 #include "monitor/recordedtrends.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
@@ -36,6 +36,15 @@ QList<DeadlockStep> storedCycleOf(const RecordedIncident& incident)
     if (incident.kind != ProblemKind::Deadlock || holds.size() != 2 || !holds[0].client || !holds[1].client)
         return {};
     return { { *holds[0].client, holds[0].key, holds[1].key }, { *holds[1].client, holds[1].key, holds[0].key } };
+}
+
+/// What the token says, else its fingerprint.
+QString incidentHolderName(const IncidentHold& hold)
+{
+    if (const QString owner = ownerText(hold.owner); !owner.isEmpty())
+        return displayText(owner.toUtf8());
+    return hold.fingerprint.isEmpty() ? IncidentStory::tr("unknown client")
+                                      : IncidentStory::tr("unknown client #%1").arg(hold.fingerprint);
 }
 
 QString storyWaitersText(const RecordedIncident& incident)
@@ -122,7 +131,6 @@ IncidentStory::IncidentStory(QWidget* parent)
     : QWidget(parent)
     , m_title(textLabel({}, this))
     , m_cycle(new DeadlockGraph(this))
-    , m_waits(new WaitDiagram(this))
     , m_form(new QFormLayout)
 {
     QFont bold = m_title->font();
@@ -134,7 +142,6 @@ IncidentStory::IncidentStory(QWidget* parent)
     layout->setContentsMargins(0, 8, 0, 0);
     layout->addWidget(m_title);
     layout->addWidget(m_cycle, 0, Qt::AlignLeading);
-    layout->addWidget(m_waits);
     layout->addLayout(m_form);
     layout->addStretch(1);
 }
@@ -145,7 +152,6 @@ void IncidentStory::showIncident(const RecordedIncident& incident, const QList<N
     const QList<DeadlockStep> cycle = storedCycleOf(incident);
     m_cycle->setCycle(cycle);
     m_cycle->setVisible(!cycle.isEmpty());
-    m_waits->showIncident(incident.kind == ProblemKind::Deadlock ? RecordedIncident() : incident);
     Lines lines;
     for (const IncidentHold& hold : incident.holds.mid(0, mostStoryHolds)) {
         const QString name = hold.client ? clientNameText(*hold.client) : incidentHolderName(hold);

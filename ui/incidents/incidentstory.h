@@ -12,7 +12,6 @@ class QLabel;
 namespace lockscope {
 
 class DeadlockGraph;
-class WaitDiagram;
 
 /// What happened in one incident: the wait graph, the holders and waiters, and its events in order. GUI thread.
 class IncidentStory final : public QWidget {
@@ -29,7 +28,6 @@ private:
 
     QLabel* m_title;
     DeadlockGraph* m_cycle;
-    WaitDiagram* m_waits;
     QFormLayout* m_form;
     Lines m_lines;
 };

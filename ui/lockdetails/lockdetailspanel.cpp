@@ -130,6 +130,7 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     column->addLayout(top);
     column->addWidget(m_key);
     column->addWidget(m_summary);
+    column->addWidget(makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content));
     column->addWidget(m_more);
     column->addWidget(buildRest(actions));
     column->addStretch();

@@ -36,6 +36,7 @@ public:
         QAction* showValue = nullptr;
         QAction* showHolder = nullptr;
         QMenu* copyMenu = nullptr;
+        QAction* history = nullptr;
     };
     /// The session outlives it.
     LockDetailsPanel(const Session& session, const Actions& actions, QWidget* parent = nullptr);

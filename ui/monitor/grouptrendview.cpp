@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "monitor/grouptrendview.h"
 
+#include "common/lockrequest.h"
 #include "common/clipboard.h"
 #include "common/style/theme.h"
 #include "common/widgets/listkeys.h"
@@ -13,6 +14,15 @@
 #include <QPainter>
 
 namespace lockscope {
+
+namespace {
+
+LockSubject subjectOfGroup(const GroupTrend& group)
+{
+    return { .locks = { { group.firstKey, group.place.first } }, .pattern = group.hasOtherKeys ? group.name() : QByteArray() };
+}
+
+} // namespace
 
 GroupTrendView::GroupTrendView(GroupTrendModel& model, QWidget* parent)
     : QTreeView(parent)
@@ -31,6 +41,10 @@ GroupTrendView::GroupTrendView(GroupTrendModel& model, QWidget* parent)
     header()->setSectionsMovable(false);
     header()->setSectionResizeMode(QHeaderView::Fixed);
     connect(this, &QTreeView::clicked, this, &GroupTrendView::choose);
+    connect(this, &QTreeView::doubleClicked, this, [this](const QModelIndex& index) {
+        if (const GroupTrend* group = m_model.groupAt(index.row()))
+            sendLockRequest(*this, LockRequest::Action::History, subjectOfGroup(*group));
+    });
     new ListKeys(this, this, [this] {
         if (const GroupTrend* group = m_model.groupAt(currentIndex().row()))
             copyBytes(group->name());
@@ -165,6 +179,7 @@ void GroupTrendView::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Filter the table"), this, [this, name = group->name()] { Q_EMIT groupChosen(name); });
+    menu->addAction(tr("History"), this, [this, subject = subjectOfGroup(*group)] { sendLockRequest(*this, LockRequest::Action::History, subject); });
     menu->addAction(tr("This is normal…"), this,
         [this, key = group->firstKey, role = group->role] { Q_EMIT normalRequested(key, role); });
     menu->popup(event->globalPos());

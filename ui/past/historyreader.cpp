@@ -16,7 +16,7 @@ HistoryReader::HistoryReader(const QString& auditFile, QObject* parent)
     , m_reading(this, &HistoryReader::work, [this](const Job& job) {
         m_took = job.took;
         if (job.history)
-            Q_EMIT arrived(*job.history, job.wish);
+            Q_EMIT arrived(*job.history);
         else
             Q_EMIT failed(job.history.error());
     })
@@ -30,14 +30,13 @@ void HistoryReader::setFile(const QString& file)
     m_reading.forget();
 }
 
-void HistoryReader::read(const HistoryQuery& query) { m_reading.start({ m_file, m_auditFile, query, {}, {}, {}, {} }); }
+void HistoryReader::read(const HistoryQuery& query) { m_reading.start({ m_file, m_auditFile, query, {}, {}, {} }); }
 
-void HistoryReader::follow(HistoryFollower::Wish wish)
+void HistoryReader::follow()
 {
-    if (!m_follower || wish != m_wish)
-        m_follower = std::make_shared<HistoryFollower>(m_file, wish);
-    m_wish = wish;
-    m_reading.start({ m_file, m_auditFile, {}, m_follower, wish, {}, {} });
+    if (!m_follower)
+        m_follower = std::make_shared<HistoryFollower>(m_file, HistoryFollower::Wish::All);
+    m_reading.start({ m_file, m_auditFile, {}, m_follower, {}, {} });
 }
 
 Result<SharedHistory> HistoryReader::answer(Job& job)

@@ -8,6 +8,14 @@
 
 namespace lockscope {
 
+/// Names a lock wherever it is shown, whatever slot it has.
+struct LockName {
+    QByteArray key;
+    qint32 database = 0;
+
+    friend bool operator==(const LockName&, const LockName&) = default;
+};
+
 /// Reads who held what out of a recording, and out of the audit log which holds were ended by force. GUI thread.
 class HistoryReader final : public QObject {
     Q_OBJECT
@@ -20,12 +28,11 @@ public:
     /// arrived() or failed() follows, unless another wish comes before it is read.
     void read(const HistoryQuery& query);
     /// The same for all that is recorded. Again: only what is new is read.
-    void follow(HistoryFollower::Wish wish);
+    void follow();
     [[nodiscard]] Milliseconds lastTook() const { return m_took; }
 
 Q_SIGNALS:
-    /// `wish`: of follow(); else all.
-    void arrived(const lockscope::SharedHistory& history, lockscope::HistoryFollower::Wish wish);
+    void arrived(const lockscope::SharedHistory& history);
     void failed(const lockscope::Error& error); ///< Unreadable: there is none yet
 
 private:
@@ -34,7 +41,6 @@ private:
         QString auditFile;
         HistoryQuery query;
         std::shared_ptr<HistoryFollower> follower; ///< null: the query is asked
-        HistoryFollower::Wish wish = HistoryFollower::Wish::All;
         Result<SharedHistory> history;
         Milliseconds took { 0 };
     };
@@ -45,7 +51,6 @@ private:
     QString m_file;
     Milliseconds m_took { 0 };
     std::shared_ptr<HistoryFollower> m_follower;
-    HistoryFollower::Wish m_wish = HistoryFollower::Wish::All; // of the follower
     NewestJob<Job> m_reading;
 };
 

@@ -7,6 +7,7 @@
 
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QToolButton>
 
 namespace lockscope {
 
@@ -14,6 +15,7 @@ LeadRow::LeadRow(QWidget* parent)
     : QWidget(parent)
     , m_subject(new ElidedLabel(this))
     , m_facts(new ElidedLabel(this))
+    , m_history(new QToolButton(this))
 {
     auto* kind = new QLabel(tr("Unverified"), this);
     kind->setForegroundRole(QPalette::PlaceholderText);
@@ -22,12 +24,17 @@ LeadRow::LeadRow(QWidget* parent)
     m_facts->setObjectName(QStringLiteral("leadFacts"));
     m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_facts->setMuted(true);
+    m_history->setText(tr("History"));
+    m_history->setAutoRaise(true);
+    m_history->setFixedHeight(m_facts->sizeHint().height() + 2);
+    connect(m_history, &QToolButton::clicked, this, [this] { sendLockRequest(*this, LockRequest::Action::History, m_locks); });
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(10, 1, 8, 2);
     row->setSpacing(10);
     row->addWidget(kind);
     row->addWidget(m_subject);
     row->addWidget(m_facts, 1);
+    row->addWidget(m_history);
 }
 
 void LeadRow::showLead(const GroupSummary& lead, const ProblemReport& report)
@@ -36,6 +43,8 @@ void LeadRow::showLead(const GroupSummary& lead, const ProblemReport& report)
     m_subject->setText(text.subject);
     m_facts->setText(text.facts);
     m_facts->setToolTip(plainTip(QStringList { text.facts, text.innocent, text.decision }.join(u'\n')));
+    m_locks = { .locks = { { lead.keys.value(0), lead.database } }, .pattern = lead.keys.size() == 1 ? QByteArray() : lead.glob };
+    m_history->setAccessibleName(m_history->text() + u' ' + text.subject);
     setAccessibleName(tr("Unverified: %1. %2").arg(text.subject, text.facts));
     setAccessibleDescription(text.innocent + u' ' + text.decision);
 }

@@ -2,14 +2,17 @@
 #pragma once
 
 #include "assessment/problemreport.h"
+#include "common/lockrequest.h"
 
 #include <QWidget>
+
+class QToolButton;
 
 namespace lockscope {
 
 class ElidedLabel;
 
-/// One lead on one line: the lock or group, and the facts. GUI thread.
+/// One lead on one line: the lock or group, the facts, and a button for its history. GUI thread.
 class LeadRow final : public QWidget {
     Q_OBJECT
 public:
@@ -24,6 +27,8 @@ protected:
 private:
     ElidedLabel* m_subject;
     ElidedLabel* m_facts;
+    QToolButton* m_history;
+    LockSubject m_locks;
 };
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "common/lanepainter.h"
 #include "common/style/theme.h"
 #include "stresslab/labtext.h"
 
@@ -23,7 +24,7 @@ constexpr qint64 longestLanesView = 600'000'000'000; // ns
 constexpr LaneFrame::Margins clientMargins { .gutter = 92, .right = 12, .ruler = 26, .legend = 26 };
 constexpr int tickDistance = 110; // pixels, about
 constexpr int tokenEnd = 8; // last characters of a token
-constexpr int kinds = 4;
+constexpr std::array labShapes { LaneShape::Waiting, LaneShape::Holding, LaneShape::Paused, LaneShape::Dead }; // by kind
 
 /// A round time, about as long as `ns`: 1, 2 or 5 times a power of ten.
 qint64 roundStep(double ns)
@@ -175,34 +176,13 @@ QString LanesView::textAt(const QPoint& at) const
     return text;
 }
 
-struct LanesView::Palette {
-    const ThemeColors& theme = currentColors();
-    QColor waiting, holding, paused, crashed;
-    QFont small;
-
-    explicit Palette(const QFont& font)
-        : waiting(theme.muted)
-        , holding(theme.info)
-        , paused(theme.warning)
-        , crashed(theme.danger)
-        , small(font)
-    {
-        small.setPointSizeF(small.pointSizeF() * 0.85);
-        waiting.setAlphaF(0.45F);
-    }
-    [[nodiscard]] QColor of(LaneSpan::Kind kind) const
-    {
-        return std::array { waiting, holding, paused, crashed }[size_t(kind)];
-    }
-};
-
 void LanesView::paintEvent(QPaintEvent*)
 {
     QPainter painter(viewport());
-    const Palette colors(font());
-    painter.fillRect(viewport()->rect(), colors.theme.base);
+    const ThemeColors& colors = currentColors();
+    painter.fillRect(viewport()->rect(), colors.base);
     if (m_lanes.clients().empty()) {
-        painter.setPen(colors.theme.muted);
+        painter.setPen(colors.muted);
         painter.drawText(viewport()->rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
             tr("During a run, each client has a lane that shows when the client is waiting for a lock or holding "
                "one."));
@@ -217,21 +197,22 @@ void LanesView::paintEvent(QPaintEvent*)
         const qint32 client = m_lanes.clients()[lane];
         paintLaneName(painter, frame, lane,
             { tr("Client %1").arg(client), 10, Qt::ElideNone,
-                m_lanes.isParty(client) ? colors.theme.dangerGround : QColor() });
+                m_lanes.isParty(client) ? colors.dangerGround : QColor() });
     }
     painter.setClipRect(body.adjusted(clientMargins.gutter, 0, -clientMargins.right + 1, 0));
-    paintFaults(painter, frame, colors);
-    paintLanes(painter, frame, colors);
-    if (m_lanes.marked())
-        paintMark(painter, frame, colors);
+    paintFaults(painter, frame);
+    paintLanes(painter, frame);
+    if (const std::optional<Violation>& marked = m_lanes.marked())
+        paintMark(painter, frame, *marked);
     painter.restore();
-    paintRuler(painter, frame, colors);
-    paintLegend(painter, colors);
+    const qint64 step = roundStep(double(m_axis.length()) * tickDistance / frame.plotWidth());
+    paintLaneRuler(painter, frame, step, 0, [step](qint64 time) { return tickText(time, step); });
+    paintLegend(painter, frame);
 }
 
-void LanesView::paintFaults(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+void LanesView::paintFaults(QPainter& painter, const LaneFrame& frame) const
 {
-    QColor ground = colors.theme.warning;
+    QColor ground = currentColors().warning;
     ground.setAlphaF(0.16F);
     for (const FaultMark& fault : m_lanes.faults()) {
         const qint64 until = fault.until < 0 ? std::max(m_lanes.end(), m_axis.until()) : fault.until;
@@ -242,10 +223,10 @@ void LanesView::paintFaults(QPainter& painter, const LaneFrame& frame, const Pal
     }
 }
 
-void LanesView::paintLanes(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+void LanesView::paintLanes(QPainter& painter, const LaneFrame& frame) const
 {
     // A pixel that is painted is not painted again: a busy run has thousands of stretches on one.
-    std::vector<std::array<double, kinds>> painted(m_lanes.clients().size(), { -1, -1, -1, -1 });
+    std::vector<std::array<double, labShapes.size()>> painted(m_lanes.clients().size(), { -1, -1, -1, -1 });
     std::vector<int> laneByClient;
     for (size_t lane = 0; lane < m_lanes.clients().size(); ++lane) {
         const auto client = size_t(m_lanes.clients()[lane]);
@@ -263,7 +244,7 @@ void LanesView::paintLanes(QPainter& painter, const LaneFrame& frame, const Pale
         if (end <= right && end >= right - 1)
             return;
         right = std::ceil(end);
-        paintSpan(painter, frame, colors, span, size_t(lane));
+        paintLaneShape(painter, frame, size_t(lane), labShapes.at(size_t(span.kind)), span.from, span.until);
     };
     // Who stands still holds its lock all the same: that lies on top.
     for (const bool onTop : { false, true }) {
@@ -274,120 +255,42 @@ void LanesView::paintLanes(QPainter& painter, const LaneFrame& frame, const Pale
     }
 }
 
-// Told apart by height and pattern as well as by colour.
-void LanesView::paintSpan(
-    QPainter& painter, const LaneFrame& frame, const Palette& colors, const LaneSpan& span, size_t lane) const
+void LanesView::paintMark(QPainter& painter, const LaneFrame& frame, const Violation& violation) const
 {
-    const int top = frame.laneTop(lane);
-    if (top + LaneFrame::laneHeight < 0 || top > viewport()->height())
-        return;
-    const double x = std::max(frame.xOf(span.from), double(clientMargins.gutter) - 2);
-    const double width = std::max(1.0, std::min(frame.xOf(span.until), viewport()->width() + 2.0) - x);
-    const bool isThin = span.kind == LaneSpan::Kind::Waiting;
-    const QRectF rect(x, top + (isThin ? 8 : 4), width, isThin ? 4 : LaneFrame::laneHeight - 8);
-    const QColor color = colors.of(span.kind);
-    if (span.kind == LaneSpan::Kind::Waiting || span.kind == LaneSpan::Kind::Holding)
-        return painter.fillRect(rect, color);
-    painter.fillRect(rect, colors.theme.base);
-    painter.fillRect(
-        rect, QBrush(color, span.kind == LaneSpan::Kind::Paused ? Qt::BDiagPattern : Qt::DiagCrossPattern));
-    painter.setPen(color);
-    painter.drawRect(rect.adjusted(0, 0, -1, -1));
-}
-
-void LanesView::paintMark(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
-{
-    const Violation& violation = *m_lanes.marked();
     const double from = frame.xOf(violation.from);
-    const double until = std::max(frame.xOf(std::max(violation.until, violation.from)), from + 2);
-    painter.setPen(QPen(colors.theme.danger, 1, Qt::DashLine));
+    painter.setPen(QPen(currentColors().danger, 1, Qt::DashLine));
     painter.drawLine(QPointF(from, 0), QPointF(from, viewport()->height()));
     for (const ViolationParty* party : { &violation.first, &violation.second }) {
         const std::optional<size_t> lane = m_lanes.laneOf(party->client);
         if (!lane)
             continue;
-        const int top = frame.laneTop(*lane);
-        painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(colors.theme.danger, 2));
-        painter.drawRect(QRectF(from, top + 2, until - from, LaneFrame::laneHeight - 4));
-        if (party->leaseEnd > m_axis.from() && party->leaseEnd < m_axis.until()) {
-            painter.setPen(QPen(colors.theme.warning, 2));
-            const double lease = frame.xOf(party->leaseEnd);
-            painter.drawLine(QPointF(lease, top + 1), QPointF(lease, top + LaneFrame::laneHeight - 1));
+        const qint64 until = std::max(violation.until, violation.from);
+        if (party->entered > 0) {
+            paintLaneShape(painter, frame, *lane, LaneShape::Holding, party->entered, party->left >= 0 ? party->left : until,
+                QStringLiteral("…") + displayText(party->token).right(tokenEnd));
         }
-        // The end of the token on its section, where there is room.
-        const double begin = std::max(frame.xOf(party->entered), double(clientMargins.gutter));
-        const QString token = QStringLiteral("…") + displayText(party->token).right(tokenEnd);
-        const double end = frame.xOf(party->left >= 0 ? party->left : violation.until);
-        painter.setFont(colors.small);
-        if (end - begin > painter.fontMetrics().horizontalAdvance(token) + 8) {
-            const int width = painter.fontMetrics().horizontalAdvance(token) + 8;
-            painter.fillRect(QRectF(begin, top + 4, width, LaneFrame::laneHeight - 8), colors.holding);
-            painter.setPen(colors.theme.base);
-            painter.drawText(QRectF(begin + 4, top, end - begin - 4, LaneFrame::laneHeight),
-                Qt::AlignVCenter | Qt::AlignLeft, token);
-        }
+        m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
+            if (span.client == party->client && span.kind > LaneSpan::Kind::Holding)
+                paintLaneShape(painter, frame, *lane, labShapes.at(size_t(span.kind)), span.from, span.until);
+        });
+        paintLaneShape(painter, frame, *lane, LaneShape::Violation, violation.from, until);
+        if (party->leaseEnd > 0)
+            paintLaneShape(painter, frame, *lane, LaneShape::Expiry, party->leaseEnd, party->leaseEnd);
     }
 }
 
-void LanesView::paintRuler(QPainter& painter, const LaneFrame& frame, const Palette& colors) const
+void LanesView::paintLegend(QPainter& painter, const LaneFrame& frame) const
 {
-    const QRect strip(0, 0, viewport()->width(), clientMargins.ruler);
-    painter.fillRect(strip, colors.theme.base);
-    painter.setPen(colors.theme.border);
-    painter.drawLine(strip.bottomLeft(), strip.bottomRight());
-    painter.setFont(colors.small);
-    const qint64 step = roundStep(double(m_axis.length()) * tickDistance / frame.plotWidth());
-    for (qint64 time = (m_axis.from() + step - 1) / step * step; time <= m_axis.until(); time += step) {
-        const double x = frame.xOf(time);
-        painter.setPen(colors.theme.border);
-        painter.drawLine(QPointF(x, clientMargins.ruler - 6), QPointF(x, clientMargins.ruler - 1));
-        const QString text = tickText(time, step);
-        const double half = painter.fontMetrics().horizontalAdvance(text) / 2.0;
-        const double left = std::min(x - half, viewport()->width() - 2 * half - 2);
-        painter.setPen(colors.theme.muted);
-        painter.drawText(
-            QRectF(left, 2, 2 * half + 2, clientMargins.ruler - 8), Qt::AlignVCenter | Qt::AlignLeft, text);
-    }
-}
-
-void LanesView::paintLegend(QPainter& painter, const Palette& colors) const
-{
-    const QRect strip(0, viewport()->height() - clientMargins.legend, viewport()->width(), clientMargins.legend);
-    painter.fillRect(strip, colors.theme.base);
-    painter.setPen(colors.theme.border);
-    painter.drawLine(strip.topLeft(), strip.topRight());
-    painter.setFont(colors.small);
-    int x = 10;
-    const auto entry = [&](const QString& text, const auto& paintSample) {
-        paintSample(QRectF(x, strip.top() + 7, 18, 12));
-        x += 24;
-        painter.setPen(colors.theme.muted);
-        const int width = painter.fontMetrics().horizontalAdvance(text);
-        painter.drawText(QRect(x, strip.top(), width + 2, strip.height()), Qt::AlignVCenter, text);
-        x += width + 16;
-    };
-    entry(tr("waiting"), [&](const QRectF& box) { painter.fillRect(box.adjusted(0, 4, 0, -4), colors.waiting); });
-    entry(tr("holding"), [&](const QRectF& box) { painter.fillRect(box, colors.holding); });
-    entry(tr("paused"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.paused, Qt::BDiagPattern)); });
-    entry(tr("dead"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.crashed, Qt::DiagCrossPattern)); });
-    if (m_lanes.marked()) {
-        entry(tr("violation"), [&](const QRectF& box) {
-            painter.setPen(QPen(colors.theme.danger, 2));
-            painter.setBrush(Qt::NoBrush);
-            painter.drawRect(box.adjusted(1, 0, -1, 0));
-        });
-        entry(tr("lease expiry"), [&](const QRectF& box) {
-            painter.fillRect(QRectF(box.center().x() - 1, box.top() - 2, 2, box.height() + 4), colors.theme.warning);
-        });
-    }
-    if (m_lanes.totalClients() > int(m_lanes.clients().size())) {
-        painter.setPen(colors.theme.muted);
-        painter.drawText(strip.adjusted(x, 0, -clientMargins.right, 0), Qt::AlignVCenter | Qt::AlignRight,
-            tr("%1 of %2 clients", nullptr, pluralCount(m_lanes.totalClients()))
-                .arg(m_lanes.clients().size())
-                .arg(m_lanes.totalClients()));
-    }
+    QList<std::pair<LaneShape, QString>> entries { { LaneShape::Waiting, tr("waiting") },
+        { LaneShape::Holding, tr("holding") }, { LaneShape::Paused, tr("paused") }, { LaneShape::Dead, tr("dead") } };
+    if (m_lanes.marked())
+        entries += { { LaneShape::Violation, tr("violation") }, { LaneShape::Expiry, tr("lease expiry") } };
+    paintLaneLegend(painter, frame, entries,
+        m_lanes.totalClients() <= int(m_lanes.clients().size())
+            ? QString()
+            : tr("%1 of %2 clients", nullptr, pluralCount(m_lanes.totalClients()))
+                  .arg(m_lanes.clients().size())
+                  .arg(m_lanes.totalClients()));
 }
 
 } // namespace lockscope

@@ -40,20 +40,16 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    struct Palette;
     void setFollowing(bool following);
     void setStretch(qint64 from, qint64 until);
     void fitToEnd();
     void wireAxis();
     void updateDescription();
     [[nodiscard]] QString textAt(const QPoint& at) const;
-    void paintLanes(QPainter& painter, const LaneFrame& frame, const Palette& colors) const;
-    void paintFaults(QPainter& painter, const LaneFrame& frame, const Palette& colors) const;
-    void paintSpan(
-        QPainter& painter, const LaneFrame& frame, const Palette& colors, const LaneSpan& span, size_t lane) const;
-    void paintMark(QPainter& painter, const LaneFrame& frame, const Palette& colors) const;
-    void paintRuler(QPainter& painter, const LaneFrame& frame, const Palette& colors) const;
-    void paintLegend(QPainter& painter, const Palette& colors) const;
+    void paintLanes(QPainter& painter, const LaneFrame& frame) const;
+    void paintFaults(QPainter& painter, const LaneFrame& frame) const;
+    void paintMark(QPainter& painter, const LaneFrame& frame, const Violation& violation) const;
+    void paintLegend(QPainter& painter, const LaneFrame& frame) const;
 
     ClientLanes m_lanes;
     TimeAxis m_axis;

@@ -68,7 +68,7 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
-    , m_timeline(m_view->verdict()->addButton(tr("&Open in the timeline")))
+    , m_timeline(m_view->verdict()->addButton(tr("&Open the history")))
     , m_progress(new QProgressBar(this))
 {
     setObjectName(QStringLiteral("stressLab"));

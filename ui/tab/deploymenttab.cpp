@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/deploymenttab.h"
 
-#include "activity/activitypanel.h"
+#include "story/searchresults.h"
 #include "alerts/alertcontrol.h"
 #include "alerts/alertspanel.h"
 #include "board/wallboard.h"
@@ -54,7 +54,7 @@
 #include "tab/serverwindows.h"
 #include "tab/statuspanel.h"
 #include "tab/tablecontrol.h"
-#include "tab/tracecontrol.h"
+#include "tab/storycontrol.h"
 
 #include <QCloseEvent>
 #include <QKeyEvent>
@@ -93,9 +93,6 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     , m_heldLocks(new HeldLocks(*m_session, this))
     , m_alerts(new AlertControl(this))
     , m_statusBar(new QStatusBar(this))
-    , m_activity(new ActivityModel(ActivityModel::defaultCapacity, this))
-    , m_activityPanel(new ActivityPanel(m_activity, m_registry->action(ActionId::PauseActivity),
-          m_registry->action(ActionId::SelectedActivity), this))
     , m_statusPanel(new StatusPanel(*m_session, statusBar()))
     , m_families(new MessageStrip(this))
     , m_linkQuestion(new MessageStrip(this))
@@ -110,8 +107,8 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     m_guide = new Guide(*m_session, m_connection->connector(), *m_table, *details(), *m_notice, *m_linkQuestion, this);
     auto* serverWindows = new ServerWindows(context, m_connection->connector());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &DeploymentTab::recordingRequested);
-    new TraceControl(context, *m_table, *details());
-    new RequestControl(context, *m_table, *m_guide, *m_operations);
+    m_story = new StoryControl(context, *m_table, *details(), *m_past);
+    new RequestControl(context, *m_table, *m_guide, *m_operations, *m_story);
     buildLocksPage(context);
     buildCentre();
     buildStatusBar();
@@ -202,7 +199,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     auto* page = new LocksPage(context,
         { m_monitor->strip(), m_problems->panel(), m_monitor->groups(), filterBar(), filterBar()->remarks(),
             m_connection->completeness(), view(), details(), m_operations->holdings(), m_table->groups(),
-            m_past->timeline(), m_activityPanel });
+            m_story->results() });
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock().has_value()); });
     connect(page, &LocksPage::detailsClosed, this, [this] {
@@ -258,12 +255,14 @@ void DeploymentTab::buildStatusBar()
         &QAction::trigger);
 }
 
-// Tab follows the layout, except that the filter leads straight to the table.
+// Tab follows the layout, except that the filter leads straight to its matches.
 void DeploymentTab::orderFocus()
 {
     QList<QWidget*> stops = tabStops(layout());
-    stops.removeAll(filterBar()->searchBox());
-    stops.insert(stops.indexOf(view()), filterBar()->searchBox());
+    for (QWidget* stop : { filterBar()->searchBox(), m_story->results()->findChild<QWidget*>(QStringLiteral("searchResults")) }) {
+        stops.removeAll(stop);
+        stops.insert(stops.indexOf(view()), stop);
+    }
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
     // A page that is created later joins the end of the chain, behind the status bar.
@@ -317,11 +316,6 @@ void DeploymentTab::wireTable()
     connect(view(), &LockTableView::pausedChanged, m_statusPanel, &StatusPanel::setPaused);
     connect(view(), &LockTableView::pausedChanged, this, &DeploymentTab::showPaused);
     connect(m_session, &Session::statusChanged, this, &DeploymentTab::showPaused);
-    connect(m_activityPanel, &ActivityPanel::keyActivated, this,
-        [this](const QByteArray& key, qint32 database, quint16 node) {
-            if (!m_table->select(key, database, node))
-                m_table->tellMissing(key);
-        });
 }
 
 void DeploymentTab::wireGuide()
@@ -378,19 +372,10 @@ void DeploymentTab::wireSession()
 
 void DeploymentTab::wirePast()
 {
-    m_pages->addPage(ActionId::ShowHistory, [this] { return m_past->makeHistory(); });
-    connect(m_registry->action(ActionId::ShowLockHistory), &QAction::triggered, this, [this] {
-        m_pages->open(ActionId::ShowHistory);
-        m_past->showLockHistory();
-    });
-    connect(
-        filterBar(), &FilterBar::filterChanged, this, [this] { m_past->timeline()->setFilter(filterBar()->text()); });
     connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
         m_pages->open(ActionId::FocusTable);
         showLocks(std::move(all));
     });
-    connect(m_past, &PastControl::lockWanted, this,
-        [this](const LockName& lock) { m_table->select(lock.key, lock.database); });
     connect(m_past, &PastControl::lockReached, this, [this](LockId id) {
         if (model()->rowOf(id) >= 0)
             view()->selectLock(id);
@@ -413,9 +398,7 @@ void DeploymentTab::wirePast()
         updateSummary();
     });
     connect(m_session, &Session::momentChanged, this, [this] {
-        const qint64 until = m_session->past() ? m_session->past()->atMs : 0;
-        m_activity->setUntil(until);
-        details()->showEventsUntil(until);
+        details()->showEventsUntil(m_session->past() ? m_session->past()->atMs : 0);
     });
 }
 
@@ -423,9 +406,8 @@ void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
 {
     m_pages->addPage(ActionId::ShowIncidents, [this] { return makeIncidentsPage(); });
     connect(m_monitor, &MonitorControl::periodChanged, this, [this, &serverWindows] {
-        m_past->setPeriod(m_monitor->period());
+        m_story->setPeriod(m_monitor->period());
         m_alerts->panel()->setPeriod(m_monitor->period());
-        m_activity->setPeriod(m_monitor->period());
         serverWindows.setPeriod(m_monitor->period());
     });
     const RecordingKeeper* keeper = &m_past->keeper();
@@ -461,9 +443,7 @@ QWidget* DeploymentTab::makeIncidentsPage()
 void DeploymentTab::followDeployment()
 {
     m_watch.reset();
-    m_activity->clear();
     m_announcements->clear();
-    m_activityPanel->setSelectedLock(std::nullopt);
     if (!deployment())
         return;
     const ConnectionChoice& choice = m_connection->connector().choice();
@@ -483,7 +463,6 @@ void DeploymentTab::showDelta(LockDelta&& delta)
     if (delta.eventsDropped > 0)
         m_monitor->sampler().noteDroppedEvents();
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
-    m_activity->append(events);
     details()->appendEvents(events);
     // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
     std::ranges::copy_if(
@@ -545,7 +524,6 @@ void DeploymentTab::showCurrentLock()
     details()->showLock(*record);
     if (model()->isGhost(current.row()))
         details()->updateLock(nullptr);
-    m_activityPanel->setSelectedLock(ActivityFilter { record->key, record->database, record->node });
     m_past->setLock(LockName { record->key, record->database });
     tellVisibleLocks();
 }
@@ -578,7 +556,6 @@ void DeploymentTab::toggleBoard()
 void DeploymentTab::restoreSettings()
 {
     view()->restoreLayout(m_settings.bytes(Setting::TableLayout));
-    m_activityPanel->restoreLayout(m_settings.bytes(Setting::ActivityLayout));
     connector().setVerifyRate(m_options.verifyRate);
     applySettings(m_options.verifyRate == 0);
 }
@@ -594,7 +571,6 @@ void DeploymentTab::applySettings(bool withBudget)
 void DeploymentTab::saveLayout()
 {
     m_settings.setValue(Setting::TableLayout, view()->saveLayout());
-    m_settings.setValue(Setting::ActivityLayout, m_activityPanel->saveLayout());
 }
 
 bool DeploymentTab::event(QEvent* event)

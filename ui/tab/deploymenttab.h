@@ -14,8 +14,6 @@ class QStatusBar;
 
 namespace lockscope {
 
-class ActivityModel;
-class ActivityPanel;
 class AlertControl;
 class ConnectionControl;
 class Connector;
@@ -40,6 +38,7 @@ class SavedConnectionsFile;
 class SecretStore;
 class Settings;
 class StatusPanel;
+class StoryControl;
 class TableControl;
 class WallBoard;
 class WatchSession;
@@ -167,11 +166,10 @@ private:
     AlertControl* m_alerts = nullptr;
     MonitorControl* m_monitor = nullptr;
     ProblemControl* m_problems = nullptr;
+    StoryControl* m_story = nullptr;
     Guide* m_guide = nullptr;
 
     QStatusBar* m_statusBar;
-    ActivityModel* m_activity;
-    ActivityPanel* m_activityPanel;
     StatusPanel* m_statusPanel;
     MessageStrip* m_families; // faults of the families file
     MessageStrip* m_linkQuestion; // before a link connects to a strange server

@@ -41,7 +41,7 @@ LockDetailsPanel* DetailsControl::makePanel()
         m_copyMenu->addAction(action(id));
     return new LockDetailsPanel(m_context.session,
         { action(ActionId::Look), action(ActionId::CopyToken), action(ActionId::ShowValue),
-            action(ActionId::ShowHolder), m_copyMenu },
+            action(ActionId::ShowHolder), m_copyMenu, action(ActionId::ShowLockHistory) },
         m_context.window);
 }
 

@@ -28,7 +28,6 @@ namespace {
 
 constexpr int sidePanelWidth = 320;
 constexpr int groupsPanelWidth = 260;
-constexpr int activityPanelHeight = 190;
 constexpr int narrowLocksPage = 930; // leaves the table too little room beside the details
 constexpr int lowLocksPage = 460; // leaves the table too little room above the details
 constexpr int narrowestSideBySide = 800;
@@ -43,7 +42,7 @@ struct StoredPanel {
     bool isShownByDefault;
 };
 constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
-    StoredPanel { ActionId::ShowActivity, "activity", false }, StoredPanel { ActionId::ShowGroups, "groups", false },
+    StoredPanel { ActionId::ShowGroups, "groups", false },
     StoredPanel { ActionId::ShowMonitor, "monitor", true } };
 
 /// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
@@ -78,8 +77,6 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     , m_trends(parts.trends)
     , m_problems(parts.problems)
     , m_groupTrends(parts.groupTrends)
-    , m_timeline(parts.timeline)
-    , m_activity(parts.activity)
     , m_resize(new QTimer(this))
 {
     setObjectName(QStringLiteral("locksPage"));
@@ -91,20 +88,16 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     m_problems->keepInPlace({ m_groupTrends, parts.table });
     layout->addLayout(buildToolBar(parts));
     layout->addWidget(parts.remarks);
+    layout->addWidget(parts.matches);
     buildSplitters(parts);
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
-    context.pages.addPanel(ActionId::ShowActivity, parts.activity);
-    context.pages.addPanel(ActionId::ShowTimeline, parts.timeline);
     context.pages.addPanel(ActionId::ShowMonitor, m_groupTrends);
     restorePanels();
     for (const ActionId id :
-        { ActionId::ShowDetails, ActionId::ShowHoldings, ActionId::ShowGroups, ActionId::ShowActivity })
+        { ActionId::ShowDetails, ActionId::ShowHoldings, ActionId::ShowGroups })
         connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
-    for (const ActionId id : { ActionId::ShowTimeline, ActionId::ShowActivity })
-        connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::sizeRows);
-    for (const ActionId id : { ActionId::ShowMonitor, ActionId::ShowTimeline, ActionId::ShowActivity })
-        connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::sizeMonitor);
+    connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::sizeMonitor);
     connect(m_groupTrends->model(), &QAbstractItemModel::rowsInserted, this, &LocksPage::sizeMonitor);
     connect(m_groupTrends->model(), &QAbstractItemModel::rowsRemoved, this, &LocksPage::sizeMonitor);
     connect(&context.session, &Session::momentChanged, this, &LocksPage::sizeMonitor);
@@ -112,7 +105,6 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     m_resize->setSingleShot(true);
     connect(m_resize, &QTimer::timeout, this, &LocksPage::sizeMonitor);
     showPanels();
-    sizeRows();
 }
 
 QLayout* LocksPage::buildToolBar(const Parts& parts)
@@ -122,11 +114,11 @@ QLayout* LocksPage::buildToolBar(const Parts& parts)
     actions->setSpacing(6);
     actions->addWidget(parts.completeness);
     actions->addStretch();
-    for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
+    for (const ActionId id : { ActionId::ShowHistory, ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
         button->setObjectName(button->defaultAction()->objectName() + QStringLiteral("Tool"));
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        button->setToolButtonStyle(id == ActionId::ShowHistory ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
         actions->addWidget(button);
     }
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
@@ -164,21 +156,13 @@ void LocksPage::buildSplitters(const Parts& parts)
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     QSplitter* columns = splitterOf(Qt::Horizontal, { m_groups, m_tableAndSide }, 1);
     columns->setSizes({ groupsPanelWidth, groupsPanelWidth });
-    auto* activity = new QWidget;
-    auto* section = new QVBoxLayout(activity);
-    section->setContentsMargins(0, 0, 0, 0);
-    section->setSpacing(0);
-    section->addWidget(buildActivityHeader(), 0, Qt::AlignLeft);
-    section->addWidget(parts.activity, 1);
-    m_rows = splitterOf(Qt::Vertical, { columns, parts.timeline, activity }, 0);
-    m_rows->setObjectName(QStringLiteral("timelineSplitter"));
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
     area->setObjectName(QStringLiteral("locksArea"));
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     area->setWidgetResizable(true);
-    area->setWidget(m_rows);
+    area->setWidget(columns);
     static_cast<QVBoxLayout*>(layout())->addWidget(area, 1);
 }
 
@@ -209,22 +193,6 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
     layout->addWidget(content, 1);
     m_context.pages.addPanel(id, content);
     return panel;
-}
-
-QWidget* LocksPage::buildActivityHeader()
-{
-    QAction* action = m_context.registry.action(ActionId::ShowActivity);
-    auto* header = new QToolButton(this);
-    header->setObjectName(QStringLiteral("activityHeader"));
-    header->setText(actionTitle(action));
-    header->setToolTip(action->toolTip());
-    header->setAutoRaise(true);
-    header->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    header->setArrowType(Qt::RightArrow);
-    connect(header, &QToolButton::clicked, action, &QAction::trigger);
-    connect(action, &QAction::toggled, header,
-        [header](bool isShown) { header->setArrowType(isShown ? Qt::DownArrow : Qt::RightArrow); });
-    return header;
 }
 
 void LocksPage::restorePanels()
@@ -259,20 +227,7 @@ void LocksPage::showPanels()
     m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
     m_side->setVisible(!m_details->isHidden() || !m_holdings->isHidden());
     m_groups->setVisible(isChecked(ActionId::ShowGroups));
-    m_activity->setVisible(isChecked(ActionId::ShowActivity));
-    QWidget* section = m_activity->parentWidget();
-    section->setMaximumHeight(m_activity->isHidden() ? section->layout()->sizeHint().height() : QWIDGETSIZE_MAX);
     sizeMonitor();
-}
-
-void LocksPage::sizeRows()
-{
-    // In a small window, the table and the details below it need most of the height.
-    const int most = isVisible() && (width() < narrowLocksPage || height() < lowLocksPage) ? m_rows->height() / 4
-                                                                                           : QWIDGETSIZE_MAX;
-    const int timeline = std::min(m_timeline->sizeHint().height(), most);
-    const int activity = std::min({ activityPanelHeight, m_activity->parentWidget()->maximumHeight(), most });
-    m_rows->setSizes({ std::max(1, m_rows->height() - timeline - activity), timeline, activity });
 }
 
 // The problems and the groups share one part of the page, so that a new problem takes its room from the groups.
@@ -281,8 +236,7 @@ void LocksPage::sizeMonitor()
     const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
     const bool isShown
         = m_context.session.deployment() && !m_context.session.past() && height() >= lowestPageWithTrends;
-    const bool isCrowded = isChecked(ActionId::ShowTimeline) || isChecked(ActionId::ShowActivity)
-        || (!m_side->isHidden() && m_tableAndSide->orientation() == Qt::Vertical);
+    const bool isCrowded = !m_side->isHidden() && m_tableAndSide->orientation() == Qt::Vertical;
     const int room = height() * (isCrowded ? monitorPercentWithPanels : monitorPercent) / 100
         - m_trends->sizeHint().height() - m_problems->sizeHint().height();
     const int groups = isShown && isChecked(ActionId::ShowMonitor) ? m_groupTrends->heightFor(room) : 0;
@@ -300,7 +254,7 @@ bool LocksPage::event(QEvent* event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
         adaptToWidth();
-    if (m_rows && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest))
+    if (m_tableAndSide && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest))
         sizeMonitor();
     return QWidget::event(event);
 }
@@ -318,7 +272,7 @@ bool LocksPage::eventFilter(QObject* watched, QEvent* event)
 
 void LocksPage::adaptToWidth()
 {
-    if (!m_rows)
+    if (!m_tableAndSide)
         return;
     m_problems->setRoom(height());
     const bool isNarrow = width() < (height() < lowLocksPage ? narrowestSideBySide : narrowLocksPage);

@@ -34,8 +34,7 @@ public:
         QWidget* details;
         QWidget* holdings;
         QWidget* groups;
-        QWidget* timeline;
-        QWidget* activity;
+        QWidget* matches; ///< of the search, besides the table's rows
     };
     LocksPage(const WindowContext& context, const Parts& parts);
 
@@ -53,13 +52,11 @@ protected:
 private:
     [[nodiscard]] QLayout* buildToolBar(const Parts& parts);
     [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
-    [[nodiscard]] QWidget* buildActivityHeader();
     void buildAlertButton(FilterBar& filter);
     void buildSplitters(const Parts& parts);
     void restorePanels();
     void savePanels();
     void showPanels();
-    void sizeRows();
     void adaptToWidth();
     void sizeMonitor();
 
@@ -67,7 +64,6 @@ private:
     QBoxLayout* m_toolBar = nullptr;
     QToolButton* m_alertButton = nullptr;
     int m_alertTextWidth = 0; // what its text adds to its width
-    QSplitter* m_rows = nullptr; // the table with its side panels, the timeline, the activity
     QSplitter* m_tableAndSide = nullptr;
     QSplitter* m_side = nullptr; // details and own locks
     QWidget* m_details = nullptr;
@@ -76,8 +72,6 @@ private:
     QWidget* m_trends;
     ProblemPanel* m_problems;
     GroupTrendView* m_groupTrends;
-    QWidget* m_timeline;
-    QWidget* m_activity;
     QTimer* m_resize; // repeats sizeMonitor() while the pointer keeps the table in place
     bool m_hasLock = false;
 };

@@ -30,11 +30,10 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
         new QMenu(DeploymentTab::tr("&View"), owner), registry, { { Id::GoTo, Id::Filter, Id::Refresh } });
     view->addSeparator();
     withActions(view->addMenu(DeploymentTab::tr("&Page")), registry,
-        { { Id::FocusTable }, { Id::ShowIncidents, Id::ShowAlerts, Id::ShowHistory, Id::ShowAudit },
+        { { Id::FocusTable, Id::ShowHistory }, { Id::ShowIncidents, Id::ShowAlerts, Id::ShowAudit },
             { Id::ShowServer, Id::ShowDoctor }, { Id::ShowStressLab }, { Id::NextTab, Id::PreviousTab } });
     withActions(view->addMenu(DeploymentTab::tr("Pa&nels")), registry,
-        { { Id::ShowMonitor, Id::ShowDetails, Id::ShowTimeline, Id::ShowActivity, Id::ShowGroups, Id::ShowHoldings },
-            { Id::PauseActivity, Id::SelectedActivity } });
+        { { Id::ShowMonitor, Id::ShowDetails, Id::ShowGroups, Id::ShowHoldings } });
     QMenu* table = withActions(
         view->addMenu(DeploymentTab::tr("Ta&ble")), registry, { { Id::PauseTable, Id::FoldBrief, Id::ShowEnded } });
     if (shared.columns) {

@@ -53,7 +53,7 @@ void MonitorControl::selectPeriod(const SelectedPeriod& period)
     m_model->setPeriod(period);
     if (period.isSet())
         m_periodStrip->showMessage(
-            Tone::Info, tr("Group rates, the timeline, Activity and the Incidents page show %1.").arg(period.text()));
+            Tone::Info, tr("Group rates, the history and the Incidents page show %1.").arg(period.text()));
     else
         m_periodStrip->clear();
     Q_EMIT periodChanged();

@@ -35,8 +35,6 @@ constexpr std::array pageBarEntries {
         QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "history", "window.md#incidents" },
     PageBarEntry { ActionId::ShowAlerts, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Alerts"), "",
         "window.md#alerts" },
-    PageBarEntry { ActionId::ShowHistory, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "History"),
-        "", "window.md#history" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
         "force-release.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),
@@ -45,7 +43,7 @@ constexpr std::array pageBarEntries {
         "lab", "stress-lab.md" },
 };
 
-/// The evidence of a problem has no entry, and belongs to the Locks page.
+/// The history of a lock has no entry, and belongs to the Locks page.
 const PageBarEntry& pageBarEntryOf(ActionId view)
 {
     const auto entry = std::ranges::find(pageBarEntries, view, &PageBarEntry::id);
@@ -225,7 +223,7 @@ ActionId pageOfView(ActionId view) { return pageBarEntryOf(view).page; }
 
 QString manualTopicOf(ActionId page)
 {
-    return QString::fromLatin1(page == ActionId::Trace ? "window.md#evidence" : pageBarEntryOf(page).topic);
+    return QString::fromLatin1(page == ActionId::ShowHistory ? "window.md#history" : pageBarEntryOf(page).topic);
 }
 
 } // namespace lockscope

@@ -5,10 +5,8 @@
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/session.h"
-#include "common/settings.h"
 #include "common/widgets/messagestrip.h"
 #include "past/gototimedialog.h"
-#include "past/historypage.h"
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
@@ -23,10 +21,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr std::chrono::milliseconds shortestRefresh { 1000 };
-constexpr std::chrono::milliseconds longestRefresh { 60'000 };
-constexpr int restAfterReading = 20; // times as long as it took
-constexpr Milliseconds sharedFirstView = std::chrono::hours(2);
 constexpr int longestName = 80;
 
 } // namespace
@@ -35,18 +29,14 @@ PastControl::PastControl(
     Session& session, const ActionRegistry& registry, Settings& settings, const Options& options, QWidget* window)
     : QObject(window)
     , m_session(session)
-    , m_auditFile(options.auditFile)
     , m_window(window)
-    , m_unfold(registry.action(ActionId::ShowTimeline))
     , m_keeper(new RecordingKeeper(session, settings, options.records, this))
     , m_travel(new TimeTravel(this))
     , m_reader(new HistoryReader(options.auditFile, this))
-    , m_timeline(new Timeline(window))
     , m_strip(new MessageStrip(window))
     , m_previousOverlap(m_strip->addButton(tr("Previous vi&olation")))
     , m_nextOverlap(m_strip->addButton(tr("Ne&xt violation")))
     , m_sign(new RecordingSign(*m_keeper, window))
-    , m_refresh(new QTimer(this))
     , m_words(new QTimer(this))
 {
     m_strip->setObjectName(QStringLiteral("pastStrip"));
@@ -66,11 +56,11 @@ PastControl::PastControl(
             button->setHidden(id == ActionId::ShowPresent && !action->isEnabled());
         });
     }
-    wire(registry, settings);
+    wire(registry);
     follow();
 }
 
-void PastControl::wire(const ActionRegistry& registry, Settings& settings)
+void PastControl::wire(const ActionRegistry& registry)
 {
     connect(&m_session, &Session::deploymentChanged, this, &PastControl::follow);
     connect(m_keeper, &RecordingKeeper::sharedChanged, this, [this] {
@@ -79,37 +69,17 @@ void PastControl::wire(const ActionRegistry& registry, Settings& settings)
         if (wasInThePast && m_session.deployment())
             m_session.deployment()->tellAll();
     });
-    connect(m_keeper, &RecordingKeeper::sharedExtended, this, &PastControl::readHistory);
     connect(m_travel, &TimeTravel::arrived, this, &PastControl::show);
-    connect(m_travel, &TimeTravel::failed, this, [this](const Error& error) {
-        m_timeline->setMoment(m_session.past() ? std::optional(m_session.past()->atMs) : std::nullopt);
-        Q_EMIT failed(error);
-    });
+    connect(m_travel, &TimeTravel::failed, this, &PastControl::failed);
     connect(m_reader, &HistoryReader::arrived, this, &PastControl::takeHistory);
-    connect(m_reader, &HistoryReader::failed, this, &PastControl::tellNothingRead);
-    connect(m_timeline, &Timeline::momentWanted, this, &PastControl::go);
-    connect(m_timeline, &Timeline::presentWanted, this, &PastControl::goToPresent);
-    connect(m_timeline, &Timeline::timeEntryWanted, this, &PastControl::askForTime);
-    connect(m_timeline, &Timeline::lockWanted, this, &PastControl::lockWanted);
-    connect(m_unfold, &QAction::toggled, this, [this, &settings](bool unfolded) {
-        if (m_openedFile.isEmpty())
-            settings.setValue(Setting::ShowTimeline, unfolded);
-        m_timeline->setFolded(!unfolded);
-        if (unfolded)
-            m_timeline->setFocus(Qt::ShortcutFocusReason);
-        readHistory();
-    });
-    connect(m_timeline, &Timeline::foldWanted, this, [this](bool folded) { m_unfold->setChecked(!folded); });
-    m_unfold->setChecked(settings.value(Setting::ShowTimeline).toBool());
-    connect(registry.action(ActionId::PreviousChange), &QAction::triggered, this, [this] { goToChange(false); });
-    connect(registry.action(ActionId::NextChange), &QAction::triggered, this, [this] { goToChange(true); });
+    connect(m_reader, &HistoryReader::failed, this, &PastControl::failed);
+    connect(registry.action(ActionId::PreviousChange), &QAction::triggered, this, [this] { askForChange(false); });
+    connect(registry.action(ActionId::NextChange), &QAction::triggered, this, [this] { askForChange(true); });
     connect(registry.action(ActionId::GoToTime), &QAction::triggered, this, &PastControl::askForTime);
     QAction* present = registry.action(ActionId::ShowPresent);
     connect(present, &QAction::triggered, this, &PastControl::goToPresent);
     connect(&m_session, &Session::statusChanged, present,
         [this, present] { present->setEnabled(m_session.past() && m_openedFile.isEmpty()); });
-    m_refresh->setSingleShot(true);
-    connect(m_refresh, &QTimer::timeout, this, &PastControl::readHistory);
     m_words->setInterval(std::chrono::seconds(1));
     connect(m_words, &QTimer::timeout, this, &PastControl::showWords);
 }
@@ -128,56 +98,19 @@ void PastControl::follow()
     const QString file = m_openedFile.isEmpty() ? m_keeper->file() : m_openedFile;
     m_travel->setFile(file);
     m_reader->setFile(file);
-    if (m_historyPage)
-        m_historyPage->setFile(file, !m_openedFile.isEmpty());
-    m_timeline->setHistory(nullptr);
-    m_timeline->setMoment(std::nullopt);
-    m_timeline->setLive(m_openedFile.isEmpty());
-    m_timeline->setEmptyText(file.isEmpty() ? tr("Connect to a server, or open a recording.") : tr("Reading…"));
     if (m_session.past())
         m_session.showMoment(std::nullopt);
     showWords();
-    readHistory();
+    if (isFileOpened())
+        m_reader->follow();
+    Q_EMIT fileChanged();
 }
 
 void PastControl::openFile(const QString& file)
 {
     m_openedFile = file;
-    m_unfold->setChecked(true);
     follow();
     Q_EMIT fileOpened(file);
-}
-
-QWidget* PastControl::makeHistory()
-{
-    m_historyPage = new HistoryPage(m_auditFile, m_window);
-    m_historyPage->setFile(m_reader->file(), !m_openedFile.isEmpty());
-    m_historyPage->setLock(m_lock);
-    m_historyPage->setPeriod(m_period);
-    connect(m_historyPage, &HistoryPage::momentWanted, this, [this](qint64 ms, const LockName& lock) {
-        m_wantedLock = lock;
-        go(ms);
-    });
-    connect(m_historyPage, &HistoryPage::timeEntryWanted, this, &PastControl::askForTime);
-    connect(m_historyPage, &HistoryPage::preferencesWanted, sign(), &RecordingSign::preferencesWanted);
-    return m_historyPage;
-}
-
-void PastControl::setPeriod(const SelectedPeriod& period)
-{
-    const bool wasSet = std::exchange(m_period, period).isSet();
-    if (period.isSet())
-        m_timeline->showTime({ period.fromMs, period.untilMs });
-    else if (wasSet)
-        m_timeline->showLatest();
-    if (m_historyPage)
-        m_historyPage->setPeriod(period);
-}
-
-void PastControl::showLockHistory()
-{
-    if (m_historyPage)
-        m_historyPage->showOnlyLock();
 }
 
 void PastControl::askForTime()
@@ -190,63 +123,30 @@ void PastControl::askForTime()
     dialog->open();
 }
 
-// Folded, the time line shows no more than where something is known.
-void PastControl::readHistory()
+void PastControl::takeHistory(const SharedHistory& history)
 {
-    m_refresh->stop();
-    if (m_reader->file().isEmpty())
-        return;
-    const bool isFolded = m_timeline->isFolded() && !m_wantedChange;
-    m_reader->follow(isFolded ? HistoryFollower::Wish::OnlyGaps : HistoryFollower::Wish::All);
-}
-
-void PastControl::takeHistory(const SharedHistory& history, HistoryFollower::Wish wish)
-{
-    const bool isFirst = !m_history;
-    m_history = history;
+    const bool isFirst = !std::exchange(m_history, history);
     if (m_overlap && *m_overlap >= history->overlaps.size())
         m_overlap.reset(); // the file was replaced
-    m_isWhole = wish == HistoryFollower::Wish::All;
-    m_timeline->setHistory(history);
-    if (isFirst && m_openedFile.isEmpty())
-        m_timeline->showLatest(m_keeper->isShared() ? sharedFirstView : Milliseconds(0));
-    // A read of only the gaps says nothing about holds.
-    const QString noHolds = m_isWhole ? tr("This recording contains no held locks.") : QString();
-    m_timeline->setEmptyText(history->firstMs == 0 ? tr("Nothing has been recorded yet.") : noHolds);
     m_nextOverlap->setHidden(history->overlaps.empty());
     m_previousOverlap->setHidden(history->overlaps.size() < 2);
-    if (isFirst && !m_openedFile.isEmpty()) {
-        m_timeline->showAll();
-        if (history->overlaps.empty())
-            goToPresent();
-        else
-            goToOverlap(true); // what somebody opens it for
-    }
-    if (m_isWhole && m_wantedChange)
+    if (isFirst && isFileOpened() && history->overlaps.empty())
+        goToPresent();
+    else if (isFirst && isFileOpened())
+        goToOverlap(true); // the reason to open such a file
+    if (m_wantedChange)
         goToChange(*std::exchange(m_wantedChange, std::nullopt));
-    const Milliseconds rest = m_reader->lastTook() * restAfterReading * (m_timeline->isFolded() ? 10 : 1);
-    if (m_openedFile.isEmpty())
-        m_refresh->start(
-            std::clamp(rest, m_timeline->isFolded() ? 10 * shortestRefresh : shortestRefresh, longestRefresh));
 }
 
-void PastControl::tellNothingRead(const Error& error)
+void PastControl::goToLock(qint64 atMs, const LockName& lock)
 {
-    const bool isWanted = m_keeper->isWantedHere() && m_keeper->isWantedAtAll();
-    m_timeline->setEmptyText(isWanted || !m_openedFile.isEmpty()
-            ? tr("Nothing has been recorded yet.")
-            : tr("This connection is not being recorded. To start recording, click the recording indicator in the "
-                 "status bar."));
-    if (!m_openedFile.isEmpty())
-        Q_EMIT failed(error);
-    else
-        m_refresh->start(shortestRefresh * 5);
+    m_wantedLock = lock;
+    go(atMs);
 }
 
 void PastControl::go(qint64 atMs)
 {
     m_isLeaving = false;
-    m_timeline->setMoment(atMs);
     m_travel->go(atMs);
 }
 
@@ -258,7 +158,6 @@ void PastControl::goToPresent()
         return;
     }
     m_travel->forget();
-    m_timeline->setMoment(std::nullopt);
     m_isLeaving = m_session.past().has_value();
     if (m_isLeaving && m_session.deployment())
         m_session.deployment()->tellAll();
@@ -293,6 +192,8 @@ void PastControl::show(const PastLocks& past)
         });
         if (found != past.snapshot.locks.end())
             Q_EMIT lockReached((*found)->id);
+        if (m_overlap && m_history->overlaps[*m_overlap].fromMs == past.snapshot.takenAtMs)
+            Q_EMIT overlapReached(*wanted, past.snapshot.takenAtMs);
     }
     showWords();
 }
@@ -331,18 +232,20 @@ void PastControl::setLock(const std::optional<LockName>& lock)
         m_overlap.reset();
     if (m_session.past())
         showWords();
-    m_timeline->setSelected(lock);
-    if (m_historyPage)
-        m_historyPage->setLock(lock);
 }
 
-// The picture may be older than the last change.
+// The history of a server may be older than its last change.
+void PastControl::askForChange(bool next)
+{
+    if (m_history && (isFileOpened() || (m_session.past() && !next)))
+        return goToChange(next);
+    m_wantedChange = next;
+    if (!file().isEmpty())
+        m_reader->follow();
+}
+
 void PastControl::goToChange(bool next)
 {
-    if (!m_history || !m_isWhole) {
-        m_wantedChange = next;
-        return readHistory();
-    }
     const qint64 shownMs = m_session.past() ? m_session.past()->atMs : m_session.clock().wallNow().toMSecsSinceEpoch();
     const bool isAtChange = m_change && m_change->shownMs == shownMs;
     const std::optional<qint64> at = changeBeside(isAtChange ? m_change->atMs : shownMs, next);

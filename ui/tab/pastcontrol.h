@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
-#include "past/timeline.h"
+#include "past/historyreader.h"
 #include "past/timetravel.h"
 
-#include <QPointer>
 
 class QPushButton;
+class QTimer;
+class QWidget;
 
 namespace lockscope {
 
 class ActionRegistry;
-class HistoryPage;
 class MessageStrip;
 class RecordingKeeper;
 class RecordingSign;
@@ -34,21 +33,17 @@ public:
 
     // Widgets for the window to place.
     [[nodiscard]] MessageStrip* strip() const { return m_strip; }
-    [[nodiscard]] Timeline* timeline() const { return m_timeline; }
     [[nodiscard]] RecordingSign* sign() const { return m_sign; }
 
     [[nodiscard]] RecordingKeeper& keeper() const { return *m_keeper; }
     /// The recording that is shown: the opened file, or that of the connection. Empty if there is none.
     [[nodiscard]] QString file() const { return m_reader->file(); }
-    /// Shows this period in the timeline and limits the history to it; if it is not set, both return to the present.
-    void setPeriod(const SelectedPeriod& period);
-    /// The page that lists who held what.
-    [[nodiscard]] QWidget* makeHistory();
-    /// Limits that page to the selected lock.
-    void showLockHistory();
+    [[nodiscard]] bool isFileOpened() const { return !m_openedFile.isEmpty(); }
+
     /// Opens a recording instead of a server. Errors come with failed().
     void openFile(const QString& file);
     void go(qint64 atMs);
+    void goToLock(qint64 atMs, const LockName& lock); ///< and selects it
     void askForTime(); ///< opens Go to time
     void goToPresent(); ///< of a file: to its end
     /// To the next time, or the previous, in which several held a lock that is for one; behind the last one comes the
@@ -61,7 +56,8 @@ public:
 
 Q_SIGNALS:
     void momentRead(lockscope::LockDelta all); ///< the locks of the moment that is shown now
-    void lockWanted(const lockscope::LockName& lock);
+    void overlapReached(const lockscope::LockName& lock, qint64 atMs); ///< after momentRead()
+    void fileChanged(); ///< file()
     void lockReached(lockscope::LockId id); ///< after momentRead(): the lock for which that time was chosen
     void fileOpened(const QString& file); ///< or closed: empty
     void failed(const lockscope::Error& error); ///< the file can't be read
@@ -72,13 +68,12 @@ private:
         qint64 atMs = 0;
         qint64 shownMs = 0;
     };
-    void wire(const ActionRegistry& registry, Settings& settings);
+    void wire(const ActionRegistry& registry);
     void follow();
-    void readHistory();
-    void takeHistory(const SharedHistory& history, HistoryFollower::Wish wish);
-    void tellNothingRead(const Error& error);
+    void takeHistory(const SharedHistory& history);
     void show(const PastLocks& past);
     void showWords();
+    void askForChange(bool next);
     void goToChange(bool next);
     // Overlaps are indices into m_history; nothing: none at the shown moment.
     void goTo(size_t overlap);
@@ -89,25 +84,18 @@ private:
     [[nodiscard]] std::optional<qint64> changeBeside(qint64 atMs, bool next) const;
 
     Session& m_session;
-    const QString m_auditFile;
     QWidget* m_window;
-    QAction* m_unfold;
     RecordingKeeper* m_keeper;
     TimeTravel* m_travel;
     HistoryReader* m_reader;
-    Timeline* m_timeline;
     MessageStrip* m_strip;
     QPushButton* m_previousOverlap; // only where there are several
     QPushButton* m_nextOverlap; // only where there is one
     RecordingSign* m_sign;
-    QTimer* m_refresh;
     QTimer* m_words; // how long ago the moment was
     QString m_openedFile;
-    SelectedPeriod m_period;
     std::optional<LockName> m_lock;
-    QPointer<HistoryPage> m_historyPage;
     SharedHistory m_history;
-    bool m_isWhole = false; // the history has its holds, not only where something is known
     std::optional<Change> m_change;
     std::optional<size_t> m_overlap; // that was gone to
     std::optional<LockName> m_wantedLock; // to be selected when the moment is there

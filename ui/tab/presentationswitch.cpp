@@ -17,7 +17,7 @@ constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, Ac
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
     ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowGroups, ActionId::ShowServer, ActionId::ShowDoctor,
     ActionId::ShowStressLab, ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident,
-    ActionId::ShowIncidents };
+    ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowLockHistory };
 
 } // namespace
 
@@ -52,8 +52,6 @@ void PresentationSwitch::follow()
 void PresentationSwitch::closeWindows() const
 {
     for (const ActionId id : resting)
-        m_context.pages.closePage(id);
-    for (const ActionId id : { ActionId::Trace, ActionId::ShowHistory })
         m_context.pages.closePage(id);
     for (QWidget* widget : m_context.window->findChildren<QWidget*>()) {
         const bool isOwnWindow = widget->windowType() == Qt::Window || widget->windowType() == Qt::Dialog;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/requestcontrol.h"
 
-#include "common/session.h"
-#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "locks/evidence/tracereport.h"
 #include "locktable/filterbar.h"
@@ -11,9 +9,9 @@
 #include "tab/guide.h"
 #include "tab/operationcontrol.h"
 #include "tab/pagelist.h"
+#include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
 #include "table/lockrows.h"
-#include "trace/tracepage.h"
 
 namespace lockscope {
 
@@ -36,12 +34,13 @@ bool hasUntracedHolder(const LockRecord& lock, const LockSubject& subject)
 } // namespace
 
 RequestControl::RequestControl(
-    const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations)
+    const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations, StoryControl& story)
     : QObject(context.window)
     , m_context(context)
     , m_table(table)
     , m_guide(guide)
     , m_operations(operations)
+    , m_story(story)
 {
     context.window->installEventFilter(this);
 }
@@ -53,8 +52,8 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
     const auto* request = static_cast<LockRequest*>(event);
     if (request->action == LockRequest::Action::Show)
         show(request->subject);
-    else if (request->action == LockRequest::Action::Trace)
-        trace(request->subject);
+    else if (request->action == LockRequest::Action::History)
+        m_story.show(request->subject);
     else
         release(request->subject);
     event->accept();
@@ -107,21 +106,6 @@ void RequestControl::show(const LockSubject& subject)
             rows.select(row, row);
     }
     m_table.view()->selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-}
-
-void RequestControl::trace(const LockSubject& subject)
-{
-    if (const QString refusal = m_context.session.trace().refusal(); !refusal.isEmpty())
-        return m_context.notice.showMessage(Tone::Info, refusal);
-    // A trace of one lock follows its wait chain, which includes the rest of a deadlock.
-    std::optional<LockRecord> lock;
-    if (subject.locks.size() == 1 || subject.mostReleased == 1) {
-        lock.emplace();
-        lock->key = subject.locks.constFirst().key;
-        lock->database = subject.locks.constFirst().database;
-    }
-    if (auto* page = qobject_cast<TracePage*>(m_context.pages.open(ActionId::Trace)))
-        page->showEvidence(lock);
 }
 
 void RequestControl::release(const LockSubject& subject)

@@ -8,21 +8,21 @@ namespace lockscope {
 
 class Guide;
 class OperationControl;
+class StoryControl;
 class TableControl;
 
-/// Carries out the Show, Trace and Release requests of all pages of a tab. GUI thread.
+/// Carries out the Show, History and Release requests of all pages of a tab. GUI thread.
 class RequestControl final : public QObject {
     Q_OBJECT
 public:
     /// All arguments outlive it.
-    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations);
+    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations, StoryControl& story);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void show(const LockSubject& subject);
-    void trace(const LockSubject& subject);
     void release(const LockSubject& subject);
     /// The listed locks of the subject in its order, including those that the table's filter hides.
     [[nodiscard]] QList<LockRecord> listedLocks(const LockSubject& subject) const;
@@ -31,6 +31,7 @@ private:
     TableControl& m_table;
     Guide& m_guide;
     OperationControl& m_operations;
+    StoryControl& m_story;
 };
 
 } // namespace lockscope

@@ -23,10 +23,15 @@ struct NameLookup::Reading {
 };
 
 NameLookup::NameLookup(Deployment& deployment, const LockQuery& query, const QString& recording, Milliseconds limit)
-    : m_reading(std::make_shared<Reading>())
+    : NameLookup(query, recording)
 {
     if (query.mayBeName())
         m_keys = deployment.findKeys(query, limit);
+}
+
+NameLookup::NameLookup(const LockQuery& query, const QString& recording)
+    : m_reading(std::make_shared<Reading>())
+{
     if (recording.isEmpty() || !QFileInfo::exists(recording))
         return;
     m_reading->found.isComplete = false;

@@ -13,6 +13,7 @@ public:
     /// Searches the servers only for a name, and for at most `limit`. `recording` is a path; an empty or missing one is
     /// skipped.
     NameLookup(Deployment& deployment, const LockQuery& query, const QString& recording, Milliseconds limit);
+    NameLookup(const LockQuery& query, const QString& recording); ///< searches no server
     ~NameLookup(); ///< stops reading the recording
     Q_DISABLE_COPY_MOVE(NameLookup)
 

@@ -17,7 +17,6 @@ private Q_SLOTS:
     void aFloodKeepsTheNewest();
     void filtersByLock();
     void gapsPassEveryFilter();
-    void pauseKeepsEvents();
     void bytesAreEscaped();
     void randomUseIsConsistent();
 };
@@ -107,20 +106,6 @@ void ActivityModelTest::gapsPassEveryFilter()
     QVERIFY(model.index(0, int(ActivityColumn::Key)).data().toString().contains(QStringLiteral("may be missing")));
 }
 
-void ActivityModelTest::pauseKeepsEvents()
-{
-    ActivityModel model(10);
-    QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    model.append(numbered(0, 4));
-    model.setPaused(true);
-    model.append(numbered(4, 30));
-    QCOMPARE(model.rowCount(), 4);
-    model.setPaused(false);
-    QCOMPARE(model.rowCount(), 10);
-    QCOMPARE(model.eventAt(0)->atMs, 33);
-    QCOMPARE(model.eventAt(9)->atMs, 24);
-}
-
 void ActivityModelTest::bytesAreEscaped()
 {
     ActivityModel model;
@@ -149,11 +134,9 @@ void ActivityModelTest::randomUseIsConsistent()
             model.setFilter(random.bounded(2)
                     ? std::optional(ActivityFilter { "lock:" + QByteArray::number(random.bounded(7)), 0, 0 })
                     : std::nullopt);
-        if (random.bounded(10) == 0)
-            model.setPaused(!model.isPaused());
     }
-    model.setPaused(false);
     model.setFilter(std::nullopt);
+    QTRY_COMPARE(model.eventAt(0)->atMs, naive.back().atMs);
     QCOMPARE(model.rowCount(), 50);
     for (int row = 0; row < 50; ++row)
         QCOMPARE(model.eventAt(row)->atMs, naive[naive.size() - 1 - std::size_t(row)].atMs);

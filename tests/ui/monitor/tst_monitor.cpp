@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "activity/activitymodel.h"
 #include "audit/auditmodel.h"
 #include "audit/auditwindow.h"
 #include "board/boardfigure.h"
@@ -303,7 +302,6 @@ void MonitorTest::draggingSelectsAPeriod()
 
     const qint64 longAgoMs = period.fromMs - 24 * 3'600'000LL;
     Q_EMIT groups()->periodSelected({ longAgoMs, longAgoMs + 1000 });
-    QCOMPARE(m_tab->findChild<ActivityModel*>()->rowCount(), 0);
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 0, patience);
     QVERIFY(m_fixture->clickView(ActionId::ShowAudit));

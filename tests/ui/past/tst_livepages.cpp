@@ -10,9 +10,10 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "past/historypage.h"
+#include "past/holdspanel.h"
 #include "past/recordingkeeper.h"
 #include "server/serverpage.h"
+#include "story/storypage.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "stresslab/violationmodel.h"
@@ -41,10 +42,9 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void goToTimeShowsWhoHeldTheLock();
-    void lanesFollowTheFilter();
     void aHistoryRowLeadsToALockThatTheFilterHides();
     void holdersOnOneHostDiffer();
-    void aSmallHistoryPageShowsTheEnding();
+    void aSmallHoldsPanelShowsTheEnding();
     void theFilterHasAnAlertButton();
     void theRowMenuOpensTheLocksHistory();
     void presentationModeHidesRecordedHolders();
@@ -58,7 +58,8 @@ private:
 
     static void checkFit(QWidget& page, const QString& name);
     [[nodiscard]] bool waitForHolds(size_t count) const;
-    [[nodiscard]] Timeline& timeline() const { return *m_live->window->past()->timeline(); }
+    [[nodiscard]] LockHistory recorded() const;
+    void showHolds() const;
     [[nodiscard]] Session& session() const { return *m_live->part<Session>(); }
 
     std::unique_ptr<LiveWindow> m_live;
@@ -69,7 +70,6 @@ void LivePagesTest::init()
     m_live = std::make_unique<LiveWindow>(QStringLiteral(LOCKSCOPE_CLI), "[rule deploys]\nfilter = lock:deploy\n");
     m_live->hold("lock:deploy", "web-1:11");
     m_live->hold("lock:order:7", "web-2:22");
-    m_live->action(ActionId::ShowTimeline)->setChecked(true);
     QVERIFY(waitForHolds(2));
 }
 
@@ -79,9 +79,21 @@ void LivePagesTest::cleanup()
     m_live.reset();
 }
 
+LockHistory LivePagesTest::recorded() const
+{
+    Result<Recording> recording = Recording::open(m_live->window->past()->file());
+    return recording ? historyOf(*recording, {}) : LockHistory();
+}
+
+void LivePagesTest::showHolds() const
+{
+    m_live->action(ActionId::ShowHistory)->trigger();
+    m_live->part<StoryPage>()->showHoldsOf({});
+}
+
 bool LivePagesTest::waitForHolds(size_t count) const
 {
-    return QTest::qWaitFor([&] { return timeline().lanes().history().intervals.size() == count; }, patienceMs);
+    return QTest::qWaitFor([&] { return recorded().intervals.size() == count; }, patienceMs);
 }
 
 void LivePagesTest::goToTimeShowsWhoHeldTheLock()
@@ -89,14 +101,15 @@ void LivePagesTest::goToTimeShowsWhoHeldTheLock()
     const QDateTime then = QDateTime::currentDateTimeUtc();
     m_live->hold("lock:later", "web-3:33");
     QVERIFY(waitForHolds(3));
-    m_live->part<QToolButton>("timelineGoTo")->click();
+    showHolds();
+    m_live->part<QPushButton>("storyGoTo")->click();
     auto* entry = m_live->part<QLineEdit>("timeEntry");
     for (const QString& refused : { u"soon"_s, u"2999-01-01 03:12"_s }) {
         entry->setText(refused);
         QTest::keyClick(entry, Qt::Key_Return);
         QVERIFY(entry->isVisible());
     }
-    const qint64 wanted = std::min(then.toMSecsSinceEpoch(), timeline().lanes().history().intervals.back().fromMs - 1);
+    const qint64 wanted = std::min(then.toMSecsSinceEpoch(), recorded().intervals.back().fromMs - 1);
     entry->setText(QDateTime::fromMSecsSinceEpoch(wanted).toUTC().toString(Qt::ISODateWithMs));
     QTest::keyClick(entry, Qt::Key_Return);
     QTRY_VERIFY_WITH_TIMEOUT(session().past().has_value(), patienceMs);
@@ -104,23 +117,12 @@ void LivePagesTest::goToTimeShowsWhoHeldTheLock()
     QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->totalCount(), 2, patienceMs);
 }
 
-void LivePagesTest::lanesFollowTheFilter()
-{
-    m_live->window->filterBar()->setText(u"order"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(1), patienceMs);
-    QCOMPARE(timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }), u"lock:order:7"_s);
-    m_live->action(ActionId::AlertOnFilter)->trigger();
-    QVERIFY(m_live->part<AlertRulesDialog>());
-    m_live->window->filterBar()->setText({});
-    QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(2), patienceMs);
-}
-
 void LivePagesTest::aHistoryRowLeadsToALockThatTheFilterHides()
 {
     m_live->window->filterBar()->setText(u"order"_s);
     QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->rowCount(), 1, patienceMs);
-    m_live->action(ActionId::ShowHistory)->trigger();
-    auto* page = m_live->part<HistoryPage>();
+    showHolds();
+    auto* page = m_live->part<HoldsPanel>();
     const HistoryModel* model = page->model();
     QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 2, patienceMs);
     auto* list = page->findChild<QTableView*>();
@@ -137,14 +139,9 @@ void LivePagesTest::holdersOnOneHostDiffer()
     for (const QByteArray& token : tokens)
         m_live->hold("lock:py:" + token.left(1), token);
     QVERIFY(waitForHolds(4));
-    timeline().setGrouping(LaneGrouping::Holder);
-    m_live->window->filterBar()->setText(u"lock:py:6"_s);
     const QString print = QString::fromLatin1(shownPrint(tokenPrintOf(tokens.first())));
-    QTRY_VERIFY_WITH_TIMEOUT(
-        timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }).startsWith(print), patienceMs);
-
-    m_live->action(ActionId::ShowHistory)->trigger();
-    const HistoryModel* model = m_live->part<HistoryPage>()->model();
+    showHolds();
+    const HistoryModel* model = m_live->part<HoldsPanel>()->model();
     QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, patienceMs);
     const auto holder = [model](int role) {
         const QModelIndexList found = model->match(model->index(0, HistoryModel::Key), Qt::DisplayRole, u"lock:py:6"_s);
@@ -161,7 +158,7 @@ void LivePagesTest::holdersOnOneHostDiffer()
     m_live->settings.setValue(Setting::RecordingTokenPrefix, true);
     m_live->window->applySettings();
     const auto reloadedHolder = [&] {
-        m_live->part<HistoryPage>()->reload();
+        m_live->part<HoldsPanel>()->reload();
         return holder(Qt::DisplayRole);
     };
     QTRY_VERIFY_WITH_TIMEOUT(reloadedHolder().startsWith(u"64796c5b"), patienceMs);
@@ -169,11 +166,11 @@ void LivePagesTest::holdersOnOneHostDiffer()
     QVERIFY(!hint->isVisible());
 }
 
-void LivePagesTest::aSmallHistoryPageShowsTheEnding()
+void LivePagesTest::aSmallHoldsPanelShowsTheEnding()
 {
-    m_live->host->shell.resize(720, 640);
-    m_live->action(ActionId::ShowHistory)->trigger();
-    const auto* page = m_live->part<HistoryPage>();
+    m_live->host->shell.resize(720, 720);
+    showHolds();
+    const auto* page = m_live->part<HoldsPanel>();
     QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 2, patienceMs);
     const QTableView* view = page->view();
     QTRY_VERIFY_WITH_TIMEOUT(page->width() < 720
@@ -212,7 +209,8 @@ void LivePagesTest::theRowMenuOpensTheLocksHistory()
     QVERIFY(menu && menu->actions().contains(history));
     menu->close();
     history->trigger();
-    const auto* page = m_live->part<HistoryPage>();
+    m_live->part<StoryPage>()->showHoldsOf({});
+    const auto* page = m_live->part<HoldsPanel>();
     QVERIFY(page && page->isVisible());
     QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 1, patienceMs);
     QCOMPARE(page->model()->index(0, HistoryModel::Key).data().toString(), QString::fromUtf8(lock.key));
@@ -220,16 +218,13 @@ void LivePagesTest::theRowMenuOpensTheLocksHistory()
 
 void LivePagesTest::presentationModeHidesRecordedHolders()
 {
-    HistoryPage page({});
+    HoldsPanel page({});
     page.setFile(m_live->window->past()->keeper().file(), false);
     page.show();
     QTRY_COMPARE_WITH_TIMEOUT(page.model()->rowCount(), 2, patienceMs);
-    timeline().setGrouping(LaneGrouping::Holder);
-    QTRY_VERIFY_WITH_TIMEOUT(timeline().lanes().grouping() == LaneGrouping::Holder, patienceMs);
     for (const bool isOn : { false, true }) {
         Presentation::instance().setOn(isOn);
         QCOMPARE(page.model()->index(0, HistoryModel::Holder).data().toString().contains(u"web-"), !isOn);
-        QCOMPARE(timeline().textAt({ 10, timeline().axis().frame().laneTop(0) + 9 }).contains(u"web-"), !isOn);
     }
 }
 
@@ -320,7 +315,7 @@ void LivePagesTest::pagesFitASmallWindow()
     AlertsPanel panel(alerts);
     panel.setHasFilter(true);
     AlertRulesDialog rules(alerts);
-    HistoryPage history({});
+    HoldsPanel history({});
     history.setFile(m_live->window->past()->keeper().file(), false);
     DoctorPage doctor(session());
     for (QWidget* page : std::initializer_list<QWidget*> { &panel, &rules, &history, &doctor })

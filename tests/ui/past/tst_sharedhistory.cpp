@@ -8,6 +8,7 @@
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "support/clifixture.h"
+#include "story/storyview.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
 #include "ui/onscreen.h"
@@ -64,14 +65,11 @@ void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
         return false;
     };
     TRY_VERIFY_PATIENTLY(std::ranges::any_of(trends.groups(), wasHeld));
-    host.window.registry().action(ActionId::ShowTimeline)->setChecked(true);
-    const Timeline* timeline = host.window.past()->timeline();
-    const auto isDrawn = [timeline](const QByteArray& key) {
-        return !timeline->lanes().isEmpty()
-            && std::ranges::count(timeline->lanes().history().locks, key, &RecordedName::key) > 0;
+    host.window.registry().action(ActionId::ShowHistory)->trigger();
+    const auto isDrawn = [lanes = host.window.findChild<StoryView*>()](const QByteArray& key) {
+        return std::ranges::count(lanes->chronicle().story, key, &StoryEvent::key) > 0;
     };
     TRY_VERIFY_PATIENTLY(isDrawn("lock:before"));
-    QVERIFY(timeline->accessibleDescription().contains(u"lock:before"));
     cli.ask({ "SET", "lock:later", "worker-2:4712", "EX", "600" });
     TRY_VERIFY_PATIENTLY(isDrawn("lock:later"));
 

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "past/holdfilter.h"
-#include "past/timeline.h"
-#include "recording/recordedlock.h"
+#include "story/storyview.h"
 #include "stresslab/lanesview.h"
 
 #include <QApplication>
@@ -11,39 +9,20 @@
 
 namespace lockscope {
 
-/// The gestures that both timelines share, and the lanes that a filter leaves.
+/// The gestures that both timelines share.
 class TimeAxisTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theHistoryHasTheSharedGestures();
     void theLabHasTheSharedGestures();
     void theScrollBarFollowsTheLanesAndTheSize();
-    void lanesMatchTheFilter_data();
-    void lanesMatchTheFilter();
-    void onlyLongHoldsAreLabeled();
 
 private:
     static constexpr qint64 startMs = 1'700'000'000'000;
     using Range = std::pair<qint64, qint64>;
 
-    /// lock:deploy is held by web-1 and then by a random token, and lock:order by web-1.
-    static SharedHistory threeHolds();
     static void checkGestures(QAbstractScrollArea& view, const std::function<Range()>& range);
 };
-
-SharedHistory TimeAxisTest::threeHolds()
-{
-    auto history = std::make_shared<LockHistory>();
-    history->firstMs = startMs;
-    history->lastMs = startMs + 100'000;
-    history->locks
-        = { { 0, 0, KeyType::String, "lock:deploy", "plain" }, { 3, 0, KeyType::String, "lock:order", "plain" } };
-    history->owners.insert(1, { { "host", QStringLiteral("web-1") } });
-    history->intervals.push_back({ 0, 1, startMs, startMs + 50'000 });
-    history->intervals.push_back({ 0, tokenPrintOf("7f9c2ba4"), startMs + 60'000, startMs + 60'010 });
-    history->intervals.push_back({ 1, 1, startMs + 70'000, startMs + 90'000 });
-    return history;
-}
 
 void TimeAxisTest::checkGestures(QAbstractScrollArea& view, const std::function<Range()>& range)
 {
@@ -78,20 +57,14 @@ void TimeAxisTest::checkGestures(QAbstractScrollArea& view, const std::function<
 
 void TimeAxisTest::theHistoryHasTheSharedGestures()
 {
-    Timeline view;
-    view.setFolded(false);
+    LockChronicle chronicle { .fromMs = startMs, .untilMs = startMs + 100'000 };
+    chronicle.story = { { .step = StoryStep::Acquired, .atMs = startMs, .key = "lock:deploy" } };
+    chronicle.lanes = storyLanes(chronicle.story, chronicle.untilMs);
+    StoryView view;
+    view.setChronicle(chronicle);
     view.resize(1000, 200);
     view.show();
-    view.setHistory(threeHolds());
-    QTRY_COMPARE_WITH_TIMEOUT(view.lanes().count(), size_t(2), 30'000);
-    QList<qint64> moments;
-    connect(&view, &Timeline::momentWanted, &view, [&moments](qint64 ms) { moments += ms; });
     checkGestures(view, [&view] { return Range(view.axis().from(), view.axis().until()); });
-    QVERIFY(moments.isEmpty());
-    QTest::mousePress(view.viewport(), Qt::LeftButton, {}, { 500, 10 }); // the ruler
-    QTest::mouseMove(view.viewport(), { 600, 10 });
-    QTest::mouseRelease(view.viewport(), Qt::LeftButton, {}, { 600, 10 });
-    QCOMPARE(moments, QList<qint64>({ view.axis().frame().timeAt(500), view.axis().frame().timeAt(600) }));
 }
 
 void TimeAxisTest::theLabHasTheSharedGestures()
@@ -130,44 +103,6 @@ void TimeAxisTest::theScrollBarFollowsTheLanesAndTheSize()
     view.resize(400, 440);
     QTRY_COMPARE(view.verticalScrollBar()->maximum(), 0);
     QCOMPARE(axis.frame().visibleLanes(), size_t(20));
-}
-
-void TimeAxisTest::lanesMatchTheFilter_data()
-{
-    QTest::addColumn<QString>("filter");
-    QTest::addColumn<QByteArray>("holds");
-    const auto row = [](const QByteArray& filter, const char* holds) {
-        QTest::newRow(filter.constData()) << QString::fromLatin1(filter) << QByteArray(holds);
-    };
-    row("deploy", "110");
-    row("!deploy", "001");
-    row("web-1", "101");
-    row("lock:d* !holder:web", "010");
-    row("holder:deploy", "000");
-    row("holder==7f9c2ba4", "010");
-    row("holder:" + shownPrint(tokenPrintOf("7f9c2ba4")), "010");
-    row("db==3 family:plain", "001");
-    row("order ttl<5s state:no_ttl", "001");
-    row("ttl<5s", "");
-}
-
-void TimeAxisTest::lanesMatchTheFilter()
-{
-    QFETCH(QString, filter);
-    QFETCH(QByteArray, holds);
-    QByteArray found;
-    for (const bool matches : matchingHolds(*threeHolds(), filter))
-        found += matches ? '1' : '0';
-    QCOMPARE(found, holds);
-}
-
-void TimeAxisTest::onlyLongHoldsAreLabeled()
-{
-    const TimelineLanes lanes(threeHolds(), LaneGrouping::Lock, { false, true, false });
-    QCOMPARE(lanes.count(), size_t(1));
-    const std::vector<TimelineLanes::LaneHold> labeled = lanes.longHolds({ startMs, startMs + 100'000 }, 1000, 0, 10);
-    QCOMPARE(labeled.size(), size_t(1));
-    QCOMPARE(labeled.front().interval, size_t(0));
 }
 
 } // namespace lockscope

@@ -12,11 +12,12 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/release/acttext.h"
 #include "operations/typedconfirmation.h"
-#include "past/historypage.h"
+#include "past/holdspanel.h"
 #include "problems/problempanel.h"
 #include "problems/problemrow.h"
 #include "support/tracefixture.h"
-#include "trace/blockingtreeview.h"
+#include "story/storypage.h"
+#include "story/storyview.h"
 #include "trace/tracefindingcard.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -389,18 +390,28 @@ void ProblemPanelTest::arrowKeysMoveBetweenProblems()
     QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
 }
 
+static StoryPage* openTrace(const DeploymentTab& tab)
+{
+    tab.registry().action(ActionId::ShowHistory)->trigger();
+    tab.registry().action(ActionId::Trace)->trigger();
+    return tab.findChild<StoryPage*>();
+}
+
 void ProblemPanelTest::aProblemOpensItsEvidence()
 {
     for (const ProblemKind kind : { ProblemKind::Blocking, ProblemKind::Deadlock }) {
         const QByteArray key = row(kind)->problem().locks.front()->key;
-        actionIn(row(kind), "traceLocks")->click();
-        QCOMPARE(m_tab->pages().current(), ActionId::Trace);
+        actionIn(row(kind), "historyOfLocks")->click();
+        QCOMPARE(m_tab->pages().current(), ActionId::ShowHistory);
         QCOMPARE(flow().step(), TraceFlow::Step::Idle); // the diagnosis already has the evidence
         QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().startsWith(problemKindTitle(kind)));
-        QCOMPARE(m_tab->findChild<BlockingTreeView*>()->currentLock().locks.value(0).key, key);
-        QVERIFY(m_fixture->click("leaveEvidence") && m_tab->view()->isVisible());
+        const LockChronicle& shown = m_tab->findChild<StoryView*>()->chronicle();
+        QTRY_VERIFY2(shown.sentence.startsWith(problemKindTitle(kind)), qPrintable(shown.sentence));
+        QVERIFY(std::ranges::any_of(shown.story, [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
+        keepPicture(*m_fixture->shell, u"story-"_s + problemKindName(kind));
+        QVERIFY(m_fixture->click("leaveStory") && m_tab->view()->isVisible());
     }
-    const QString page = visibleText(*m_tab->pages().open(ActionId::Trace));
+    const QString page = visibleText(*openTrace(*m_tab));
     QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
     // The trace names only a sample of the abandoned chunks, but that is the same problem as in the panel.
     QVERIFY2(page.contains(u"3 problems found.") && !page.contains(u"The Locks page lists"), qPrintable(page));
@@ -408,20 +419,10 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
 
 void ProblemPanelTest::otherPagesHaveTheSameActions()
 {
-    const QWidget* trace = m_tab->pages().open(ActionId::Trace);
+    const QWidget* trace = openTrace(*m_tab);
     keepPicture(*m_fixture->shell, u"problems-trace"_s);
     actionIn(trace->findChild<TraceFindingCard*>(), "releaseLocks")->click();
     QVERIFY(takeDialogKey().startsWith("lock:"));
-    auto* tree = trace->findChild<BlockingTreeView*>();
-    tree->setCurrentItem(tree->topLevelItem(0));
-    tree->setFocus();
-    QTest::keyClick(tree, Qt::Key_Delete);
-    QCOMPARE(takeDialogKey(), tree->currentLock().locks.first().key);
-    QTest::keyClick(tree, Qt::Key_F6);
-    auto* scope = m_fixture->visible<QComboBox>("traceScope");
-    Q_EMIT scope->activated(scope->currentIndex());
-    QCOMPARE(flow().request().scope.key, tree->currentLock().locks.first().key);
-    flow().cancel();
 
     const QWidget* doctor = m_tab->pages().open(ActionId::ShowServer);
     QTRY_VERIFY_WITH_TIMEOUT(actionIn(doctor, "releaseLocks"), incidentPatience);
@@ -453,11 +454,9 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
 
 void ProblemPanelTest::historyNamesTheHolder()
 {
-    auto* page = qobject_cast<HistoryPage*>(m_tab->pages().open(ActionId::ShowHistory));
-    for (QLineEdit* edit : page->findChildren<QLineEdit*>()) {
-        if (edit->accessibleName() == u"Holder")
-            edit->setText(u"billing-worker-1"_s);
-    }
+    auto* story = qobject_cast<StoryPage*>(m_tab->pages().open(ActionId::ShowHistory));
+    story->showHoldsOf(u"billing-worker-1"_s);
+    const HoldsPanel* page = story->holds();
     QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 1, incidentPatience);
     QVERIFY(page->model()->index(0, HistoryModel::Holder).data().toString().startsWith(u"billing-worker-1"));
     page->view()->setCurrentIndex(page->model()->index(0, 0));
@@ -576,7 +575,7 @@ void ProblemPanelTest::anOldFindingSparesTheNextHolder()
 {
     m_server->client.run({ "SET", "lock:billing:run", QUuid::createUuid().toByteArray(QUuid::Id128), "PX", "600000" });
     QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(m_tab, "lock:billing:run"), incidentPatience);
-    const QList<TraceFindingCard*> cards = m_tab->pages().open(ActionId::Trace)->findChildren<TraceFindingCard*>();
+    const QList<TraceFindingCard*> cards = openTrace(*m_tab)->findChildren<TraceFindingCard*>();
     const auto card
         = std::ranges::find_if(cards, [](const QWidget* one) { return one->accessibleName().startsWith(u"Blocking"); });
     QVERIFY(card != cards.end());
@@ -717,7 +716,9 @@ void ProblemPanelTest::theDemoDiagnosesItself()
             group.name().constData());
     }
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
-    const QWidget* trace = host.window.pages().open(ActionId::Trace);
+    host.window.findChild<ProblemRow*>()->findChild<QAbstractButton*>(u"historyOfLocks"_s)->click();
+    const QWidget* trace = host.window.findChild<StoryPage*>();
+    QTRY_VERIFY(trace->findChild<StoryView*>()->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(namesIn(*trace).contains(u"transfer-a"), incidentPatience);
     QCoreApplication::processEvents(); // the page is laid out
     keepPicture(host.shell, u"trace"_s); // the manual's picture

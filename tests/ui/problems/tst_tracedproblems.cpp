@@ -49,7 +49,7 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     QTRY_VERIFY_WITH_TIMEOUT(tab->details()->lock().value_or(LockRecord()).firstSeen > firstSeen, patience);
     keepPicture(*window.shell, u"semaphore-row"_s);
 
-    row->findChild<QToolButton*>(u"traceLocks"_s)->click();
+    row->findChild<QToolButton*>(u"historyOfLocks"_s)->click();
     QTRY_VERIFY(tab->findChild<TraceFindingCard*>());
     QCOMPARE(tab->findChild<TraceFindingCard*>()->accessibleName(), u"Blocking"_s);
     keepPicture(*window.shell, u"semaphore-evidence"_s);

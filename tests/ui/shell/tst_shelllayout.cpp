@@ -2,7 +2,6 @@
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
-#include "past/timeline.h"
 #include "problems/problempanel.h"
 #include "tab/bannerarea.h"
 #include "ui/onscreen.h"
@@ -77,7 +76,6 @@ void ShellLayoutTest::nothingOverlaps()
     DeploymentTab* tab = fixture.openFake(u"orders"_s, Environment::Production);
     fixture.shell->resize(size);
     QTRY_VERIFY(ShellFixture::select(tab, "migrations:lock"));
-    fixture.action(ActionId::ShowTimeline)->setChecked(true);
     fixture.action(ActionId::CopyLink)->trigger();
     fixture.fakes.first()->lose(makeError(ErrorKind::Timeout));
     QTRY_VERIFY(fixture.visible("nextBanner"));

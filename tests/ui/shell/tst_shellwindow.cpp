@@ -60,7 +60,7 @@ private Q_SLOTS:
 namespace {
 
 constexpr int shellPatience = ShellFixture::patience;
-constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowAlerts,
+constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowAlerts,
     ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 void clickRow(QTreeWidget* list, int row)
@@ -231,10 +231,10 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
     fixture.openFake(QStringLiteral("orders"));
     QVERIFY(fixture.action(ActionId::ShowGroups)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
-    QVERIFY(fixture.click("activityHeader"));
+    fixture.action(ActionId::ShowMonitor)->trigger();
     fixture.start();
     fixture.openFake(QStringLiteral("billing"));
-    QVERIFY(fixture.action(ActionId::ShowGroups)->isChecked() && fixture.action(ActionId::ShowActivity)->isChecked());
+    QVERIFY(fixture.action(ActionId::ShowGroups)->isChecked() && !fixture.action(ActionId::ShowMonitor)->isChecked());
 }
 
 void ShellWindowTest::goToSearchesAllTabs()
@@ -400,7 +400,9 @@ void ShellWindowTest::everyPageFits()
     };
     QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(tab, "migrations:lock"), shellPatience);
     fixture.action(ActionId::Trace)->trigger();
-    check(QStringLiteral("evidence"));
+    check(QStringLiteral("trace"));
+    fixture.action(ActionId::ShowHistory)->trigger();
+    check(QStringLiteral("history"));
     for (const ActionId page : shellPages) {
         QVERIFY(fixture.clickView(page));
         check(fixture.action(page)->objectName());
@@ -411,8 +413,6 @@ void ShellWindowTest::everyPageFits()
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Unreachable, shellPatience);
     check(QStringLiteral("outage"));
     QTRY_VERIFY_WITH_TIMEOUT(showsMainColumns(*tab->view()), shellPatience);
-    fixture.action(ActionId::ShowTimeline)->trigger();
-    check(QStringLiteral("outage-timeline"));
     QVERIFY(tab->view()->viewport()->height() >= 3 * tab->view()->rowHeight(0));
     fixture.shell->setCurrentTab(nullptr);
     check(QStringLiteral("overview"));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "story/storyview.h"
 #include "stresslab/stresslabwindow.h"
 
 #include "common/widgets/badge.h"
@@ -20,6 +21,7 @@
 #include "support/testsupport.h"
 #include "tab/pastcontrol.h"
 #include "ui/exporting.h"
+#include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
 #include <QCheckBox>
@@ -193,7 +195,7 @@ void StressLabTest::aBrokenStrategyIsShown()
     QVERIFY(view->violations()->scene(row));
     QVERIFY(!view->violations()->scene(row)->empty());
 
-    // The time line finds it by itself.
+    // The history finds it by itself.
     QSignalSpy wanted(&lab.window, &StressLabWindow::recordingWanted);
     QVERIFY(lab.window.timelineButton()->isVisible());
     QTest::mouseClick(lab.window.timelineButton(), Qt::LeftButton);
@@ -204,6 +206,14 @@ void StressLabTest::aBrokenStrategyIsShown()
     QTRY_COMPARE_WITH_TIMEOUT(int(past->strip()->tone()), int(Tone::Danger), patience);
     QVERIFY2(past->strip()->detail().contains(QStringLiteral("client")), qPrintable(past->strip()->detail()));
     const QString first = past->strip()->detail();
+    const auto* lanes = fixture.window.findChild<StoryView*>();
+    QTRY_VERIFY_WITH_TIMEOUT(lanes && lanes->isVisible(), patience);
+    const LockStory& story = lanes->chronicle().story;
+    QVERIFY(std::ranges::any_of(story, [lanes](const StoryEvent& event) {
+        return event.overlapMs > 0 && event.atMs >= lanes->axis().from() && event.atMs <= lanes->axis().until();
+    }));
+    QVERIFY(lanes->axis().length() < story.last().atMs - story.first().atMs);
+    keepPicture(fixture.shell, QStringLiteral("story-violation"));
     past->goToOverlap(true);
     QTRY_VERIFY(past->strip()->detail() != first);
     const std::optional<LockRecord>& selected = fixture.window.details()->lock();

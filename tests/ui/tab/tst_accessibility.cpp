@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "activity/activitypanel.h"
 #include "base/text/translations.h"
 #include "connections/connectioneditor.h"
 #include "connections/credentialsstrip.h"
@@ -69,7 +68,7 @@ private Q_SLOTS:
 
 namespace {
 
-constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::Trace, ActionId::ShowHistory,
+constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::ShowHistory,
     ActionId::ShowAlerts, ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 bool isInteractive(const QWidget* widget)
@@ -424,14 +423,10 @@ void AccessibilityTest::listsHaveKeysOfTheirOwn()
     auto* groups = fixture.window.findChild<GroupsPanel*>();
     groups->setGrouping(LockGrouping::Prefix);
     fixture.action(ActionId::ShowGroups)->setChecked(true);
-    fixture.action(ActionId::ShowActivity)->setChecked(true);
     QTRY_VERIFY(!groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).isEmpty());
     groups->tree()->setCurrentItem(groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).first());
-    QTableView* events = fixture.window.findChild<ActivityPanel*>()->view();
-    events->setCurrentIndex(events->model()->index(0, 0));
     const QList<std::pair<QWidget*, QString>> lists { { groups->tree(), QStringLiteral("lock") },
-        { fixture.window.findChild<HoldingsPanel*>()->findChild<QTreeWidget*>(), QStringLiteral("held:mine") },
-        { events, events->model()->index(0, int(ActivityColumn::Key)).data().toString() } };
+        { fixture.window.findChild<HoldingsPanel*>()->findChild<QTreeWidget*>(), QStringLiteral("held:mine") } };
     for (const auto& [list, text] : lists) {
         list->setFocus();
         QVERIFY(list->hasFocus());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/deploymenttab.h"
 
-#include "activity/activitypanel.h"
+#include "activity/activitymodel.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "connections/completenessstrip.h"
@@ -316,10 +316,8 @@ void DeploymentTabTest::activityFollowsTheSelection()
     fixture.fake->put("lock:mine", "t", 60s);
     fixture.fake->put("lock:other", "t", 60s);
     QTRY_VERIFY(fixture.select("lock:mine"));
-    const QAbstractItemModel* events = fixture.window.findChild<ActivityPanel*>()->view()->model();
-    QTRY_COMPARE(events->rowCount(), 2);
-    fixture.action(ActionId::SelectedActivity)->setChecked(true);
-    QCOMPARE(events->rowCount(), 1);
+    const QAbstractItemModel* events = fixture.window.findChild<ActivityModel*>();
+    QTRY_COMPARE(events->rowCount(), 1);
     QVERIFY(fixture.select("lock:other"));
     QCOMPARE(events->index(0, int(ActivityColumn::Key)).data().toString(), QStringLiteral("lock:other"));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pagelist.h"
 
-#include "activity/activitypanel.h"
+#include "operations/holdingspanel.h"
 #include "alerts/alertspanel.h"
 #include "ui/windowfixture.h"
 
@@ -21,9 +21,9 @@ void PageListTest::aPanelComesBeforeAnotherPage()
     fixture.action(ActionId::ShowAlerts)->trigger();
     QTRY_VERIFY(!alerts->visibleRegion().isEmpty());
     QVERIFY(!fixture.window.view()->isVisible());
-    fixture.action(ActionId::ShowActivity)->trigger();
+    fixture.action(ActionId::ShowHoldings)->trigger();
     QTRY_VERIFY(alerts->visibleRegion().isEmpty());
-    QVERIFY(fixture.window.findChild<ActivityPanel*>()->isVisible());
+    QVERIFY(fixture.window.findChild<HoldingsPanel*>()->isVisible());
 }
 
 } // namespace lockscope

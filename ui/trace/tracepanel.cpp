@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "trace/tracepage.h"
+#include "trace/tracepanel.h"
 
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
-#include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -16,7 +15,6 @@
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
-#include "trace/blockingtreeview.h"
 #include "trace/traceconsent.h"
 #include "trace/tracefindingcard.h"
 
@@ -26,8 +24,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QSplitter>
-#include <QTimer>
 #include <QVBoxLayout>
 
 namespace lockscope {
@@ -36,7 +32,7 @@ namespace {
 
 constexpr qsizetype mostTraceCards = 20;
 constexpr int mostOfferedTraceKeys = 200;
-constexpr int longestTracePageKey = 80;
+constexpr int longestTracePanelKey = 80;
 
 struct HostNamesJob {
     QString path;
@@ -45,7 +41,7 @@ struct HostNamesJob {
 
 void readHostNames(HostNamesJob& job) { job.names = HostNames::load(job.path); }
 
-/// Neither a finding nor the tree of holders and waiters shows the evidence of such a problem.
+/// Neither a finding nor a lane shows the evidence of such a problem.
 bool needsOwnCard(const Problem& problem)
 {
     return !problem.finding && problem.locks.empty() && !problem.keys.isEmpty();
@@ -60,7 +56,7 @@ void limitToCharacters(QComboBox* box, int characters)
 
 } // namespace
 
-TracePage::TracePage(const Session& session, QWidget* parent)
+TracePanel::TracePanel(const Session& session, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_trace(session.trace())
@@ -72,16 +68,12 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     , m_origin(textLabel({}, this))
     , m_summary(new MessageStrip(this))
     , m_empty(textLabel({}, this))
-    , m_results(new QSplitter(Qt::Vertical, this))
     , m_findings(new QScrollArea(this))
     , m_cardColumn(new QVBoxLayout)
     , m_moreFindings(textLabel({}, this))
-    , m_tree(new BlockingTreeView(this))
-    , m_actions(new LockActionBar(this))
     , m_offer(new QWidget(this))
     , m_offeredKeys(new QComboBox(this))
 {
-    setObjectName(QStringLiteral("tracePage"));
     m_message->setObjectName(QStringLiteral("traceMessage"));
     m_message->setClosable(true);
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
@@ -92,22 +84,20 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     TraceFlow& flow = m_trace.flow();
     auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 6, 0, 0);
     layout->addLayout(buildHeader());
     layout->addWidget(m_message);
     layout->addWidget(m_consent);
-    layout->addWidget(m_origin);
-    layout->addWidget(m_summary);
     layout->addWidget(m_empty, 1);
     layout->addWidget(buildResults(), 1);
-    layout->addWidget(m_actions, 0, Qt::AlignLeading);
     layout->addWidget(buildOffer());
     orderTabs(layout);
 
-    connect(&flow, &TraceFlow::changed, this, &TracePage::refreshControls);
-    connect(&flow, &TraceFlow::reportChanged, this, &TracePage::refreshReport);
-    connect(&m_trace, &SessionTrace::tallyChanged, this, &TracePage::refreshReport);
-    connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePage::refreshReport);
-    connect(&Presentation::instance(), &Presentation::changed, this, &TracePage::refreshReport);
+    connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
+    connect(&flow, &TraceFlow::reportChanged, this, &TracePanel::refreshReport);
+    connect(&m_trace, &SessionTrace::tallyChanged, this, &TracePanel::refreshReport);
+    connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePanel::refreshReport);
+    connect(&Presentation::instance(), &Presentation::changed, this, &TracePanel::refreshReport);
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_message->clear();
         m_namesFile.clear();
@@ -117,7 +107,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     refreshReport();
 }
 
-QLayout* TracePage::buildHeader()
+QLayout* TracePanel::buildHeader()
 {
     m_scope->setObjectName(QStringLiteral("traceScope"));
     m_scope->setAccessibleName(tr("Locks to trace"));
@@ -127,13 +117,9 @@ QLayout* TracePage::buildHeader()
     formats->addAction(tr("As &HTML…"), this, [this] { askForFile(true); });
     formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
     m_save->setMenu(formats);
-    connect(m_scope, &QComboBox::activated, this, &TracePage::prepare);
-    connect(m_names, &QPushButton::clicked, this, &TracePage::askForNames);
-    auto* back = new QPushButton(tr("&Back to the locks"), this);
-    back->setObjectName(QStringLiteral("leaveEvidence"));
-    connect(back, &QPushButton::clicked, this, &QWidget::hide); // unlike close(), this lets a trace continue
+    connect(m_scope, &QComboBox::activated, this, &TracePanel::prepare);
+    connect(m_names, &QPushButton::clicked, this, &TracePanel::askForNames);
     auto* row = new QHBoxLayout;
-    row->addWidget(back);
     row->addWidget(m_scope, 1);
     row->addStretch(1);
     row->addWidget(m_names);
@@ -141,37 +127,30 @@ QLayout* TracePage::buildHeader()
     return row;
 }
 
-QWidget* TracePage::buildResults()
+QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
     auto* column = new QVBoxLayout(cards);
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(m_cardColumn);
-    column->addWidget(m_moreFindings);
+    for (QWidget* part : std::initializer_list<QWidget*> { m_moreFindings, m_origin, m_summary })
+        column->addWidget(part);
     column->addStretch(1);
     m_findings->setWidget(cards);
     m_findings->setWidgetResizable(true);
     m_findings->setFrameShape(QFrame::NoFrame);
     m_findings->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_findings->setAccessibleName(tr("Findings"));
-    m_actions->setObjectName(QStringLiteral("treeActions"));
-    m_actions->takeKeysOf(m_tree);
-    connect(m_tree, &QTreeWidget::currentItemChanged, this, [this] { m_actions->setSubject(m_tree->currentLock()); });
-    connect(m_tree, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::Show); });
-    m_results->setChildrenCollapsible(false);
-    m_results->addWidget(m_findings);
-    m_results->addWidget(m_tree);
-    connect(m_results, &QSplitter::splitterMoved, this, [this] { m_isSplitByUser = true; });
-    return m_results;
+    return m_findings;
 }
 
-QWidget* TracePage::buildOffer()
+QWidget* TracePanel::buildOffer()
 {
     m_offeredKeys->setObjectName(QStringLiteral("offeredKeys"));
     m_offeredKeys->setAccessibleName(tr("Keys that are used as locks"));
     limitToCharacters(m_offeredKeys, 16);
     auto* mark = new QPushButton(tr("&Mark as lock"), m_offer);
-    connect(mark, &QPushButton::clicked, this, &TracePage::markOfferedKey);
+    connect(mark, &QPushButton::clicked, this, &TracePanel::markOfferedKey);
     auto* row = new QHBoxLayout(m_offer);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(textLabel(tr("Clients use these keys as locks, but scans do not recognize them:"), m_offer), 1);
@@ -180,57 +159,71 @@ QWidget* TracePage::buildOffer()
     return m_offer;
 }
 
-void TracePage::setLock(const std::optional<LockRecord>& lock)
+void TracePanel::setLock(const std::optional<LockRecord>& lock)
 {
     m_lock = lock;
     m_scope->clear();
     m_scope->addItem(tr("All locks"));
     if (lock)
-        m_scope->addItem(tr("%1 and its wait chain").arg(displayText(lock->key, longestTracePageKey)));
+        m_scope->addItem(tr("%1 and its wait chain").arg(displayText(lock->key, longestTracePanelKey)));
     m_scope->setCurrentIndex(m_scope->count() - 1);
 }
 
-void TracePage::showEvidence(const std::optional<LockRecord>& lock)
+void TracePanel::setLocks(const LockSelection& locks)
 {
-    setLock(lock);
-    if (m_trace.flow().step() != TraceFlow::Step::Running && !hasEvidence()) {
-        prepare();
-        m_consent->focusStartWhenReady();
-    }
+    m_locks = locks;
+    LockRecord lock;
+    lock.key = locks.key.value_or(QByteArray());
+    lock.database = locks.database.value_or(0);
+    setLock(locks.key ? std::optional(lock) : std::nullopt);
     refreshReport();
-    if (lock)
-        m_tree->selectLock(lock->database, lock->key);
 }
 
-bool TracePage::hasEvidence() const
+void TracePanel::offerTrace()
+{
+    if (m_trace.flow().step() == TraceFlow::Step::Running || hasEvidence())
+        return;
+    prepare();
+    m_consent->focusStartWhenReady();
+}
+
+bool TracePanel::isSelected(qint32 database, const QList<QByteArray>& keys) const
+{
+    return m_locks.isEverything()
+        || std::ranges::any_of(keys, [&](const QByteArray& key) { return m_locks.accepts(key, database, {}); });
+}
+
+bool TracePanel::hasDeadlock() const
+{
+    return shownReport() && !m_locks.isEverything()
+        && std::ranges::any_of(shownReport()->findings, [this](const TraceFinding& finding) {
+               return finding.kind == TraceFinding::Kind::Deadlock && isSelected(finding.database, finding.keys);
+           });
+}
+
+bool TracePanel::hasEvidence() const
 {
     const TraceReport* report = shownReport();
     if (!report || !m_lock)
         return report && !m_trace.flow().reportKey();
-    const auto isSelected
+    const auto isAsked
         = [this](const TracedLock& lock) { return lock.database == m_lock->database && lock.key == m_lock->key; };
-    return std::ranges::any_of(report->locks, isSelected) || std::ranges::any_of(report->stalledKeys, isSelected);
+    return std::ranges::any_of(report->locks, isAsked) || std::ranges::any_of(report->stalledKeys, isAsked);
 }
 
-void TracePage::prepare()
+void TracePanel::prepare()
 {
     m_message->clear();
     m_trace.prepare(m_lock && m_scope->currentIndex() > 0 ? &*m_lock : nullptr);
 }
 
-void TracePage::closeEvent(QCloseEvent* event)
-{
-    m_trace.flow().cancel();
-    QWidget::closeEvent(event);
-}
-
-const TraceReport* TracePage::shownReport() const
+const TraceReport* TracePanel::shownReport() const
 {
     const std::optional<TraceReport>& report = m_trace.flow().report();
     return report && !Presentation::isOn() ? &*report : nullptr;
 }
 
-void TracePage::refreshControls()
+void TracePanel::refreshControls()
 {
     const TraceFlow& flow = m_trace.flow();
     const QString refusal = m_trace.refusal();
@@ -251,16 +244,13 @@ void TracePage::refreshControls()
             : refusal);
 }
 
-void TracePage::refreshReport()
+void TracePanel::refreshReport()
 {
     const TraceReport* report = shownReport();
     refreshControls();
     m_empty->setVisible(!report);
     m_origin->setVisible(report != nullptr);
-    m_results->setVisible(report != nullptr);
-    m_tree->showReport(report ? *report : TraceReport());
-    m_actions->setVisible(report != nullptr);
-    m_actions->setSubject(m_tree->currentLock());
+    m_findings->setVisible(report != nullptr);
     showFindings(report ? *report : TraceReport());
     if (report) {
         showSummary(*report);
@@ -272,15 +262,15 @@ void TracePage::refreshReport()
     showOffer();
 }
 
-void TracePage::showSummary(const TraceReport& report)
+void TracePanel::showSummary(const TraceReport& report)
 {
     // The scope selector above may already name the lock of the next trace.
     const std::optional<QByteArray>& key = m_trace.flow().reportKey();
     const QString start = m_trace.flow().reportStart().toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
     const QString origin = key
-        ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePageKey), start)
+        ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePanelKey), start)
         : tr("Results for all locks, traced at %1.").arg(start);
-    m_origin->setText(report.isFinal ? origin + u' ' + tr("Times are relative to the end of the trace.") : origin);
+    m_origin->setText(origin);
     QStringList details = report.notes;
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         details.prepend(coverage);
@@ -304,7 +294,7 @@ void TracePage::showSummary(const TraceReport& report)
         tallySentence(m_trace.tally()) + u' ' + traceExtentText(report), details.join(u'\n'));
 }
 
-void TracePage::showFindings(const TraceReport& report)
+void TracePanel::showFindings(const TraceReport& report)
 {
     const bool hasWarnings = report.hasWarnings();
     const ProblemReport& diagnosis = m_trace.problems().diagnosis();
@@ -323,19 +313,20 @@ void TracePage::showFindings(const TraceReport& report)
         if (isExplainedByRole(finding, m_trace.problems().account(), diagnosis)
             || std::ranges::any_of(diagnosis.problems, replaces))
             continue;
-        // The tree shows plain contention, which must not bury the problems.
+        // The lanes show plain contention, which must not bury the problems.
         if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
             findings.append(
-                { &finding, nullptr, m_lock && finding.names(m_lock->database, m_lock->key), finding.severity });
+                { &finding, nullptr, isSelected(finding.database, finding.keys), finding.severity });
     }
     for (const Problem& problem : diagnosis.problems) {
-        const bool isSelected = m_lock && problem.database == m_lock->database && problem.keys.contains(m_lock->key);
-        if (shownReport() && needsOwnCard(problem) && (isSelected || problem.severity != TraceSeverity::Info))
-            findings.append({ nullptr, &problem, isSelected, problem.severity });
+        const bool isAsked = isSelected(problem.database, problem.keys);
+        if (shownReport() && needsOwnCard(problem) && ((isAsked && m_lock) || problem.severity != TraceSeverity::Info))
+            findings.append({ nullptr, &problem, isAsked, problem.severity });
     }
     std::ranges::stable_sort(
         findings, std::greater(), [](const Card& card) { return std::pair(card.isSelected, card.severity); });
-    const qsizetype count = std::min(findings.size(), mostTraceCards);
+    // A trace of one lock follows its wait chain, so all its findings belong to that lock.
+    const qsizetype count = std::min<qsizetype>(m_trace.flow().reportKey() ? findings.size() : std::ranges::count(findings, true, &Card::isSelected), mostTraceCards);
     while (m_cards.size() > count)
         delete m_cards.takeLast();
     for (qsizetype i = 0; i < count; ++i) {
@@ -351,27 +342,9 @@ void TracePage::showFindings(const TraceReport& report)
     m_moreFindings->setText(
         tr("Findings not shown: %1. Save the report to see all findings.").arg(findings.size() - count));
     m_moreFindings->setVisible(findings.size() > count);
-    m_findings->setVisible(count > 0);
-    QTimer::singleShot(0, this, &TracePage::fitFindings); // after the layouts
 }
 
-/// The findings get the height that they need, up to three fifths.
-void TracePage::fitFindings()
-{
-    if (m_isSplitByUser || m_findings->isHidden())
-        return;
-    const int total = m_results->height() - m_results->handleWidth();
-    const int height = std::min(m_findings->widget()->heightForWidth(m_findings->viewport()->width()), total * 3 / 5);
-    m_results->setSizes({ height, total - height });
-}
-
-void TracePage::resizeEvent(QResizeEvent* event)
-{
-    QWidget::resizeEvent(event);
-    QTimer::singleShot(0, this, &TracePage::fitFindings);
-}
-
-void TracePage::showOffer()
+void TracePanel::showOffer()
 {
     const TraceReport* report = shownReport();
     m_offeredKeys->clear();
@@ -379,13 +352,13 @@ void TracePage::showOffer()
         const TracedLock& lock = report->locks[i];
         const bool isOffered = !lock.isRecognised && lock.hasActivity() && !m_marked.contains(lock.id);
         if (isOffered && m_offeredKeys->count() < mostOfferedTraceKeys)
-            m_offeredKeys->addItem(displayText(lock.key, longestTracePageKey), int(i));
+            m_offeredKeys->addItem(displayText(lock.key, longestTracePanelKey), int(i));
     }
     m_offer->setVisible(m_offeredKeys->count() > 0);
     m_offer->setEnabled(m_trace.refusal().isEmpty());
 }
 
-void TracePage::markOfferedKey()
+void TracePanel::markOfferedKey()
 {
     if (!shownReport() || !m_session.deployment() || m_offeredKeys->count() == 0)
         return;
@@ -394,11 +367,11 @@ void TracePage::markOfferedKey()
         return m_message->showError(marked.error());
     m_marked += lock.id;
     m_message->showMessage(Tone::Positive,
-        tr("The lock table will now list %1 whenever the key exists.").arg(displayText(lock.key, longestTracePageKey)));
+        tr("The lock table will now list %1 whenever the key exists.").arg(displayText(lock.key, longestTracePanelKey)));
     showOffer();
 }
 
-void TracePage::askForFile(bool isHtml)
+void TracePanel::askForFile(bool isHtml)
 {
     const QString suffix = isHtml ? QStringLiteral("html") : QStringLiteral("json");
     SaveRequest request { tr("Save the trace"), isHtml ? tr("HTML (*.html)") : tr("JSON (*.json)"), suffix,
@@ -408,7 +381,7 @@ void TracePage::askForFile(bool isHtml)
     openSaveDialog(this, request, [this](const QString& path) { exportTo(path); });
 }
 
-void TracePage::exportTo(const QString& path)
+void TracePanel::exportTo(const QString& path)
 {
     const TraceReport* report = shownReport();
     if (!report)
@@ -421,16 +394,16 @@ void TracePage::exportTo(const QString& path)
         m_message->showError(saved.error());
 }
 
-void TracePage::askForNames()
+void TracePanel::askForNames()
 {
     auto* dialog = new QFileDialog(this, tr("Open a hosts file"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &TracePage::loadNames);
+    connect(dialog, &QFileDialog::fileSelected, this, &TracePanel::loadNames);
     dialog->open();
 }
 
-void TracePage::loadNames(const QString& path)
+void TracePanel::loadNames(const QString& path)
 {
     runInPool<HostNamesJob>(this, { path, {} }, &readHostNames, [this](const HostNamesJob& job) {
         if (!job.names) {

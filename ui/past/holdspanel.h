@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
 #include "past/historymodel.h"
-#include "past/timeline.h"
 
 #include <QWidget>
 
@@ -20,22 +18,18 @@ namespace lockscope {
 class LockActionBar;
 class MessageStrip;
 
-/// Who held what, when, for how long, and how it ended: of one lock, or of all that a filter lets through; and the same
-/// summed up. A part of it can be saved for others.
-class HistoryPage final : public QWidget {
+/// The recorded holds of some locks, or their totals. It exports that part of the recording. GUI thread.
+class HoldsPanel final : public QWidget {
     Q_OBJECT
 public:
     /// `auditFile` empty: the standard place.
-    explicit HistoryPage(const QString& auditFile, QWidget* parent = nullptr);
+    explicit HoldsPanel(const QString& auditFile, QWidget* parent = nullptr);
 
     /// The recording; empty: none. `isOpened`: a file from whenever, whose last day is that before its end.
     void setFile(const QString& file, bool isOpened);
-    /// The lock that is selected in the table; nothing: none.
-    void setLock(const std::optional<LockName>& lock);
-    /// Limits the list to that lock.
-    void showOnlyLock();
-    /// While a period is set, it replaces the choice of the time.
-    void setPeriod(const SelectedPeriod& period);
+    /// The locks and the period; its holder is ignored.
+    void setQuery(const HistoryQuery& query);
+    void setHolder(const QString& holder);
     void reload();
     /// Writes what the filter lets through; the dialog for the file's name ends here.
     void saveTo(const QString& file);
@@ -47,18 +41,16 @@ public:
 Q_SIGNALS:
     /// The window shall show this moment and this lock.
     void momentWanted(qint64 ms, const lockscope::LockName& lock);
-    void timeEntryWanted(); ///< Go to time
+    void holdSelected(qint64 fromMs);
     void preferencesWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
-    [[nodiscard]] QWidget* buildFilters();
+    [[nodiscard]] QLayout* buildControls();
     [[nodiscard]] QWidget* buildPrefixHint();
-    [[nodiscard]] QWidget* buildButtons();
     void buildView();
     void layOutColumns();
     void fitColumns();
@@ -75,11 +67,8 @@ private:
     QLabel* m_empty;
     QLabel* m_count;
     QLabel* m_coverage;
-    QLineEdit* m_key;
     QLineEdit* m_holder;
-    QComboBox* m_since;
     QComboBox* m_form;
-    QCheckBox* m_onlyLock;
     QCheckBox* m_hidesNames;
     QPushButton* m_save;
     QTimer* m_typing;
@@ -87,8 +76,7 @@ private:
     HistoryModel::Form m_laidOutForm = HistoryModel::Form::Holds;
     int m_timeWidth = 0; // pixels
     int m_fittedWidth = 0; // the viewport width for which the columns were sized
-    SelectedPeriod m_period;
-    std::optional<LockName> m_lock;
+    HistoryQuery m_query;
     std::optional<Error> m_error; // why the recording can't be read
     bool m_isOpened = false;
     bool m_isRead = false;

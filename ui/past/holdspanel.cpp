@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "past/historypage.h"
+#include "past/holdspanel.h"
 
 #include "base/durationtext.h"
-#include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
-#include "common/style/icons.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/listkeys.h"
 #include "common/widgets/messagestrip.h"
@@ -19,22 +17,18 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHeaderView>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTableView>
 #include <QTimer>
 
-#include <array>
 
 namespace lockscope {
 
 namespace {
 
 constexpr std::chrono::milliseconds typingRest { 300 };
-constexpr qint64 anHourMs = 3'600'000;
-constexpr int longestNameOfLock = 24;
 // Column widths, in digits.
 constexpr int narrowestHistoryName = 14;
 constexpr int historyFigureWidth = 7;
@@ -55,16 +49,9 @@ void cutPart(CutJob& job)
     job.written = recording ? cutRecording(*recording, job.options, job.to) : Status(fail(recording.error()));
 }
 
-/// A part of a name, or a glob.
-QByteArray globOf(const QString& typed)
-{
-    const bool isGlob = typed.contains(QLatin1Char('*')) || typed.contains(QLatin1Char('?'));
-    return isGlob ? typed.toUtf8() : '*' + typed.toUtf8() + '*';
-}
-
 } // namespace
 
-HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
+HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     : QWidget(parent)
     , m_reader(new HistoryReader(auditFile, this))
     , m_model(new HistoryModel(this))
@@ -74,30 +61,30 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     , m_empty(new QLabel(m_view->viewport()))
     , m_count(new QLabel(this))
     , m_coverage(new QLabel(this))
-    , m_key(new QLineEdit(this))
     , m_holder(new QLineEdit(this))
-    , m_since(new QComboBox(this))
     , m_form(new QComboBox(this))
-    , m_onlyLock(new QCheckBox(this))
     , m_hidesNames(new QCheckBox(tr("&Anonymize"), this))
-    , m_save(new QPushButton(tr("&Export…"), this))
+    , m_save(new QPushButton(tr("&Save recording…"), this))
     , m_typing(new QTimer(this))
 {
-    setObjectName(QStringLiteral("historyPage"));
-    setWindowTitle(tr("History"));
     m_message->setClosable(true);
+    m_count->setForegroundRole(QPalette::PlaceholderText);
     buildView();
     auto* layout = new QVBoxLayout(this);
-    layout->addWidget(buildFilters());
+    layout->setContentsMargins(0, 6, 0, 0);
+    layout->addLayout(buildControls());
     layout->addWidget(m_message);
     layout->addWidget(m_view, 1);
-    layout->addWidget(m_actions, 0, Qt::AlignLeading);
-    layout->addWidget(m_coverage);
+    auto* bottom = new QHBoxLayout;
+    bottom->addWidget(m_actions, 0, Qt::AlignTop);
+    bottom->addWidget(m_coverage, 1);
+    bottom->addWidget(m_count, 0, Qt::AlignTop);
+    layout->addLayout(bottom);
     layout->addWidget(buildPrefixHint());
-    layout->addWidget(buildButtons());
+    orderTabs(layout);
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingRest);
-    connect(m_typing, &QTimer::timeout, this, &HistoryPage::reload);
+    connect(m_typing, &QTimer::timeout, this, &HoldsPanel::reload);
     connect(m_reader, &HistoryReader::arrived, this, [this](const SharedHistory& history) {
         m_error.reset();
         m_isRead = true;
@@ -108,58 +95,34 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
         m_isRead = true;
         m_model->setHistory(nullptr);
     });
-    connect(m_model, &HistoryModel::arranged, this, &HistoryPage::showState);
-    setLock(std::nullopt);
+    connect(m_model, &HistoryModel::arranged, this, &HoldsPanel::showState);
     showState();
 }
 
-QWidget* HistoryPage::buildFilters()
+QLayout* HoldsPanel::buildControls()
 {
-    m_key->setPlaceholderText(tr("Key: text, or a pattern such as orders:*"));
-    m_key->setAccessibleName(tr("Key"));
     m_holder->setPlaceholderText(tr("Holder: a token, a host or #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
-    m_onlyLock->setObjectName(QStringLiteral("onlySelectedLock"));
-    m_since->setAccessibleName(tr("Time"));
-    for (const auto& [text, ms] : { std::pair(tr("Last hour"), anHourMs), std::pair(tr("Last 24 hours"), 24 * anHourMs),
-             std::pair(tr("Last 7 days"), 7 * 24 * anHourMs), std::pair(tr("Entire recording"), qint64(0)) })
-        m_since->addItem(text, ms);
-    m_since->setCurrentIndex(1);
+    addClearButton(m_holder);
+    connect(m_holder, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
     m_form->setAccessibleName(tr("Layout"));
     m_form->addItems({ tr("Individual holds"), tr("Totals by lock"), tr("Totals by prefix"), tr("Totals by holder") });
-    for (QLineEdit* edit : { m_key, m_holder }) {
-        addClearButton(edit);
-        connect(edit, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
-    }
-    connect(m_since, &QComboBox::currentIndexChanged, this, &HistoryPage::reload);
-    connect(m_onlyLock, &QCheckBox::toggled, this, [this](bool only) {
-        m_key->setDisabled(only);
-        reload();
-    });
     connect(m_form, &QComboBox::currentIndexChanged, this,
         [this](int index) { m_model->setForm(HistoryModel::Form(index)); });
-    auto* row = new QWidget(this);
-    auto* goTo = new QPushButton(themedIcon(QStringLiteral("history")), tr("&Go to time…"), this);
-    goTo->setObjectName(QStringLiteral("historyGoTo"));
-    connect(goTo, &QPushButton::clicked, this, &HistoryPage::timeEntryWanted);
-    auto* fields = new QHBoxLayout;
-    fields->addWidget(m_key, 1);
-    fields->addWidget(m_holder, 1);
-    auto* choices = new QHBoxLayout;
-    choices->addWidget(m_since);
-    choices->addWidget(m_form);
-    m_onlyLock->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // a long key must not widen the page
-    choices->addWidget(m_onlyLock, 1);
-    choices->addWidget(goTo);
-    auto* layout = new QVBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(fields);
-    layout->addLayout(choices);
-    orderTabs(layout);
+    auto* read = new QPushButton(tr("&Reload"), this);
+    m_save->setObjectName(QStringLiteral("saveHistory"));
+    m_save->setToolTip(tr("Exports the history of these locks for the selected period, including all holders. Tokens "
+                          "are replaced with fingerprints."));
+    m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
+    connect(read, &QPushButton::clicked, this, &HoldsPanel::reload);
+    connect(m_save, &QPushButton::clicked, this, &HoldsPanel::chooseFile);
+    auto* row = new QHBoxLayout;
+    for (QWidget* control : std::initializer_list<QWidget*> { m_holder, m_form, read, m_save, m_hidesNames })
+        row->addWidget(control, control == m_holder ? 1 : 0);
     return row;
 }
 
-QWidget* HistoryPage::buildPrefixHint()
+QWidget* HoldsPanel::buildPrefixHint()
 {
     m_prefixHint = new QWidget(this);
     auto* text = new QLabel(
@@ -170,7 +133,7 @@ QWidget* HistoryPage::buildPrefixHint()
     button->setObjectName(QStringLiteral("historyTokenPrefixes"));
     button->setToolTip(tr("Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets "
                           "you find the token in application logs"));
-    connect(button, &QPushButton::clicked, this, &HistoryPage::preferencesWanted);
+    connect(button, &QPushButton::clicked, this, &HoldsPanel::preferencesWanted);
     auto* layout = new QHBoxLayout(m_prefixHint);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(text, 1);
@@ -178,28 +141,7 @@ QWidget* HistoryPage::buildPrefixHint()
     return m_prefixHint;
 }
 
-QWidget* HistoryPage::buildButtons()
-{
-    auto* read = new QPushButton(tr("&Reload"), this);
-    m_save->setObjectName(QStringLiteral("saveHistory"));
-    m_save->setToolTip(tr("Exports the history of these locks for the selected period, including all holders. Tokens "
-                          "are replaced with fingerprints."));
-    m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
-    m_count->setForegroundRole(QPalette::PlaceholderText);
-    connect(read, &QPushButton::clicked, this, &HistoryPage::reload);
-    connect(m_save, &QPushButton::clicked, this, &HistoryPage::chooseFile);
-    auto* row = new QWidget(this);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_save);
-    layout->addWidget(m_hidesNames);
-    layout->addWidget(read);
-    layout->addStretch();
-    layout->addWidget(m_count);
-    return row;
-}
-
-void HistoryPage::buildView()
+void HoldsPanel::buildView()
 {
     m_view->setModel(m_model);
     m_view->setAccessibleName(tr("Holds"));
@@ -225,16 +167,16 @@ void HistoryPage::buildView()
         const qint64 within = std::min<qint64>(settlingMs, (held->untilMs - held->fromMs) / 2);
         Q_EMIT momentWanted(held->fromMs + within, LockName { lock.key, lock.database });
     });
-    connect(m_model, &QAbstractItemModel::modelReset, this, &HistoryPage::layOutColumns);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &HoldsPanel::layOutColumns);
     // The viewport also narrows when its scroll bar appears.
-    connect(header, &QHeaderView::geometriesChanged, this, &HistoryPage::fitColumns, Qt::QueuedConnection);
+    connect(header, &QHeaderView::geometriesChanged, this, &HoldsPanel::fitColumns, Qt::QueuedConnection);
     new ListKeys(this, m_view, [this] {
         if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row()))
             copyBytes(m_model->history()->locks[held->lock].key);
     });
     m_actions->takeKeysOf(m_view);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryPage::showSubject);
-    connect(m_model, &QAbstractItemModel::modelReset, this, &HistoryPage::showSubject);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HoldsPanel::showSubject);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &HoldsPanel::showSubject);
     m_coverage->setObjectName(QStringLiteral("historyCoverage"));
     m_coverage->setTextFormat(Qt::PlainText);
     m_coverage->setWordWrap(true);
@@ -245,19 +187,21 @@ void HistoryPage::buildView()
     layout->addWidget(m_empty);
 }
 
-void HistoryPage::showSubject()
+void HoldsPanel::showSubject()
 {
     LockSubject subject;
     if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row())) {
         const RecordedName& lock = m_model->history()->locks[held->lock];
         subject.locks.append({ lock.key, lock.database });
+        subject.atMs = held->fromMs;
+        Q_EMIT holdSelected(held->fromMs);
         if (held->ended != HoldEnd::StillHeld)
             subject.mostReleased = 0; // any holder now is another one
     }
     m_actions->setSubject(subject);
 }
 
-void HistoryPage::layOutColumns()
+void HoldsPanel::layOutColumns()
 {
     QHeaderView* header = m_view->horizontalHeader();
     const LockHistory* history = m_model->history();
@@ -278,7 +222,7 @@ void HistoryPage::layOutColumns()
 }
 
 // The text columns share the spare width. In a narrow page, Renewals and Waiters scroll out of view to make room.
-void HistoryPage::fitColumns()
+void HoldsPanel::fitColumns()
 {
     const int width = m_view->viewport()->width();
     if (std::exchange(m_fittedWidth, width) == width)
@@ -313,19 +257,13 @@ void HistoryPage::fitColumns()
     fit(HistoryModel::Ended, spare - keyAndHolder);
 }
 
-void HistoryPage::resizeEvent(QResizeEvent* event)
+void HoldsPanel::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     fitColumns();
 }
 
-void HistoryPage::showOnlyLock()
-{
-    m_holder->clear();
-    m_onlyLock->setChecked(m_lock.has_value());
-}
-
-void HistoryPage::setFile(const QString& file, bool isOpened)
+void HoldsPanel::setFile(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
     m_reader->setFile(file);
@@ -335,62 +273,33 @@ void HistoryPage::setFile(const QString& file, bool isOpened)
         reload();
 }
 
-void HistoryPage::setLock(const std::optional<LockName>& lock)
+void HoldsPanel::setQuery(const HistoryQuery& query)
 {
-    if (lock == m_lock && !m_onlyLock->text().isEmpty())
-        return;
-    m_lock = lock;
-    if (!lock)
-        m_onlyLock->setChecked(false);
-    m_onlyLock->setEnabled(lock.has_value());
-    m_onlyLock->setText(lock ? tr("Only %1").arg(
-                            displayText(lock->key, longestNameOfLock).replace(QLatin1Char('&'), QLatin1String("&&")))
-                             : tr("Selected lock only"));
-    if (m_onlyLock->isChecked() && isVisible())
-        reload();
+    m_query = query;
+    setFile(m_reader->file(), m_isOpened);
 }
 
-HistoryQuery HistoryPage::query() const
+void HoldsPanel::setHolder(const QString& holder) { m_holder->setText(holder); }
+
+HistoryQuery HoldsPanel::query() const
 {
-    HistoryQuery query;
-    if (m_onlyLock->isChecked() && m_lock) {
-        query.key = m_lock->key;
-        query.database = m_lock->database;
-    } else if (!m_key->text().trimmed().isEmpty()) {
-        query.matches = { globOf(m_key->text().trimmed()) };
-    }
+    HistoryQuery query = m_query;
     query.holder = m_holder->text().trimmed();
-    const qint64 length = m_since->currentData().toLongLong();
-    if (m_period.isSet()) {
-        query.sinceMs = m_period.fromMs;
-        query.untilMs = m_period.untilMs;
-    } else if (m_isOpened) {
-        query.lastMs = length;
-    } else if (length > 0) {
-        query.sinceMs = SystemClock::instance().wallNow().toMSecsSinceEpoch() - length;
-    }
     return query;
 }
 
-void HistoryPage::setPeriod(const SelectedPeriod& period)
-{
-    m_since->setDisabled(period.isSet());
-    if (std::exchange(m_period, period).isSet() || period.isSet())
-        reload();
-}
-
-void HistoryPage::reload()
+void HoldsPanel::reload()
 {
     if (!m_reader->file().isEmpty())
         m_reader->read(query());
     showState();
 }
 
-void HistoryPage::showState()
+void HoldsPanel::showState()
 {
     const bool isEmpty = m_model->rowCount() == 0;
     const LockHistory* history = m_model->history();
-    const bool isFiltered = !m_key->text().isEmpty() || !m_holder->text().isEmpty() || m_onlyLock->isChecked();
+    const bool isFiltered = !m_holder->text().isEmpty() || !m_query.isEverything();
     m_empty->setVisible(isEmpty);
     m_save->setEnabled(!isEmpty);
     m_actions->setHidden(m_isOpened); // a file has no live locks
@@ -413,14 +322,14 @@ void HistoryPage::showState()
     m_count->setText(isEmpty ? QString() : tr("%Ln rows", nullptr, m_model->rowCount()));
 }
 
-void HistoryPage::chooseFile()
+void HoldsPanel::chooseFile()
 {
     const SaveRequest request { tr("Export part of the recording"), tr("Lockscope recordings (*.lockrec)"),
         QStringLiteral("lockrec"), {}, { m_reader->file() } };
     openSaveDialog(this, request, [this](const QString& file) { saveTo(file); });
 }
 
-void HistoryPage::saveTo(const QString& file)
+void HoldsPanel::saveTo(const QString& file)
 {
     m_save->setEnabled(false);
     runInPool<CutJob>(this, { m_reader->file(), file, { query(), m_hidesNames->isChecked() }, {} }, cutPart,
@@ -434,15 +343,7 @@ void HistoryPage::saveTo(const QString& file)
         });
 }
 
-void HistoryPage::keyPressEvent(QKeyEvent* event)
-{
-    if (event->key() == Qt::Key_Escape)
-        close();
-    else
-        QWidget::keyPressEvent(event);
-}
-
-void HistoryPage::showEvent(QShowEvent* event)
+void HoldsPanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     fitColumns();

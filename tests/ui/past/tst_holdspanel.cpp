@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
-#include "past/historypage.h"
+#include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
+#include "story/storypage.h"
 #include "ui/past/recordedwindow.h"
 
 #include <QCheckBox>
@@ -16,7 +17,7 @@ namespace lockscope {
 using namespace std::chrono_literals;
 
 /// The page that lists who held what, and the recording that is opened without a server.
-class HistoryPageTest final : public QObject {
+class HoldsPanelTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void listsWhoHeldWhat();
@@ -32,7 +33,7 @@ private Q_SLOTS:
 namespace {
 
 /// Two holds: the first was released.
-HistoryPage* pageOf(RecordedWindow& fixture)
+HoldsPanel* pageOf(RecordedWindow& fixture)
 {
     fixture.fake->put("lock:mine", "worker-1:77", 60s);
     if (!QTest::qWaitFor([&] { return fixture.hasRecorded(1); }, 10000))
@@ -42,7 +43,8 @@ HistoryPage* pageOf(RecordedWindow& fixture)
     if (!QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, 10000))
         return nullptr;
     fixture.action(ActionId::ShowHistory)->trigger();
-    return fixture.window.findChild<HistoryPage*>();
+    fixture.window.findChild<StoryPage*>()->showHoldsOf({});
+    return fixture.window.findChild<HoldsPanel*>();
 }
 
 int rowOf(const HistoryModel* model, const QString& key)
@@ -56,10 +58,10 @@ int rowOf(const HistoryModel* model, const QString& key)
 
 } // namespace
 
-void HistoryPageTest::listsWhoHeldWhat()
+void HoldsPanelTest::listsWhoHeldWhat()
 {
     RecordedWindow fixture;
-    HistoryPage* page = pageOf(fixture);
+    HoldsPanel* page = pageOf(fixture);
     QVERIFY(page);
     QTRY_VERIFY(rowOf(page->model(), QStringLiteral("lock:mine")) >= 0);
     const int mine = rowOf(page->model(), QStringLiteral("lock:mine"));
@@ -67,17 +69,16 @@ void HistoryPageTest::listsWhoHeldWhat()
     QVERIFY2(cell(HistoryModel::Ended).startsWith(QStringLiteral("released")), qPrintable(cell(HistoryModel::Ended)));
     QVERIFY2(cell(HistoryModel::Holder).startsWith(QStringLiteral("worker-1")), qPrintable(cell(HistoryModel::Holder)));
     fixture.window.view()->selectLock(fixture.row("lock:other")->id);
-    page->findChild<QCheckBox*>(QStringLiteral("onlySelectedLock"))->setChecked(true);
-    QVERIFY(
-        page->findChild<QCheckBox*>(QStringLiteral("onlySelectedLock"))->text().contains(QStringLiteral("lock:other")));
+    fixture.action(ActionId::ShowLockHistory)->trigger();
+    fixture.window.findChild<StoryPage*>()->showHoldsOf({});
     QTRY_COMPARE(page->model()->rowCount(), 1);
     QCOMPARE(rowOf(page->model(), QStringLiteral("lock:other")), 0);
 }
 
-void HistoryPageTest::statesWhatItCovers()
+void HoldsPanelTest::statesWhatItCovers()
 {
     RecordedWindow fixture;
-    HistoryPage* page = pageOf(fixture);
+    HoldsPanel* page = pageOf(fixture);
     QVERIFY(page);
     QTRY_VERIFY(rowOf(page->model(), QStringLiteral("lock:mine")) >= 0);
     const auto* coverage = page->findChild<QLabel*>(QStringLiteral("historyCoverage"));
@@ -92,10 +93,10 @@ void HistoryPageTest::statesWhatItCovers()
     QTRY_VERIFY(coverage->text().contains(filterSentence({ options.wanted, true })));
 }
 
-void HistoryPageTest::aHoldLeadsToItsMoment()
+void HoldsPanelTest::aHoldLeadsToItsMoment()
 {
     RecordedWindow fixture;
-    HistoryPage* page = pageOf(fixture);
+    HoldsPanel* page = pageOf(fixture);
     QVERIFY(page);
     QTRY_VERIFY(rowOf(page->model(), QStringLiteral("lock:mine")) >= 0);
     Q_EMIT page->view()->activated(page->model()->index(rowOf(page->model(), QStringLiteral("lock:mine")), 0));
@@ -104,31 +105,31 @@ void HistoryPageTest::aHoldLeadsToItsMoment()
     QTRY_COMPARE(fixture.window.details()->lock()->key, QByteArray("lock:mine"));
 }
 
-void HistoryPageTest::sumsUp()
+void HoldsPanelTest::sumsUp()
 {
     RecordedWindow fixture;
-    HistoryPage* page = pageOf(fixture);
+    HoldsPanel* page = pageOf(fixture);
     QVERIFY(page);
     page->model()->setForm(HistoryModel::Form::ByPrefix);
     QTRY_VERIFY(page->model()->rowCount() > 0 && page->model()->columnCount() == HistoryModel::sumColumnCount
         && page->model()->index(0, 0).data().toString().contains(QLatin1Char('*')));
 }
 
-void HistoryPageTest::saysWhatToDoWhereNothingIs()
+void HoldsPanelTest::saysWhatToDoWhereNothingIs()
 {
-    HistoryPage page({});
+    HoldsPanel page({});
     page.show();
     const QList<QLabel*> labels = page.view()->findChildren<QLabel*>();
     QVERIFY(std::any_of(labels.begin(), labels.end(),
         [](const QLabel* label) { return label->text().startsWith(QStringLiteral("Connect to a server")); }));
 }
 
-void HistoryPageTest::aSavedPartIsOpenedWithoutAServer()
+void HoldsPanelTest::aSavedPartIsOpenedWithoutAServer()
 {
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("part.lockrec"));
     RecordedWindow fixture;
-    HistoryPage* page = pageOf(fixture);
+    HoldsPanel* page = pageOf(fixture);
     QVERIFY(page);
     QTRY_VERIFY(page->model()->rowCount() > 0);
     page->saveTo(file);
@@ -143,11 +144,10 @@ void HistoryPageTest::aSavedPartIsOpenedWithoutAServer()
     window.past()->openFile(file);
     QTRY_VERIFY(window.model()->totalCount() > 0); // as it was at the end
     QVERIFY(window.windowTitle().contains(QStringLiteral("part.lockrec")));
-    QVERIFY(!window.past()->timeline()->isFolded());
     QVERIFY(!window.registry().action(ActionId::Acquire)->isEnabled());
 }
 
-void HistoryPageTest::anOldRecordingTellsOfItsLastDay()
+void HoldsPanelTest::anOldRecordingTellsOfItsLastDay()
 {
     Settings settings = Settings::inMemory();
     TabInShell host(
@@ -157,12 +157,13 @@ void HistoryPageTest::anOldRecordingTellsOfItsLastDay()
     window.past()->openFile(
         QStringLiteral(LOCKSCOPE_SOURCE_DIR) + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
     window.registry().action(ActionId::ShowHistory)->trigger();
-    const HistoryPage* page = window.findChild<HistoryPage*>();
+    window.findChild<StoryPage*>()->showHoldsOf({});
+    const HoldsPanel* page = window.findChild<HoldsPanel*>();
     QVERIFY(page);
     QTRY_VERIFY(page->model()->rowCount() > 0);
 }
 
-void HistoryPageTest::whatIsNoRecordingIsSaid()
+void HoldsPanelTest::whatIsNoRecordingIsSaid()
 {
     Settings settings = Settings::inMemory();
     TabInShell host(
@@ -176,5 +177,5 @@ void HistoryPageTest::whatIsNoRecordingIsSaid()
 
 } // namespace lockscope
 
-QTEST_MAIN(lockscope::HistoryPageTest)
-#include "tst_historypage.moc"
+QTEST_MAIN(lockscope::HoldsPanelTest)
+#include "tst_holdspanel.moc"

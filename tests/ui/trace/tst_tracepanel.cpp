@@ -10,10 +10,11 @@
 #include "problems/problempanel.h"
 #include "support/contendedlock.h"
 #include "support/tracedcapture.h"
-#include "trace/blockingtreeview.h"
+#include "story/storyview.h"
 #include "trace/deadlockgraph.h"
 #include "trace/tracefindingcard.h"
-#include "trace/tracepage.h"
+#include "trace/tracepanel.h"
+#include "tab/pagelist.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -82,12 +83,13 @@ struct TracedWindow {
     /// Opens the evidence, and asks for a new trace even if the latest one covers the selection.
     void propose() const
     {
+        window.pages().open(ActionId::FocusTable);
         trigger(ActionId::Trace);
         auto* scope = page().findChild<QComboBox*>(QStringLiteral("traceScope"));
         if (flow().step() == TraceFlow::Step::Idle)
             Q_EMIT scope->activated(scope->currentIndex());
     }
-    [[nodiscard]] TracePage& page() const { return *window.findChild<TracePage*>(); }
+    [[nodiscard]] TracePanel& page() const { return *window.findChild<TracePanel*>(); }
     [[nodiscard]] TraceFlow& flow() const { return *window.findChild<TraceFlow*>(); }
     [[nodiscard]] bool reaches(TraceFlow::Step step) const
     {
@@ -111,20 +113,24 @@ struct TracedWindow {
         button(place, "cancelTrace").click();
         return reaches(TraceFlow::Step::Idle) && flow().report() && flow().report()->stop == TraceStop::Cancelled;
     }
-    /// `holder<waiter` of the first row, by address.
-    [[nodiscard]] QString rootParties() const
+    /// Whether the page has a lane in which this client holds a lock or waits for one.
+    [[nodiscard]] bool hasLane(const QString& client, StorySpan::Kind kind) const
     {
-        const QTreeWidgetItem* root = page().findChild<BlockingTreeView*>()->topLevelItem(0);
-        if (!root || root->childCount() == 0)
-            return {};
-        return root->text(BlockingTreeView::Client) + u'<' + root->child(0)->text(BlockingTreeView::Client);
+        return std::ranges::any_of(window.findChild<StoryView*>()->chronicle().lanes, [&](const StoryLane& lane) {
+            return lane.client.contains(client) && std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0;
+        });
     }
+
+    [[nodiscard]] bool showsParties(const ContendedLock& lock) const
+    {
+        return hasLane(lock.holder.address(), StorySpan::Kind::Holding) && hasLane(lock.waiter.address(), StorySpan::Kind::Waiting);
+    }
+
     /// Traces until the page shows both clients.
     [[nodiscard]] bool trace(const ContendedLock& lock) const
     {
         propose();
-        const QString expected = lock.holder.address() + u'<' + lock.waiter.address();
-        return consent(page()) && waitUntil([&] { return rootParties() == expected; }) && cancel(page());
+        return consent(page()) && waitUntil([&] { return showsParties(lock); }) && cancel(page());
     }
     [[nodiscard]] QString note() const
     {
@@ -157,7 +163,7 @@ void keepTracePictures(QWidget& widget, const QString& name, const QList<QSize>&
 
 } // namespace
 
-class TracePageTest final : public QObject {
+class TracePanelTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
@@ -168,14 +174,14 @@ private Q_SLOTS:
     void countsTheProblemsThatItDoesNotShow();
     void keepsAHolderUntilItsHoldEnds();
     void theReleaseDialogFollowsTheOnlyDiagnoseCommand();
-    void stopsWhenThePageOrConnectionCloses();
+    void stopsOnRequestAndWithTheConnection();
     void hidesResultsInPresentationModeAndHistory();
     void namesSavesAndOffersKeys();
     void drawsTheSandboxDeadlock();
     void showsDatabasesAndBounds();
 };
 
-void TracePageTest::showsDatabasesAndBounds()
+void TracePanelTest::showsDatabasesAndBounds()
 {
     TracedCapture capture;
     capture.select(3);
@@ -193,22 +199,15 @@ void TracePageTest::showsDatabasesAndBounds()
     const TraceReport report = capture.report();
     QWidget page;
     auto* card = new TraceFindingCard(&page);
-    auto* tree = new BlockingTreeView(&page);
     auto* column = new QVBoxLayout(&page);
     column->addWidget(card);
-    column->addWidget(tree, 1);
     page.show();
     card->showFinding(report.findings.first(), report);
-    tree->showReport(report);
     QVERIFY(visibleText(*card).contains(u"(db 3)") && visibleText(*card).contains(u"and others (total: 30)"));
-    const QTreeWidgetItem* root = tree->topLevelItem(0);
-    QCOMPARE(root->childCount(), 2);
-    QCOMPARE(root->child(0)->text(BlockingTreeView::Activity), u"refused (attempts: 5)");
-    QCOMPARE(root->child(1)->text(BlockingTreeView::Role), u"Total waiters: at least 1");
     keepTracePictures(page, QStringLiteral("trace-bounds"), { { 700, 480 }, { 1300, 520 } });
 }
 
-void TracePageTest::needsConsentAndAnOverride()
+void TracePanelTest::needsConsentAndAnOverride()
 {
     TracedWindow ui;
     QVERIFY(!ui.window.registry().action(ActionId::Trace)->isEnabled());
@@ -241,7 +240,7 @@ void TracePageTest::needsConsentAndAnOverride()
     QCOMPARE(ui.fixture.monitorCalls(), 1);
 }
 
-void TracePageTest::showsResultsWhileTheTokenHolds()
+void TracePanelTest::showsResultsWhileTheTokenHolds()
 {
     TracedWindow ui;
     const QByteArray key = "lock:<b>invoices</b>";
@@ -277,7 +276,7 @@ void TracePageTest::showsResultsWhileTheTokenHolds()
         QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));
 }
 
-void TracePageTest::resultsStateTheirOwnScopeAndTime()
+void TracePanelTest::resultsStateTheirOwnScopeAndTime()
 {
     TracedWindow ui;
     ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
@@ -305,7 +304,7 @@ void TracePageTest::resultsStateTheirOwnScopeAndTime()
     QVERIFY(origin->text().contains(u"lock:other"));
 }
 
-void TracePageTest::countsTheProblemsThatItDoesNotShow()
+void TracePanelTest::countsTheProblemsThatItDoesNotShow()
 {
     TracedWindow ui;
     ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
@@ -319,7 +318,7 @@ void TracePageTest::countsTheProblemsThatItDoesNotShow()
     QVERIFY(ui.cancel(ui.page()));
 }
 
-void TracePageTest::keepsAHolderUntilItsHoldEnds()
+void TracePanelTest::keepsAHolderUntilItsHoldEnds()
 {
     TracedWindow ui;
     ui.fixture.client.run({ "CONFIG", "SET", "notify-keyspace-events", "KA" });
@@ -339,7 +338,7 @@ void TracePageTest::keepsAHolderUntilItsHoldEnds()
         ui.cell("lock:a", LockColumn::Owner), QString::fromLatin1(ContendedLock::token), tracePatience);
 }
 
-void TracePageTest::theReleaseDialogFollowsTheOnlyDiagnoseCommand()
+void TracePanelTest::theReleaseDialogFollowsTheOnlyDiagnoseCommand()
 {
     TracedWindow ui;
     const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
@@ -357,28 +356,29 @@ void TracePageTest::theReleaseDialogFollowsTheOnlyDiagnoseCommand()
     QVERIFY(ui.cancel(ui.page()));
 }
 
-void TracePageTest::stopsWhenThePageOrConnectionCloses()
+void TracePanelTest::stopsOnRequestAndWithTheConnection()
 {
     TracedWindow ui;
     const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
     QVERIFY(ui.open());
     ui.propose();
     QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored());
-    ui.page().close();
+    ui.button(ui.page(), "cancelTrace").click();
     QVERIFY(ui.fixture.waitUntilMonitored(false) && ui.reaches(TraceFlow::Step::Idle));
 
     ui.propose();
     QVERIFY(ui.consent(ui.page()));
-    QTRY_VERIFY_WITH_TIMEOUT(!ui.rootParties().isEmpty(), tracePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     // The other server has a lock with the same key and token.
     ui.fixture.cli.ask({ "SET", "lock:invoices", ContendedLock::token, "PX", "300000" });
     QVERIFY(ui.open(ui.fixture.cli.server().spec()) && ui.select("lock:invoices"));
     QVERIFY(ui.fixture.waitUntilMonitored(false));
-    QVERIFY(!ui.flow().report() && ui.rootParties().isEmpty());
+    QVERIFY(!ui.flow().report());
+    QTRY_VERIFY(!ui.showsParties(lock));
     QCOMPARE(ui.cell("lock:invoices", LockColumn::Owner), QString::fromLatin1(ContendedLock::token));
 }
 
-void TracePageTest::hidesResultsInPresentationModeAndHistory()
+void TracePanelTest::hidesResultsInPresentationModeAndHistory()
 {
     TracedWindow ui;
     const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
@@ -397,21 +397,21 @@ void TracePageTest::hidesResultsInPresentationModeAndHistory()
 
     ui.propose();
     QVERIFY(ui.consent(ui.page()));
-    QTRY_VERIFY_WITH_TIMEOUT(!ui.rootParties().isEmpty(), tracePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     Presentation::instance().setOn(true);
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.fixture.waitUntilMonitored(false));
-    QVERIFY(!showsHolder() && !action->isEnabled() && ui.rootParties().isEmpty());
+    QVERIFY(!showsHolder() && !action->isEnabled() && !ui.page().isVisible());
     QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
 }
 
-void TracePageTest::namesSavesAndOffersKeys()
+void TracePanelTest::namesSavesAndOffersKeys()
 {
     TracedWindow ui;
     ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
     QVERIFY(ui.open());
     ui.propose();
     QVERIFY(ui.consent(ui.page()));
-    QTRY_COMPARE_WITH_TIMEOUT(ui.rootParties(), lock.holder.address() + u'<' + lock.waiter.address(), tracePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     // This token identifies no hold, so only an unchanged TTL connects the trace with the row that appears later.
     lock.stop();
     QVERIFY(ui.cancel(ui.page()));
@@ -422,7 +422,7 @@ void TracePageTest::namesSavesAndOffersKeys()
     QTRY_VERIFY_WITH_TIMEOUT(message->isVisible() && message->tone() == Tone::Danger, tracePatience);
     QVERIFY(saveFile(hosts, "127.0.0.1 billing-7d9f\n"));
     ui.page().loadNames(hosts);
-    QTRY_VERIFY_WITH_TIMEOUT(ui.rootParties().startsWith(u"billing-7d9f"), tracePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.hasLane(QStringLiteral("billing-7d9f"), StorySpan::Kind::Holding), tracePatience);
     for (const bool isHtml : { false, true }) {
         QFile file(ui.fixture.cli.path(isHtml ? QStringLiteral("trace.html") : QStringLiteral("trace.json")));
         ui.page().exportTo(file.fileName());
@@ -443,7 +443,7 @@ void TracePageTest::namesSavesAndOffersKeys()
     QTRY_VERIFY_WITH_TIMEOUT(ui.cell("cache:report", LockColumn::Owner).contains(u"billing-7d9f"), tracePatience);
 }
 
-void TracePageTest::drawsTheSandboxDeadlock()
+void TracePanelTest::drawsTheSandboxDeadlock()
 {
     TracedWindow ui;
     ui.window.connectTo({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")), false, {} });
@@ -471,5 +471,5 @@ void TracePageTest::drawsTheSandboxDeadlock()
 
 } // namespace lockscope
 
-QTEST_MAIN(lockscope::TracePageTest)
-#include "tst_tracepage.moc"
+QTEST_MAIN(lockscope::TracePanelTest)
+#include "tst_tracepanel.moc"

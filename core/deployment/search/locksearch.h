@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/search/namelookup.h"
+
+namespace lockscope {
+
+/// The key, pattern or name that a filter consists of; nothing if it has other conditions, or is too short to search.
+[[nodiscard]] std::optional<LockQuery> queryOfFilter(const QString& filter);
+
+/// Finds what a filtered table cannot show: locks that have ended, keys in other databases, and keys that were not
+/// recognized as locks. Use it from the deployment's thread.
+class LockSearch {
+public:
+    /// A value with translated plain text.
+    struct Answer {
+        QList<LockMatch> matches {}; ///< the best first
+        QStringList lines {}; ///< one for each match
+        QString places {}; ///< where the search has looked
+    };
+
+    /// `listed` are the first rows of the table. Only without them does it scan the servers. `deployment` may be null,
+    /// and `recording` may be empty.
+    LockSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed);
+
+    [[nodiscard]] bool isRunning() const;
+    /// The results so far. `databases` are those of the table.
+    [[nodiscard]] Answer answer(const QList<qint32>& databases) const;
+
+private:
+    const LockQuery m_query;
+    const QList<LockRecord> m_listed;
+    std::unique_ptr<NameLookup> m_lookup;
+};
+
+} // namespace lockscope

@@ -1,0 +1,411 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/lockchronicle.h"
+
+#include "assessment/nextsteps.h"
+#include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "recording/historytext.h"
+#include "recording/search/recordedstory.h"
+#include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyreport.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct ChronicleText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Story)
+};
+
+/// A hold has up to three events, and the story needs room for those of traces.
+constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
+constexpr qsizetype mostChronicleWaiters = 40;
+constexpr qint64 shortestChronicleMs = 20;
+
+class ChronicleWriter {
+public:
+    explicit ChronicleWriter(const ChronicleSources& sources)
+        : m_sources(sources)
+        , m_focusMs(sources.focusMs)
+    {
+    }
+
+    [[nodiscard]] LockChronicle write()
+    {
+        findProblem();
+        if (m_focusMs == 0 && !m_sources.selection.isEverything() && !(m_problem && m_problem->isAboutCurrentHolds()))
+            m_focusMs = latestMishapMs();
+        if (m_sources.history)
+            addRecordedHolds(*m_sources.history);
+        addTraces();
+        const LockStory& story = m_result.story;
+        for (const StoryEvent& event : story)
+            m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
+        m_result.lanes = storyLanes(story, m_endMs, !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
+        choosePeriod();
+        if (m_sources.selection.isEverything() || !tellMistake())
+            tellLatestHold();
+        return m_result;
+    }
+
+private:
+    [[nodiscard]] bool isSelected(qint32 database, const QByteArray& key) const
+    {
+        return m_sources.selection.accepts(key, database, {});
+    }
+
+    [[nodiscard]] bool namesSelected(qint32 database, const QList<QByteArray>& keys) const
+    {
+        return std::ranges::any_of(keys, [&](const QByteArray& key) { return isSelected(database, key); });
+    }
+
+    void findProblem();
+    [[nodiscard]] bool expectsRelease(qint32 database, const QByteArray& key) const;
+    [[nodiscard]] QList<LockStory> tracedStories() const;
+    [[nodiscard]] qint64 latestMishapMs() const;
+    void addRecordedHolds(const LockHistory& history);
+    void addTraces();
+    void addTracedHolders(const TraceReport& trace);
+    void addTracedWaiters(const TraceReport& trace);
+    void choosePeriod();
+    /// These three return false if they have nothing to tell.
+    [[nodiscard]] bool tellMistake();
+    [[nodiscard]] bool tellDoubleRun();
+    [[nodiscard]] bool tellIncidentOrLead();
+    void tellLatestHold();
+
+    const ChronicleSources& m_sources;
+    const Problem* m_problem = nullptr;
+    const HoldOverlap* m_overlap = nullptr; // the recorded one that is nearest to the focus
+    qint64 m_focusMs;
+    qint64 m_endMs = 0;
+    LockChronicle m_result;
+};
+
+void ChronicleWriter::findProblem()
+{
+    if (!m_sources.report)
+        return;
+    for (const Problem& problem : m_sources.report->problems) {
+        if (!m_problem && problem.severity != TraceSeverity::Info && namesSelected(problem.database, problem.keys)
+            && (m_focusMs == 0 || m_focusMs >= problem.startedAtMs))
+            m_problem = &problem;
+    }
+}
+
+bool ChronicleWriter::expectsRelease(qint32 database, const QByteArray& key) const
+{
+    LockRole role = knownRoleOf(key, FamilyId::None).role;
+    const QByteArray pattern = groupPatternOf(key);
+    for (const QList<GroupSummary> groups = m_sources.report ? m_sources.report->groups : QList<GroupSummary>();
+         const GroupSummary& group : groups) {
+        // A watch alone takes a job that always outlasts its TTL for a throttle.
+        const bool isDoubtful = group.roleSource == RoleSource::Observed && group.result < GroupResult::Working;
+        if (group.database == database && group.glob == pattern && !isDoubtful)
+            role = group.role;
+    }
+    return role == LockRole::Mutex || role == LockRole::Leader;
+}
+
+/// The later ones are the more complete.
+QList<LockStory> ChronicleWriter::tracedStories() const
+{
+    QList<LockStory> stories;
+    for (const RecordedIncident& incident : m_sources.incidents)
+        stories += incident.story;
+    for (size_t i = 0; m_sources.report && i < m_sources.report->problems.size(); ++i) {
+        if (const std::shared_ptr<const RecordedIncident>& known = m_sources.report->problems[i].remembered)
+            stories += known->story;
+    }
+    if (const TraceReport* trace = m_sources.trace) {
+        for (const TraceFinding& finding : trace->findings)
+            stories += finding.story;
+        stories += trace->story;
+    }
+    for (LockStory& story : stories)
+        story.removeIf([this](const StoryEvent& event) { return !event.isTraced || !isSelected(event.database, event.key); });
+    stories.removeAll(LockStory());
+    return stories;
+}
+
+/// A proven double run says more than a later hold that only may have caused one.
+qint64 ChronicleWriter::latestMishapMs() const
+{
+    qint64 latestMs = 0;
+    for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
+        for (const StoryEvent& event : story)
+            latestMs = std::max(latestMs, event.overlapMs > 0 ? event.atMs : 0);
+    }
+    const LockHistory* history = m_sources.history;
+    if (latestMs != 0 || !history || history->intervals.empty())
+        return latestMs;
+    if (!history->overlaps.empty())
+        return history->overlaps.back().fromMs;
+    const RecordedName& name = history->locks[history->intervals.back().lock];
+    const bool isExpiryMishap = expectsRelease(name.database, name.key);
+    for (const HeldInterval& held : history->intervals) {
+        if (held.ended == HoldEnd::Expired ? isExpiryMishap : held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
+            latestMs = std::max(latestMs, held.untilMs);
+    }
+    return latestMs;
+}
+
+void ChronicleWriter::addRecordedHolds(const LockHistory& history)
+{
+    // The holds that are nearest to the focus, whenever they began.
+    const qint64 focusMs = m_focusMs != 0 ? m_focusMs : history.lastMs;
+    std::vector<std::pair<qint64, qsizetype>> nearest;
+    for (auto i = qsizetype(history.intervals.size()) - 1; i >= 0; --i) {
+        const HeldInterval& held = history.intervals[size_t(i)];
+        nearest.emplace_back(std::max<qint64>({ held.fromMs - focusMs, focusMs - held.untilMs, 0 }), -i);
+    }
+    m_result.isExcerpt = std::ssize(nearest) > mostChronicleHolds;
+    if (m_result.isExcerpt) {
+        std::nth_element(nearest.begin(), nearest.begin() + mostChronicleHolds, nearest.end());
+        nearest.resize(mostChronicleHolds);
+    }
+    std::ranges::sort(nearest, std::greater(), &std::pair<qint64, qsizetype>::second);
+    LockHistory part;
+    part.owners = history.owners;
+    part.tokenPrefixes = history.tokenPrefixes;
+    part.gaps = history.gaps;
+    part.acts = history.acts;
+    for (const auto& [distance, index] : nearest) {
+        HeldInterval held = history.intervals[size_t(-index)];
+        part.locks.push_back(history.locks[std::exchange(held.lock, quint32(part.locks.size()))]);
+        part.intervals.push_back(held);
+        m_endMs = std::max(m_endMs, held.untilMs);
+    }
+    std::erase_if(part.gaps, [this](const RecordedGap& gap) { return m_result.isExcerpt && gap.sinceMs > m_endMs; });
+    m_result.story = storyOf(part);
+    for (const HoldOverlap& overlap : history.overlaps) {
+        if (overlap.fromMs < m_result.story.value(0).atMs || overlap.fromMs > m_endMs)
+            continue;
+        for (StoryEvent& event : m_result.story) {
+            if (event.step != StoryStep::Acquired || event.atMs != overlap.fromMs
+                || event.client != holderText(history.holderOf(overlap.second)))
+                continue;
+            event.overlapMs = std::max<qint64>(overlap.untilMs - overlap.fromMs, 1);
+            event.other = holderText(history.holderOf(overlap.first));
+            if (!m_overlap || std::abs(overlap.fromMs - focusMs) < std::abs(m_overlap->fromMs - focusMs))
+                m_overlap = &overlap;
+        }
+    }
+}
+
+void ChronicleWriter::addTraces()
+{
+    const qint64 firstMs = m_result.story.value(0).atMs;
+    const qint64 lastMs = m_endMs;
+    const auto isShown = [&](qint64 fromMs, qint64 untilMs) {
+        return !m_result.isExcerpt || (fromMs <= lastMs && untilMs >= firstMs);
+    };
+    const TraceReport* trace = m_sources.trace;
+    const bool isTraceShown = trace && isShown(trace->startedMs, trace->startedMs + trace->durationMs);
+    if (isTraceShown)
+        addTracedHolders(*trace);
+    for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
+        if (isShown(story.constFirst().atMs, story.constLast().atMs))
+            m_result.story = mergedStory(m_result.story, story);
+    }
+    if (isTraceShown)
+        addTracedWaiters(*trace);
+}
+
+/// Most locks have no story in a trace's report, but it knows their last holders.
+void ChronicleWriter::addTracedHolders(const TraceReport& trace)
+{
+    const qint64 endMs = trace.startedMs + trace.durationMs;
+    qsizetype count = 0;
+    for (const TracedLock& lock : trace.locks) {
+        if (lock.holders.isEmpty() || !isSelected(lock.database, lock.key)
+            || (lock.waiters.isEmpty() && m_sources.selection.isEverything()) || ++count > mostChronicleHolds)
+            continue;
+        LockStory holds;
+        for (const TracedHolder& holder : lock.holders) {
+            holds.append({ .step = lock.isHeldExact ? StoryStep::Acquired : StoryStep::Found,
+                .atMs = endMs - lock.heldMs.value_or(lock.observedMs),
+                .database = lock.database,
+                .key = lock.key,
+                .client = tracedClientText(holder.client),
+                .isCertain = holder.certainty == TraceCertainty::Observed,
+                .isTraced = true });
+        }
+        // The recording has each holder of a shared lock, and a trace does not say which is which.
+        const auto isOfLock = [&lock](const StoryEvent& event) { return event.key == lock.key; };
+        if (holds.size() == 1 || std::ranges::none_of(std::as_const(m_result.story), isOfLock)) {
+            m_result.story = mergedStory(m_result.story, holds);
+            m_endMs = std::max(m_endMs, endMs);
+        }
+    }
+}
+
+void ChronicleWriter::addTracedWaiters(const TraceReport& trace)
+{
+    const qint64 endMs = trace.startedMs + trace.durationMs;
+    LockStory waits;
+    for (const TracedLock& lock : trace.locks) {
+        for (const QList<TracedWaiter> waiters = isSelected(lock.database, lock.key) ? lock.waiters : QList<TracedWaiter>();
+             const TracedWaiter& waiter : waiters) {
+            const StoryEvent wait { .step = StoryStep::Refused,
+                .atMs = endMs - waiter.waitingMs,
+                .untilMs = waiter.isWaiting ? endMs : 0,
+                .count = std::max<qint64>(waiter.attempts, 1),
+                .database = lock.database,
+                .key = lock.key,
+                .client = tracedClientText(waiter.client),
+                .isTraced = true };
+            if (waits.size() == mostChronicleWaiters)
+                break;
+            // A story counts the refusals of all waiters as one event.
+            m_result.story.removeIf([&wait](const StoryEvent& event) {
+                return event.step == StoryStep::Refused && event.key == wait.key && event.client == wait.client
+                    && std::max(event.atMs, event.untilMs) >= wait.atMs;
+            });
+            waits += wait;
+        }
+    }
+    m_result.story += waits;
+    orderStory(m_result.story, m_result.story.size());
+}
+
+/// The holds that led to the event at the focus, and what followed; without a focus, the whole story.
+void ChronicleWriter::choosePeriod()
+{
+    const LockStory& story = m_result.story;
+    if (story.isEmpty())
+        return;
+    qint64 fromMs = story.constFirst().atMs;
+    qint64 untilMs = m_endMs;
+    if (m_focusMs != 0) {
+        const auto distance = [this](const StoryEvent& event) {
+            return std::tuple(event.key.isEmpty(), std::abs(event.atMs - m_focusMs), -event.overlapMs, -int(event.step));
+        };
+        const auto focus = std::ranges::min_element(story, {}, distance);
+        int holds = focus->overlapMs > 0 ? 2 : 1;
+        for (qsizetype i = focus - story.begin(); i >= 0 && holds > 0; --i) {
+            if (story[i].key == focus->key && story[i].step <= StoryStep::Acquired && --holds == 0)
+                fromMs = story[i].atMs;
+        }
+        const auto isEnding = [&focus](const StoryEvent& event) {
+            return event.key == focus->key && event.step >= StoryStep::Released;
+        };
+        const auto ending = std::find_if(focus, story.end(), isEnding);
+        const qint64 endedMs = ending == story.end() ? m_endMs : ending->atMs;
+        untilMs = std::min(endedMs + (endedMs - fromMs) / (focus->overlapMs > 0 ? 4 : 1), m_endMs);
+    }
+    const qint64 marginMs = std::max((untilMs - fromMs) / 25, (shortestChronicleMs - (untilMs - fromMs)) / 2);
+    m_result.fromMs = fromMs - marginMs;
+    m_result.untilMs = untilMs + marginMs;
+}
+
+bool ChronicleWriter::tellMistake()
+{
+    if (m_overlap) {
+        m_result.sentence = capitalized(overlapText(*m_sources.history, *m_overlap)) + u'.';
+        m_result.urgency = Urgency::Blocking;
+        return true;
+    }
+    const bool isStuck = m_problem && m_problem->isAboutCurrentHolds();
+    if (!isStuck && tellDoubleRun())
+        return true;
+    if (!m_problem)
+        return tellIncidentOrLead();
+    m_result.urgency = urgencyOf(*m_problem);
+    m_result.sentence = ChronicleText::tr("%1: %2.").arg(
+        problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
+    m_result.fix = nextSteps(*m_problem, {}, 1).value(0).text;
+    return true;
+}
+
+bool ChronicleWriter::tellDoubleRun()
+{
+    LockStory shown = m_result.story;
+    shown.removeIf([this](const StoryEvent& event) { return event.atMs < m_result.fromMs || event.atMs > m_result.untilMs; });
+    const auto has = [&shown](StoryStep step) { return std::ranges::count(std::as_const(shown), step, &StoryEvent::step) > 0; };
+    const bool isProven = std::ranges::any_of(std::as_const(shown), [](const StoryEvent& event) { return event.overlapMs > 0; });
+    m_result.sentence = doubleRunText(shown);
+    if (m_result.sentence.isEmpty() || (!isProven && !expectsRelease(shown.at(0).database, shown.at(0).key)))
+        return false;
+    m_result.urgency = isProven ? Urgency::Blocking : Urgency::Warning;
+    QStringList fixes;
+    if (has(StoryStep::Expired) && isProven)
+        fixes += traceKindFix(TraceFinding::Kind::WorkOutlastsTtl);
+    else if (has(StoryStep::Expired))
+        fixes += ChronicleText::tr("If the work can take longer than the TTL, renew the lock or raise the TTL. A trace "
+                                   "shows whether a holder returns to its expired lock.");
+    if (has(StoryStep::Deleted))
+        fixes += traceKindFix(TraceFinding::Kind::ForeignRelease);
+    m_result.fix = fixes.isEmpty() ? traceKindFix(TraceFinding::Kind::LostLock) : fixes.join(u' ');
+    return true;
+}
+
+bool ChronicleWriter::tellIncidentOrLead()
+{
+    for (const RecordedIncident& incident : m_sources.incidents) {
+        if (m_focusMs < incident.startedMs || m_focusMs > std::max(incident.lastSeenMs, incident.endedMs))
+            continue;
+        m_result.sentence = pastIncidentTitle(incident);
+        m_result.urgency = Urgency::Warning;
+        return true;
+    }
+    for (qsizetype i = 0; m_sources.report && m_sources.focusMs == 0 && i < m_sources.report->groups.size(); ++i) {
+        const GroupSummary& group = m_sources.report->groups.at(i);
+        if (group.result != GroupResult::Unverified || !namesSelected(group.database, group.keys))
+            continue;
+        const LeadText text = leadText(group, *m_sources.report);
+        m_result.sentence = text.facts;
+        m_result.fix = text.innocent + u' ' + text.decision;
+        m_result.urgency = Urgency::WorthChecking;
+        return true;
+    }
+    return false;
+}
+
+void ChronicleWriter::tellLatestHold()
+{
+    m_result.sentence = ChronicleText::tr("No hold was recorded in this period.");
+    for (const StoryEvent& event : std::as_const(m_result.story)) {
+        const bool isChange = event.step <= StoryStep::Acquired || event.step >= StoryStep::Released;
+        if (isChange && !event.key.isEmpty() && event.atMs <= (m_focusMs != 0 ? m_focusMs : m_endMs)) {
+            m_result.sentence = ChronicleText::tr("%1 at %2: %3.")
+                                    .arg(displayText(event.key), wallTimeText(event.atMs), storyEventText(event));
+        }
+    }
+    if (m_sources.history && !m_sources.history->intervals.empty()) {
+        const auto& holds = m_sources.history->intervals;
+        m_result.sentence = ChronicleText::tr("Recorded holds: %L1. Expired: %L2.")
+                                .arg(holds.size())
+                                .arg(std::count_if(holds.begin(), holds.end(),
+                                    [](const HeldInterval& held) { return held.ended == HoldEnd::Expired; }))
+            + (m_focusMs != 0 && m_focusMs < m_result.story.value(0).atMs ? QString() : QString(u' ' + m_result.sentence));
+    }
+}
+
+} // namespace
+
+LockChronicle lockChronicle(const ChronicleSources& sources) { return ChronicleWriter(sources).write(); }
+
+QByteArray chronicleFileContents(
+    const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName)
+{
+    const QString events = storyLines(chronicle.story, chronicle.story.size()).join(u'\n');
+    if (!fileName.endsWith(u".html", Qt::CaseInsensitive) && !fileName.endsWith(u".htm", Qt::CaseInsensitive))
+        return QStringList { title, chronicle.sentence, events, chronicle.fix }.join(u"\n\n").trimmed().toUtf8() + '\n';
+    return QStringLiteral("<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>%1</title>\n"
+                          "<body style=\"font-family: sans-serif\">\n<h1>%1</h1>\n<p><strong>%2</strong></p>\n"
+                          "<img alt=\"\" style=\"max-width: 100%\" src=\"data:image/png;base64,%3\">\n<p>%4</p>\n"
+                          "<pre>%5</pre>\n")
+        .arg(title.toHtmlEscaped(), chronicle.sentence.toHtmlEscaped(), QString::fromLatin1(png.toBase64()),
+            chronicle.fix.toHtmlEscaped(), events.toHtmlEscaped())
+        .toUtf8();
+}
+
+} // namespace lockscope

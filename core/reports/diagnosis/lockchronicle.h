@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "monitor/problemtally.h"
+#include "monitor/storylanes.h"
+#include "recording/lockhistory.h"
+#include "recording/recordedincident.h"
+
+// What happened to some locks, from all sources: the story, its lanes, one sentence and the fix. Times are ms of the
+// wall clock. Pure functions, for any thread.
+namespace lockscope {
+
+/// The pointers may be null, and are used only during lockChronicle().
+struct ChronicleSources {
+    LockSelection selection {};
+    const LockHistory* history = nullptr; ///< of the selection
+    QList<RecordedIncident> incidents {}; ///< of the selection, oldest first
+    const TraceReport* trace = nullptr; ///< the running or latest one
+    const ProblemReport* report = nullptr; ///< the current problems and leads
+    qint64 focusMs = 0; ///< the time of interest; 0: the current problem, else the latest mishap, else the end
+};
+
+/// A value. Its texts are translated plain text, and name clients.
+struct LockChronicle {
+    LockStory story {}; ///< of the holds around the time of interest
+    QList<StoryLane> lanes {};
+    QString sentence {};
+    QString fix {}; ///< empty if nothing suggests a mistake
+    Urgency urgency = Urgency::None;
+    qint64 fromMs = 0; ///< the period that the sentence is about; both are 0 without a story
+    qint64 untilMs = 0;
+    bool isExcerpt = false; ///< the history has holds that the story omits
+};
+
+[[nodiscard]] LockChronicle lockChronicle(const ChronicleSources& sources);
+
+/// An HTML page for a name that ends in `.html` or `.htm`, and otherwise plain text. `png` is a picture of the lanes.
+[[nodiscard]] QByteArray chronicleFileContents(
+    const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName);
+
+} // namespace lockscope

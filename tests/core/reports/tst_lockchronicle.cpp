@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/search/locksearch.h"
+#include "reports/diagnosis/lockchronicle.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+class LockChronicleTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anOldExpiryIsFoundAmongManyHolds();
+    void aStoredTraceShowsTheWorkWithoutTheLock();
+    void aHealthyLockHasNoFix();
+    void anExportKeepsNamesAsText();
+    void onlyPlainFiltersAreSearches();
+
+private:
+    static constexpr qint64 startMs = 1'700'000'000'000;
+    static constexpr qint64 minuteMs = 60'000;
+
+    /// A job that runs for 4 s every minute. Hold `expired` lasts 8 s and expires, and the next one follows at once.
+    static LockHistory historyOfJob(int holds, int expired = -2)
+    {
+        LockHistory history;
+        history.locks = { { 0, 0, KeyType::String, "lock:job", "plain" } };
+        for (int i = 0; i < holds; ++i) {
+            HeldInterval held;
+            held.holder = TokenPrint(i + 1);
+            held.isFromKnown = true;
+            held.fromMs = startMs + (i == expired + 1 ? expired * minuteMs + 8010 : i * minuteMs);
+            held.untilMs = held.fromMs + (i == expired ? 8000 : 4000);
+            held.ended = i == expired ? HoldEnd::Expired : HoldEnd::Released;
+            history.intervals.push_back(held);
+        }
+        history.firstMs = startMs;
+        history.lastMs = startMs + holds * minuteMs;
+        return history;
+    }
+
+    static ChronicleSources sourcesOf(const LockHistory& history)
+    {
+        ChronicleSources sources { .history = &history };
+        sources.selection.key = "lock:job";
+        return sources;
+    }
+
+    static QList<StorySpan> spansOf(const LockChronicle& chronicle, StorySpan::Kind kind)
+    {
+        QList<StorySpan> spans;
+        for (const StoryLane& lane : chronicle.lanes)
+            std::ranges::copy_if(lane.spans, std::back_inserter(spans), [kind](const StorySpan& span) { return span.kind == kind; });
+        return spans;
+    }
+};
+
+void LockChronicleTest::anOldExpiryIsFoundAmongManyHolds()
+{
+    const LockHistory history = historyOfJob(1000, 100);
+    ChronicleSources sources = sourcesOf(history);
+    const LockChronicle chronicle = lockChronicle(sources);
+    const qint64 expiredMs = startMs + 100 * minuteMs + 8000;
+    QVERIFY2(chronicle.sentence.contains(u"may have run twice"), qPrintable(chronicle.sentence));
+    QCOMPARE(chronicle.urgency, Urgency::Warning);
+    QVERIFY(chronicle.fix.contains(u"TTL") && chronicle.isExcerpt);
+    QVERIFY(chronicle.fromMs < expiredMs - 8000 && chronicle.untilMs > expiredMs + 4000);
+    QVERIFY(chronicle.untilMs - chronicle.fromMs < minuteMs);
+    QCOMPARE(chronicle.lanes.size(), mostStoryLanes);
+    QCOMPARE(spansOf(chronicle, StorySpan::Kind::Expiry).value(0).fromMs, expiredMs);
+    QCOMPARE(spansOf(chronicle, StorySpan::Kind::MayBeWorking).size(), 1);
+    QVERIFY(spansOf(chronicle, StorySpan::Kind::Unprotected).isEmpty());
+
+    // Both clients have a lane of their own.
+    const QList<StorySpan>& shared = chronicle.lanes.last().spans;
+    QVERIFY(std::ranges::none_of(shared, [&](const StorySpan& span) { return std::abs(span.fromMs - expiredMs) <= 8000; }));
+
+    sources.focusMs = startMs + 500 * minuteMs;
+    QCOMPARE(lockChronicle(sources).urgency, Urgency::None);
+}
+
+void LockChronicleTest::aStoredTraceShowsTheWorkWithoutTheLock()
+{
+    const LockHistory history = historyOfJob(3, 0);
+    const auto event = [](StoryStep step, qint64 atMs, const QString& client) {
+        return StoryEvent { .step = step, .atMs = startMs + atMs, .key = "lock:job", .client = client, .isTraced = true };
+    };
+    RecordedIncident incident;
+    incident.story = { event(StoryStep::Acquired, 0, u"a"_s), event(StoryStep::Refused, 2000, u"b"_s),
+        event(StoryStep::Expired, 8000, u"a"_s), event(StoryStep::Acquired, 8010, u"b"_s),
+        event(StoryStep::Deleted, 12'010, u"a"_s) };
+    incident.story.last().other = u"b"_s;
+    incident.story.last().overlapMs = 4000;
+    ChronicleSources sources = sourcesOf(history);
+    sources.incidents = { incident };
+    const LockChronicle chronicle = lockChronicle(sources);
+    QVERIFY2(chronicle.sentence.contains(u"a and b both relied on lock:job"), qPrintable(chronicle.sentence));
+    QVERIFY(chronicle.fix.contains(traceKindFix(TraceFinding::Kind::ForeignRelease)));
+    QCOMPARE(chronicle.lanes.size(), 3);
+    QCOMPARE(spansOf(chronicle, StorySpan::Kind::Holding).size(), 3);
+    QCOMPARE(spansOf(chronicle, StorySpan::Kind::Waiting).size(), 1);
+    const StorySpan late = spansOf(chronicle, StorySpan::Kind::Unprotected).value(0);
+    QCOMPARE(late.fromMs, startMs + 8000);
+    QCOMPARE(late.untilMs, startMs + 12'010);
+}
+
+void LockChronicleTest::aHealthyLockHasNoFix()
+{
+    const LockHistory history = historyOfJob(3);
+    const LockChronicle chronicle = lockChronicle(sourcesOf(history));
+    QVERIFY2(chronicle.sentence.endsWith(u"released.") && chronicle.fix.isEmpty(), qPrintable(chronicle.sentence));
+    QCOMPARE(chronicle.urgency, Urgency::None);
+    QVERIFY(lockChronicle({}).lanes.isEmpty());
+}
+
+void LockChronicleTest::anExportKeepsNamesAsText()
+{
+    const LockChronicle chronicle { .story = { { .atMs = startMs, .key = "k", .client = u"<script>"_s } }, .sentence = u"<b>%2"_s };
+    const QByteArray page = chronicleFileContents(chronicle, u"<i>"_s, {}, u"a.HTML"_s);
+    QVERIFY(!page.contains("<script>") && !page.contains("<i>") && page.contains("&lt;b&gt;%2"));
+    QVERIFY(chronicleFileContents(chronicle, {}, {}, u"a.txt"_s).contains("<script>  already held"));
+}
+
+void LockChronicleTest::onlyPlainFiltersAreSearches()
+{
+    const auto textOf = [](const QString& filter) { return queryOfFilter(filter).value_or(LockQuery({}, LockQuery::Kind::Key)).text(); };
+    QCOMPARE(textOf(u"monthly close"_s), "monthly close");
+    QCOMPARE(textOf(u"lock:order:*"_s), "lock:order:*");
+    for (const QString& filter : { u"ab"_s, u"orders held>1m"_s, u"!orders"_s, u"holder:web-1"_s })
+        QVERIFY2(!queryOfFilter(filter), qPrintable(filter));
+}
+
+QTEST_GUILESS_MAIN(LockChronicleTest)
+#include "tst_lockchronicle.moc"

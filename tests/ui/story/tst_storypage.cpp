@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/translations.h"
+#include "deployment/traceflow.h"
+#include "locktable/filterbar.h"
+#include "problems/problempanel.h"
+#include "story/searchresults.h"
+#include "story/storypage.h"
+#include "story/storyview.h"
+#include "support/tracefixture.h"
+#include "tab/pagelist.h"
+#include "tab/pastcontrol.h"
+#include "locktable/locktableview.h"
+#include "ui/onscreen.h"
+#include "ui/shell/shellfixture.h"
+
+#include <QLineEdit>
+#include <QListWidget>
+#include <QTreeWidget>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// From a job's name to what happened, on a real server. With $LOCKSCOPE_SCREENS_DIR, saves pictures.
+class StoryPageTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void cleanup();
+    void aNameLeadsToAnExpiryWithoutATrace();
+    void aTracedDoubleRunSurvivesInTheRecording();
+    void theSearchLooksBeyondTheTable();
+
+private:
+    static constexpr int patience = 30'000;
+    static constexpr auto key = "job-lock:default:monthlyClose";
+
+    /// The first worker outlasts its TTL, and then deletes the lock of the second.
+    void runTwice();
+    void search(const QString& text) const;
+    [[nodiscard]] QString found() const;
+    [[nodiscard]] LockChronicle shown() const;
+    [[nodiscard]] bool draws(StorySpan::Kind kind) const;
+    void keepPictures(const QString& name) const;
+
+    std::unique_ptr<TraceFixture> m_server;
+    std::unique_ptr<ShellFixture> m_window;
+    DeploymentTab* m_tab = nullptr;
+};
+
+void StoryPageTest::initTestCase()
+{
+    if (qEnvironmentVariableIsSet("LOCKSCOPE_SCREENS_IN_CHINESE"))
+        installTranslations(*qApp, QLocale(u"zh_CN"_s));
+}
+
+void StoryPageTest::init()
+{
+    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_window = std::make_unique<ShellFixture>();
+    m_window->shell->resize(1280, 720);
+    m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().health, TabHealth::Live, patience);
+}
+
+void StoryPageTest::cleanup()
+{
+    m_window.reset();
+    m_server.reset();
+}
+
+void StoryPageTest::runTwice()
+{
+    TracedApplication first(m_server->server->port());
+    TracedApplication second(m_server->server->port());
+    first.run({ "CLIENT", "SETNAME", "worker-a" });
+    second.run({ "CLIENT", "SETNAME", "worker-b" });
+    first.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "NX", "PX", "2000" });
+    const QByteArray token = "0b1d6c3f5a8e47d2b9c4f6a1e3d58702";
+    QTest::qWait(500); // the first worker works alone
+    for (const QDeadlineTimer limit(patience); m_server->client.run({ "GET", key }).text != token; QTest::qWait(100)) {
+        QVERIFY(!limit.hasExpired());
+        second.run({ "SET", key, token, "NX", "PX", "8000" });
+    }
+    QTest::qWait(1200); // both work
+    first.run({ "DEL", key });
+}
+
+void StoryPageTest::search(const QString& text) const
+{
+    m_tab->filterBar()->focusSearch();
+    QTest::keyClicks(m_tab->filterBar()->searchBox(), text);
+}
+
+QString StoryPageTest::found() const
+{
+    const auto* list = m_tab->findChild<QListWidget*>(u"searchResults"_s);
+    return list->isVisible() ? list->item(0)->text() : QString();
+}
+
+LockChronicle StoryPageTest::shown() const
+{
+    const auto* view = m_window->visible<StoryView>("storyLanes");
+    return view ? view->chronicle() : LockChronicle();
+}
+
+bool StoryPageTest::draws(StorySpan::Kind kind) const
+{
+    return std::ranges::any_of(shown().lanes, [kind](const StoryLane& lane) { return std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0; });
+}
+
+void StoryPageTest::keepPictures(const QString& name) const
+{
+    if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
+        return;
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        for (const QSize size : { QSize(1920, 1080), QSize(1280, 720) }) {
+            m_window->shell->resize(size);
+            QTest::qWait(150);
+            keepPicture(*m_window->shell, u"%1-%2-%3"_s.arg(name, themeModeName(mode)).arg(size.width()));
+        }
+    }
+}
+
+void StoryPageTest::aNameLeadsToAnExpiryWithoutATrace()
+{
+    runTwice();
+    const auto isRecorded = [this] {
+        Result<Recording> recording = Recording::open(m_tab->past()->file());
+        const LockHistory history = recording ? historyOf(*recording, {}) : LockHistory();
+        return history.intervals.size() == 2 && history.intervals.back().ended != HoldEnd::StillHeld;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded() && m_tab->view()->model()->rowCount() == 0, patience);
+    search(u"monthly-close"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(found().startsWith(QLatin1StringView(key)), qPrintable(found()), patience);
+    keepPictures(u"search"_s);
+    QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Expiry), patience);
+    keepPictures(u"story-untraced"_s);
+    QVERIFY(draws(StorySpan::Kind::MayBeWorking) && !draws(StorySpan::Kind::Unprotected));
+    QVERIFY2(shown().sentence.contains(u"may have run twice"), qPrintable(shown().sentence));
+
+    auto* events = m_window->visible<QTreeWidget>("storyEvents");
+    events->setCurrentItem(events->topLevelItem(0));
+    QTest::keyClick(events, Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->selectedLocks().value(0).key, key, patience);
+    QCOMPARE(m_tab->pages().current(), ActionId::FocusTable);
+}
+
+void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
+{
+    m_tab->findChild<ProblemPanel*>()->diagnoseNow();
+    QVERIFY(m_server->waitUntilMonitored());
+    runTwice();
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->click("historyOfLocks") || draws(StorySpan::Kind::Unprotected), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Unprotected), patience);
+    m_tab->findChild<TraceFlow*>()->finishEarly();
+    QTRY_VERIFY_WITH_TIMEOUT(shown().sentence.contains(u"worker-a") && shown().sentence.contains(u"worker-b"), patience);
+    keepPictures(u"story"_s);
+    QCOMPARE(shown().lanes.size(), 2);
+    QVERIFY(draws(StorySpan::Kind::Waiting) && draws(StorySpan::Kind::Removal));
+    QVERIFY(visibleText(*m_tab).contains(traceKindFix(TraceFinding::Kind::WorkOutlastsTtl)));
+    QFile page(m_server->cli.path(u"history.html"_s));
+    m_tab->findChild<StoryPage*>()->exportTo(page.fileName());
+    QVERIFY(page.open(QIODevice::ReadOnly));
+    const QByteArray html = page.readAll();
+    QVERIFY(html.contains("deleted the lock of worker-b") && html.contains("base64,iVBOR"));
+
+    const QString recording = m_tab->past()->file();
+    m_window->start();
+    m_tab = m_window->shell->openRecording(recording);
+    search(u"monthly close"_s);
+    QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Unprotected), patience);
+}
+
+void StoryPageTest::theSearchLooksBeyondTheTable()
+{
+    m_server->client.run({ "SET", "job-lock:default:weeklyInvoice", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    m_server->client.run({ "SET", "myapp:jobs:tax-sync", "1" });
+    m_server->client.run({ "SELECT", "2" });
+    m_server->client.run({ "SET", "lock:daily-export", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    search(u"weekly-invoice"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->model()->rowCount(), 1, patience);
+    search(u"daily export"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(found().startsWith(u"lock:daily-export") && found().contains(u"database 2"), qPrintable(found()), patience);
+    search(u"tax-sync"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(found().contains(u"not recognized as a lock"), qPrintable(found()), patience);
+    search(u"no-such-job"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(found().contains(u"recorded holders"), patience);
+    QVERIFY(visibleText(*m_tab->findChild<SearchResults*>()).contains(u"(databases: 0, 2)"));
+    keepPictures(u"search-nothing"_s);
+}
+
+QTEST_MAIN(StoryPageTest)
+#include "tst_storypage.moc"

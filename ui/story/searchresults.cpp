@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "story/searchresults.h"
+
+#include "base/text/bytetext.h"
+#include "common/session.h"
+#include "common/style/icons.h"
+#include "common/widgets/labels.h"
+#include "locktable/locktablemodel.h"
+
+#include <QLabel>
+#include <QListWidget>
+#include <QVBoxLayout>
+
+namespace lockscope {
+
+SearchResults::SearchResults(const Session& session, const LockTableModel& table, QWidget* parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_table(table)
+    , m_list(new QListWidget(this))
+    , m_places(textLabel({}, this))
+{
+    m_list->setObjectName(QStringLiteral("searchResults"));
+    m_list->setAccessibleName(tr("Other matches"));
+    m_list->setToolTip(tr("Click a match to see what happened to it"));
+    m_list->setTextElideMode(Qt::ElideMiddle);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->viewport()->setCursor(Qt::PointingHandCursor);
+    m_places->setForegroundRole(QPalette::PlaceholderText);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(8, 0, 8, 4);
+    layout->setSpacing(2);
+    layout->addWidget(m_list);
+    layout->addWidget(m_places);
+    m_typing.setSingleShot(true);
+    connect(&m_typing, &QTimer::timeout, this, &SearchResults::start);
+    connect(&m_progress, &QTimer::timeout, this, &SearchResults::refresh);
+    for (const auto chosen : { &QListWidget::clicked, &QListWidget::activated })
+        connect(m_list, chosen, this, [this](const QModelIndex& index) { choose(index.row()); });
+    hide();
+}
+
+void SearchResults::setRecording(const QString& file)
+{
+    m_recording = file;
+    setText(m_query ? QString::fromUtf8(m_query->text()) : QString());
+}
+
+void SearchResults::setText(const QString& text)
+{
+    m_query = queryOfFilter(text);
+    m_choosesFirst = false;
+    m_search.reset();
+    m_progress.stop();
+    m_typing.start(std::chrono::milliseconds(400));
+    hide();
+}
+
+void SearchResults::chooseFirst()
+{
+    m_choosesFirst = true;
+    start();
+}
+
+void SearchResults::start()
+{
+    constexpr int mostListedRows = 100;
+    m_typing.stop();
+    if (!m_query)
+        return;
+    if (m_table.isArranging())
+        return m_typing.start();
+    QList<LockRecord> listed;
+    for (int row = 0; row < std::min(m_table.rowCount(), mostListedRows); ++row) {
+        if (const LockRecord* lock = m_table.recordAt(row); lock && !m_table.isGhost(row))
+            listed += *lock;
+    }
+    m_choosesFirst = m_choosesFirst && listed.isEmpty();
+    m_search = std::make_unique<LockSearch>(m_session.deployment(), *m_query, m_recording, listed);
+    m_progress.start(std::chrono::milliseconds(150));
+}
+
+void SearchResults::refresh()
+{
+    constexpr int mostVisibleMatches = 3;
+    if (!m_search || !m_query)
+        return;
+    const bool isFinal = !m_search->isRunning();
+    const WatchStatus& status = m_session.shownStatus();
+    const LockSearch::Answer answer = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
+    const bool hasRows = m_table.rowCount() > 0;
+    m_matches = answer.matches;
+    QStringList lines = answer.lines;
+    if (isFinal && lines.isEmpty() && !hasRows && !m_recording.isEmpty() && m_query->mayBeName())
+        lines += tr("Search the recorded holders for \"%1\"").arg(displayText(m_query->text()));
+    m_list->clear();
+    for (const QString& line : std::as_const(lines))
+        new QListWidgetItem(themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")), line, m_list);
+    m_list->setFixedHeight(std::min(m_list->count(), mostVisibleMatches) * m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() + 2);
+    m_list->setHidden(lines.isEmpty());
+    m_places->setText(answer.places);
+    m_places->setHidden(hasRows);
+    setHidden(hasRows && lines.isEmpty());
+    if (!isFinal)
+        return;
+    m_progress.stop();
+    if (std::exchange(m_choosesFirst, false) && !m_matches.isEmpty())
+        choose(0);
+}
+
+void SearchResults::choose(int row)
+{
+    if (row < m_matches.size())
+        Q_EMIT keyChosen(m_matches.at(row).key, m_matches.at(row).database, m_matches.at(row).lastHeldMs == 0);
+    else if (m_query)
+        Q_EMIT holderChosen(QString::fromUtf8(m_query->text()));
+}
+
+} // namespace lockscope

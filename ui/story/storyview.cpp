@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "story/storyview.h"
+
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "common/lanepainter.h"
+#include "common/style/theme.h"
+#include "reports/diagnosis/storyreport.h"
+
+#include <QDateTime>
+#include <QPainter>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+constexpr LaneFrame::Margins storyMargins { .gutter = 230, .right = 14, .ruler = 26, .legend = 26 };
+constexpr qint64 storyDayMs = 24LL * 3'600'000;
+
+struct StorySpanLook {
+    LaneShape shape;
+    const char* name;
+};
+
+/// By StorySpan::Kind.
+constexpr std::array storySpanLooks {
+    StorySpanLook { LaneShape::Waiting, QT_TRANSLATE_NOOP("lockscope::StoryView", "waiting") },
+    StorySpanLook { LaneShape::Holding, QT_TRANSLATE_NOOP("lockscope::StoryView", "holding") },
+    StorySpanLook { LaneShape::Unknown, QT_TRANSLATE_NOOP("lockscope::StoryView", "may still be working") },
+    StorySpanLook { LaneShape::Unprotected, QT_TRANSLATE_NOOP("lockscope::StoryView", "working without the lock") },
+    StorySpanLook { LaneShape::Violation, QT_TRANSLATE_NOOP("lockscope::StoryView", "violation") },
+    StorySpanLook { LaneShape::Expiry, QT_TRANSLATE_NOOP("lockscope::StoryView", "expired") },
+    StorySpanLook { LaneShape::Removal, QT_TRANSLATE_NOOP("lockscope::StoryView", "deleted or lost") },
+};
+
+QString storyLaneName(const StoryLane& lane)
+{
+    if (lane.clients > 1)
+        return StoryView::tr("Other clients: %1").arg(lane.clients);
+    return lane.client.isEmpty() ? StoryView::tr("unknown client") : displayText(lane.client.toUtf8());
+}
+
+void paintClockRuler(QPainter& painter, const LaneFrame& frame)
+{
+    constexpr int labelDistance = 110; // pixels, at least
+    constexpr std::array<qint64, 25> steps { 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10'000, 30'000,
+        60'000, 120'000, 300'000, 600'000, 1'800'000, 3'600'000, 10'800'000, 21'600'000, storyDayMs, 7 * storyDayMs,
+        91 * storyDayMs };
+    const qint64 step = *std::lower_bound(steps.begin(), steps.end() - 1, frame.length * labelDistance / frame.plotWidth());
+    const qint64 offsetMs = QDateTime::fromMSecsSinceEpoch(frame.from).offsetFromUtc() * 1000LL;
+    paintLaneRuler(painter, frame, step, offsetMs, [step](qint64 ms) {
+        const QDateTime time = QDateTime::fromMSecsSinceEpoch(ms);
+        if (step >= storyDayMs || time.time().msecsSinceStartOfDay() == 0)
+            return time.date().toString(Qt::ISODate);
+        return time.time().toString(u"HH:mm:ss.zzz").left(step >= 60'000 ? 5 : step >= 1000 ? 8 : 12);
+    });
+}
+
+} // namespace
+
+StoryView::StoryView(QWidget* parent)
+    : QAbstractScrollArea(parent)
+    , m_axis(*this, { storyMargins, 20, 366 * storyDayMs, false, [this](const QPoint& at) { return textAt(at); } })
+{
+    setObjectName(QStringLiteral("storyLanes"));
+    setAccessibleName(tr("Client lanes"));
+    setFocusPolicy(Qt::StrongFocus);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(&m_axis, &TimeAxis::zoomed, this, &StoryView::choosePeriod);
+    connect(&m_axis, &TimeAxis::panned, this, &StoryView::choosePeriod);
+    connect(&m_axis, &TimeAxis::presentWanted, this, &StoryView::resetPeriod);
+    connect(&m_axis, &TimeAxis::allWanted, this, [this] {
+        if (const LockStory& story = m_chronicle.story; !story.isEmpty())
+            choosePeriod(std::min(story.first().atMs, m_chronicle.fromMs), std::max(story.last().atMs, m_chronicle.untilMs));
+    });
+    connect(&m_axis, &TimeAxis::clicked, this, [this](const QPoint& at) {
+        if (const std::optional<StorySpan> span = spanAt(at))
+            Q_EMIT eventClicked(span->event);
+    });
+}
+
+void StoryView::setChronicle(const LockChronicle& chronicle)
+{
+    m_chronicle = chronicle;
+    if (!m_isPeriodChosen)
+        m_axis.setRange(chronicle.fromMs, chronicle.untilMs);
+    // The lanes of a busy group come and go, and the rest of the page must not move with them.
+    const auto lanes = int(chronicle.isExcerpt ? mostStoryLanes : std::max<qsizetype>(chronicle.lanes.size(), 2));
+    setFixedHeight(storyMargins.ruler + lanes * LaneFrame::laneHeight + storyMargins.legend + 2 * frameWidth());
+    m_axis.setLaneCount(size_t(chronicle.lanes.size()));
+    QStringList names;
+    for (const StoryLane& lane : chronicle.lanes)
+        names += storyLaneName(lane);
+    setAccessibleDescription(names.join(u"; "));
+    viewport()->update();
+}
+
+void StoryView::resetPeriod()
+{
+    m_isPeriodChosen = false;
+    m_axis.setRange(m_chronicle.fromMs, m_chronicle.untilMs);
+    viewport()->update();
+}
+
+void StoryView::choosePeriod(qint64 fromMs, qint64 untilMs)
+{
+    m_isPeriodChosen = true;
+    m_axis.setRange(fromMs, untilMs);
+    viewport()->update();
+    const qint64 middleMs = (fromMs + untilMs) / 2;
+    const LockStory& story = m_chronicle.story;
+    if (m_chronicle.isExcerpt && (middleMs < story.first().atMs || middleMs > story.last().atMs))
+        Q_EMIT storyLeft(middleMs);
+}
+
+void StoryView::setMarkedTime(qint64 ms)
+{
+    m_markedMs = ms;
+    if (ms != 0 && (ms < m_axis.from() || ms > m_axis.until()))
+        choosePeriod(ms - m_axis.length() / 2, ms + m_axis.length() / 2);
+    viewport()->update();
+}
+
+std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
+{
+    const LaneFrame frame = m_axis.frame();
+    const std::optional<size_t> lane = frame.laneAt(at.y());
+    std::optional<StorySpan> topmost;
+    for (const QList<StorySpan> spans = lane ? m_chronicle.lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
+         const StorySpan& span : spans) {
+        if (at.x() >= storyMargins.gutter && span.fromMs <= frame.timeAt(at.x() + 4) && span.untilMs >= frame.timeAt(at.x() - 4))
+            topmost = span;
+    }
+    return topmost;
+}
+
+QString StoryView::textAt(const QPoint& at) const
+{
+    const std::optional<size_t> lane = m_axis.frame().laneAt(at.y());
+    const std::optional<StorySpan> span = spanAt(at);
+    if (!span)
+        return lane ? storyLaneName(m_chronicle.lanes.at(qsizetype(*lane))) : QString();
+    const StoryEvent& event = m_chronicle.story.at(span->event);
+    return QStringList { displayText(event.key), displayText(event.client.toUtf8()),
+        wallTimeText(event.atMs) + u' ' + storyEventText(event) }
+        .join(u'\n');
+}
+
+void StoryView::paintEvent(QPaintEvent*)
+{
+    QPainter painter(viewport());
+    painter.fillRect(viewport()->rect(), currentColors().base);
+    if (m_chronicle.lanes.isEmpty())
+        return;
+    const LaneFrame frame = m_axis.frame();
+    paintClockRuler(painter, frame);
+    paintLegend(painter, frame);
+    for (size_t lane = 0; lane < frame.laneCount; ++lane)
+        paintLaneName(painter, frame, lane, { storyLaneName(m_chronicle.lanes.at(qsizetype(lane))), 10, Qt::ElideRight });
+    painter.setClipRect(viewport()->rect().adjusted(storyMargins.gutter, storyMargins.ruler, 0, -storyMargins.legend));
+    paintLanes(painter, frame);
+}
+
+void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
+{
+    const LockStory& story = m_chronicle.story;
+    const bool hasSeveralKeys = std::ranges::any_of(
+        story, [&story](const StoryEvent& event) { return !event.key.isEmpty() && event.key != story.first().key; });
+    for (qsizetype lane = 0; lane < m_chronicle.lanes.size(); ++lane) {
+        for (const StorySpan& span : m_chronicle.lanes.at(lane).spans) {
+            const bool hasLabel = hasSeveralKeys && span.kind == StorySpan::Kind::Holding;
+            paintLaneShape(painter, frame, size_t(lane), storySpanLooks.at(size_t(span.kind)).shape, span.fromMs,
+                span.untilMs, hasLabel ? displayText(story.at(span.event).key) : QString());
+        }
+    }
+    for (const StoryEvent& gap : story) {
+        if (gap.step != StoryStep::Gap)
+            continue;
+        const double left = std::max(frame.xOf(gap.atMs), 0.0);
+        const double right = std::min<double>(gap.untilMs == 0 ? width() : frame.xOf(gap.untilMs), width());
+        painter.fillRect(QRectF(left, 0, std::max(right - left, 0.0), height()), QBrush(currentColors().muted, Qt::FDiagPattern));
+    }
+    painter.setPen(QPen(currentColors().text, 1, Qt::DashLine));
+    if (m_markedMs >= frame.from && m_markedMs <= frame.until())
+        painter.drawLine(QPointF(frame.xOf(m_markedMs), 0), QPointF(frame.xOf(m_markedMs), height()));
+}
+
+void StoryView::paintLegend(QPainter& painter, const LaneFrame& frame) const
+{
+    QList<std::pair<LaneShape, QString>> entries;
+    for (size_t kind = 0; kind < storySpanLooks.size(); ++kind) {
+        if (std::ranges::any_of(m_chronicle.lanes, [kind](const StoryLane& lane) {
+                return std::ranges::count(lane.spans, StorySpan::Kind(kind), &StorySpan::kind) > 0;
+            }))
+            entries.append({ storySpanLooks.at(kind).shape, tr(storySpanLooks.at(kind).name) });
+    }
+    QStringList notes;
+    if (std::ranges::count(m_chronicle.story, StoryStep::Gap, &StoryEvent::step) > 0)
+        notes += tr("Hatched periods were not observed.");
+    if (m_chronicle.isExcerpt)
+        notes += tr("Drag to see other holds.");
+    else if (std::ranges::none_of(m_chronicle.story, &StoryEvent::isTraced))
+        notes += tr("Without a trace, waiters and late work are unknown.");
+    paintLaneLegend(painter, frame, entries, notes.join(u' '));
+}
+
+} // namespace lockscope

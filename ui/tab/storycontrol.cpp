@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/storycontrol.h"
+
+#include "assessment/problemtext.h"
+#include "base/text/bytetext.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "past/holdspanel.h"
+#include "past/recordingsign.h"
+#include "story/searchresults.h"
+#include "story/storypage.h"
+#include "tab/pagelist.h"
+#include "tab/pastcontrol.h"
+#include "tab/tablecontrol.h"
+#include "watch/discovery/keytemplate.h"
+
+#include <QAction>
+#include <QLineEdit>
+
+namespace lockscope {
+
+StoryControl::StoryControl(
+    const WindowContext& context, TableControl& table, const LockDetailsPanel& details, PastControl& past)
+    : QObject(context.window)
+    , m_context(context)
+    , m_table(table)
+    , m_details(details)
+    , m_past(past)
+    , m_traceTip(context.registry.action(ActionId::Trace)->toolTip())
+    , m_results(new SearchResults(context.session, *table.model(), context.window))
+{
+    const auto on
+        = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
+    context.pages.addPage(ActionId::ShowHistory, [this] { return makePage(); });
+    on(ActionId::ShowHistory, [this] { show({}); });
+    on(ActionId::ShowLockHistory, [this] { show(selectedLock()); });
+    on(ActionId::Trace, [this] {
+        // On the page itself, the trace is about the locks that the page shows.
+        const bool isOneLock = m_table.view()->selectedLocks().size() == 1 || m_details.unlisted();
+        const bool isShown = m_context.pages.current() == ActionId::ShowHistory;
+        if (StoryPage* page = isShown ? m_page : show(isOneLock ? selectedLock() : LockSubject()))
+            page->showTrace();
+    });
+    connect(&past, &PastControl::fileChanged, this, &StoryControl::followRecording);
+    connect(&past, &PastControl::overlapReached, this, [this](const LockName& lock, qint64 ms) {
+        show({ .locks = { { lock.key, lock.database } }, .atMs = ms });
+    });
+    connect(&context.session.trace(), &SessionTrace::refusalChanged, this, &StoryControl::updateTraceAction);
+    context.session.trace().setLockFinder([model = table.model()](LockId id) { return model->record(id); });
+    wireSearch();
+    updateTraceAction();
+}
+
+void StoryControl::wireSearch()
+{
+    FilterBar* filter = m_table.filterBar();
+    connect(filter, &FilterBar::filterChanged, this, [this, filter] { m_results->setText(filter->text()); });
+    connect(qobject_cast<QLineEdit*>(filter->searchBox()), &QLineEdit::returnPressed, m_results, &SearchResults::chooseFirst);
+    connect(m_results, &SearchResults::keyChosen, this, [this](const QByteArray& key, qint32 database, bool isOnlyOnServer) {
+        // A key that was never recorded has no history, but the details can read it.
+        sendLockRequest(*m_results, isOnlyOnServer ? LockRequest::Action::Show : LockRequest::Action::History,
+            { { { key, database } } });
+    });
+    connect(m_results, &SearchResults::holderChosen, this, [this](const QString& holder) {
+        if (StoryPage* page = show({}))
+            page->showHoldsOf(holder);
+    });
+}
+
+QWidget* StoryControl::makePage()
+{
+    m_page = new StoryPage(m_context.session, m_context.auditFile, m_context.window);
+    m_page->setRecording(m_past.file(), m_past.isFileOpened());
+    m_page->setPeriod(m_period);
+    m_page->showLocks({}, tr("All locks"), 0);
+    connect(m_page, &StoryPage::momentWanted, &m_past, &PastControl::goToLock);
+    connect(m_page, &StoryPage::timeEntryWanted, &m_past, &PastControl::askForTime);
+    connect(m_page->holds(), &HoldsPanel::preferencesWanted, m_past.sign(), &RecordingSign::preferencesWanted);
+    return m_page;
+}
+
+LockSubject StoryControl::selectedLock() const
+{
+    const std::optional<LockRecord>& lock = m_details.lock();
+    return lock ? LockSubject { { { lock->key, lock->database } } } : LockSubject();
+}
+
+StoryPage* StoryControl::show(const LockSubject& subject)
+{
+    constexpr qsizetype mostStoryKeys = 100; // each is compared with every recorded key
+    if (Presentation::isOn()) {
+        m_context.notice.showMessage(Tone::Info, tr("The history names clients. Press F8 to leave presentation mode."));
+        return nullptr;
+    }
+    LockSelection locks;
+    Problem named;
+    for (const QList<LockSubject::Lock> first = subject.locks.mid(0, mostStoryKeys); const LockSubject::Lock& lock : first) {
+        locks.database = named.database = lock.database;
+        locks.matches += globEscaped(lock.key);
+        named.keys += lock.key;
+    }
+    if (!subject.pattern.isEmpty())
+        locks.matches = { subject.pattern };
+    else if (named.keys.size() == 1)
+        locks = { .key = named.keys.constFirst(), .matches = {}, .families = {}, .database = named.database };
+    m_context.pages.open(ActionId::ShowHistory);
+    m_page->showLocks(locks,
+        !subject.pattern.isEmpty() ? displayText(subject.pattern) : named.keys.isEmpty() ? tr("All locks") : problemSubject(named),
+        subject.atMs);
+    return m_page;
+}
+
+void StoryControl::setPeriod(const SelectedPeriod& period)
+{
+    m_period = period;
+    if (m_page)
+        m_page->setPeriod(period);
+}
+
+void StoryControl::followRecording()
+{
+    m_results->setRecording(m_past.file());
+    if (m_page)
+        m_page->setRecording(m_past.file(), m_past.isFileOpened());
+}
+
+void StoryControl::updateTraceAction()
+{
+    const QString refusal = m_context.session.trace().refusal();
+    QAction* action = m_context.registry.action(ActionId::Trace);
+    action->setEnabled(refusal.isEmpty());
+    action->setToolTip(refusal.isEmpty() ? m_traceTip : refusal);
+}
+
+} // namespace lockscope

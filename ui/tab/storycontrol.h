@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "common/lockrequest.h"
+#include "common/selectedperiod.h"
+#include "tab/windowcontext.h"
+
+#include <QObject>
+
+namespace lockscope {
+
+class LockDetailsPanel;
+class PastControl;
+class SearchResults;
+class StoryPage;
+class TableControl;
+
+/// Opens the history of a lock or group from everywhere in a tab, and connects the search to the filter. GUI thread.
+class StoryControl final : public QObject {
+    Q_OBJECT
+public:
+    /// All arguments outlive it.
+    StoryControl(const WindowContext& context, TableControl& table, const LockDetailsPanel& details, PastControl& past);
+
+    [[nodiscard]] SearchResults* results() const { return m_results; } ///< for the tab to place
+    /// A subject without keys or a pattern means all locks. Null in presentation mode.
+    StoryPage* show(const LockSubject& subject);
+    void setPeriod(const SelectedPeriod& period);
+
+private:
+    [[nodiscard]] QWidget* makePage();
+    [[nodiscard]] LockSubject selectedLock() const;
+    void wireSearch();
+    void followRecording();
+    void updateTraceAction();
+
+    const WindowContext m_context;
+    TableControl& m_table;
+    const LockDetailsPanel& m_details;
+    PastControl& m_past;
+    const QString m_traceTip;
+    SearchResults* m_results;
+    StoryPage* m_page = nullptr; // until it is first opened
+    SelectedPeriod m_period;
+};
+
+} // namespace lockscope
