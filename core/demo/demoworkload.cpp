@@ -2,6 +2,7 @@
 #include "demo/demoworkload.h"
 
 #include "demo/democlient.h"
+#include "demo/demodoublerun.h"
 #include "demo/demofamilies.h"
 #include "demo/demoincident.h"
 
@@ -120,7 +121,9 @@ DemoWorkload::DemoWorkload(const QList<ConnectionSpec>& ports, QObject* parent)
     for (const DemoRole& role : allRoles())
         m_clients.push_back(new DemoClient(addClient(role.worker, ports), role, this));
     m_families = new DemoFamilies(*m_backend.first(), this);
-    m_incident = new DemoIncident([this, &ports](const QByteArray& name) { return addClient(name, ports); }, this);
+    const auto addNamed = [this, &ports](const QByteArray& name) { return addClient(name, ports); };
+    m_incident = new DemoIncident(addNamed, this);
+    m_doubleRun = new DemoDoubleRun(addNamed, this);
 }
 
 QList<Connection*> DemoWorkload::addClient(const QByteArray& name, const QList<ConnectionSpec>& ports)
@@ -162,6 +165,7 @@ void DemoWorkload::begin()
     m_families->start();
     connect(m_incident, &DemoIncident::staged, this, &DemoWorkload::noteArrival);
     m_incident->start();
+    m_doubleRun->start();
 }
 
 void DemoWorkload::noteArrival()

@@ -11,6 +11,7 @@
 namespace lockscope {
 
 class DemoClient;
+class DemoDoubleRun;
 class DemoFamilies;
 class DemoIncident;
 
@@ -44,6 +45,7 @@ private:
     std::vector<DemoClient*> m_clients; // children
     DemoFamilies* m_families; // child
     DemoIncident* m_incident; // child
+    DemoDoubleRun* m_doubleRun; // child
     size_t m_ready = 0; // connections
     size_t m_arrived = 0; // clients, the families as one, and the incident as one
 };

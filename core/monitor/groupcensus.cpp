@@ -17,6 +17,7 @@ void addGroupHold(GroupCensus& census, const LockRecord& lock)
     if (group.held++ == 0) {
         group.firstKey = lock.key;
         group.family = lock.family;
+        group.isSemaphore = lock.mode == LockMode::Semaphore;
     }
     group.hasLeader = group.hasLeader || (lock.renewals > 0 && isLeaderName(lock.key));
     if (!mayHaveProblem(lock))

@@ -14,6 +14,7 @@ struct GroupHolds {
     qint64 waiters = 0; ///< on the locks whose waiters are counted
     bool isWaiterCountExact = true; ///< false: further clients wait
     bool hasLeader = false; ///< a lock has a leader's name and is renewed
+    bool isSemaphore = false;
 };
 
 /// Counts the held locks by group. The group with an empty pattern has those beyond LockAccount::mostGroups.

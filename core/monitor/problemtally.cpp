@@ -28,6 +28,13 @@ void addToTally(ProblemTally& tally, const Problem& problem)
         tally.isBlockedExact = false;
     if (urgency != Urgency::Blocking)
         return;
+    // The clients that an earlier trace counted may have left since.
+    if (problem.verdict.evidenceAge > threshold::freshWaiters) {
+        const auto isPolled = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };
+        tally.blocked += std::ranges::any_of(problem.locks, isPolled) ? 1 : 0;
+        tally.isBlockedExact = false;
+        return;
+    }
     tally.blocked += std::max(problem.waiters, problem.isContended ? 1 : 0);
     tally.isBlockedExact = tally.isBlockedExact && problem.waiters >= 0 && problem.isWaiterCountExact;
 }

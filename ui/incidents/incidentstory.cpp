@@ -11,6 +11,7 @@
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyreport.h"
 #include "trace/deadlockgraph.h"
 
 #include <QDateTime>
@@ -65,13 +66,18 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
 {
     StoryEvents events { { incident.startedMs, IncidentStory::tr("The problem began at this time or earlier.") } };
     for (const Notice& alert : alertsOfIncident(incident, alerts)) {
+        if (alert.state == NoticeState::Resolved)
+            events.append({ alert.sinceMs, IncidentStory::tr("The condition of the alert %1 began.").arg(alert.rule) });
         const QString text = alert.state == NoticeState::Resolved
             ? IncidentStory::tr("The alert %1 was resolved.")
             : IncidentStory::tr("An alert fired. Its latest rule is %1.");
         events.append({ alert.changedMs, text.arg(alert.rule) });
     }
-    if (incident.aliveMs != 0)
-        events.append({ incident.aliveMs, IncidentStory::tr("The holder was still alive and kept the lock.") });
+    // In a deadlock, the other holder lives on after one lock has been released.
+    const auto alive = std::ranges::find_if(incident.holds, [&incident](const IncidentHold& hold) { return hold.endedMs == 0 || hold.endedMs > incident.aliveMs; });
+    if (incident.aliveMs != 0 && alive != incident.holds.end()) {
+        events.append({ incident.aliveMs, IncidentStory::tr("%1 was still alive and kept %2.").arg(alive->client ? shortClientName(*alive->client) : incidentHolderName(*alive), displayText(alive->key, longestStoryKey)) });
+    }
     for (const AuditEntry& entry : incident.actions) {
         events.append({ entry.atMs,
             IncidentStory::tr("%1 of %2 by %3@%4 (%5). Reason: %6")
@@ -162,6 +168,10 @@ void IncidentStory::showIncident(const RecordedIncident& incident, const QList<N
     }
     if (const QString waiters = storyWaitersText(incident); !waiters.isEmpty())
         lines.append({ tr("Waiters"), waiters });
+    if (!incident.alerts.isEmpty())
+        lines.append({ tr("Alerts"), displayText(incident.alerts.join(u", ").toUtf8()) });
+    if (const QString doubleRun = doubleRunText(incident.story); !doubleRun.isEmpty())
+        lines.append({ tr("Result"), doubleRun });
     for (const StoryEvents events = storyEventsOf(incident, alerts); const auto& [ms, text] : events)
         lines.append({ wallSecondText(ms), text });
     showLines(lines);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "monitor/groupdeclarer.h"
 
+#include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "families/familyfilewatcher.h"
 #include "monitor/normalgroup.h"
@@ -10,8 +12,9 @@
 
 namespace lockscope {
 
-GroupDeclarer::GroupDeclarer(QWidget* window)
+GroupDeclarer::GroupDeclarer(const Session& session, QWidget* window)
     : QObject(window)
+    , m_session(session)
     , m_window(window)
     , m_strip(new MessageStrip(window))
     , m_undo(m_strip->addButton(tr("Undo")))
@@ -25,7 +28,7 @@ void GroupDeclarer::ask(const QByteArray& key, LockRole role)
 {
     if (!m_file)
         return;
-    auto* dialog = new NormalGroupDialog(m_file->path(), key, role, m_window);
+    auto* dialog = new NormalGroupDialog(m_file->path(), key, role, m_session.trace().problems().diagnosis(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         m_section = dialog->section();

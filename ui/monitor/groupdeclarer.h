@@ -11,13 +11,14 @@ namespace lockscope {
 
 class FamilyFileWatcher;
 class MessageStrip;
+class Session;
 
 /// Carries out "This is normal": opens the dialog, applies the declaration, and offers to undo it. GUI thread.
 class GroupDeclarer final : public QObject {
     Q_OBJECT
 public:
-    /// `window` is the parent of this object and of its dialogs.
-    explicit GroupDeclarer(QWidget* window);
+    /// `window` is the parent of this object and of its dialogs. `session` outlives it.
+    GroupDeclarer(const Session& session, QWidget* window);
 
     [[nodiscard]] MessageStrip* strip() const { return m_strip; } ///< for the tab to place
     /// `file` outlives this object. Without one, ask() does nothing.
@@ -27,6 +28,7 @@ public:
 private:
     void undo();
 
+    const Session& m_session;
     QWidget* m_window;
     MessageStrip* m_strip;
     QPushButton* m_undo;

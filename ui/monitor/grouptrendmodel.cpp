@@ -33,7 +33,7 @@ QString trendRoleText(const GroupTrend& group)
     case LockRole::Mutex:
         break;
     }
-    return GroupTrendModel::tr("mutex");
+    return group.holds.isSemaphore ? GroupTrendModel::tr("semaphore") : GroupTrendModel::tr("mutex");
 }
 
 QString trendStatusText(const GroupTrend& group)

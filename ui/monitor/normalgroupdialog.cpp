@@ -6,6 +6,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "locks/names/keypattern.h"
+#include "monitor/decisionfacts.h"
 #include "monitor/normalgroup.h"
 
 #include <QComboBox>
@@ -16,10 +17,11 @@
 
 namespace lockscope {
 
-NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role, QWidget* parent)
+NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role, ProblemReport report, QWidget* parent)
     : QDialog(parent)
     , m_file(std::move(file))
     , m_key(std::move(key))
+    , m_report(std::move(report))
     , m_role(new QComboBox(this))
     , m_preview(textLabel({}, this))
     , m_error(new MessageStrip(this))
@@ -32,7 +34,9 @@ NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role
     m_role->addItem(tr("Schedule: the lock is kept after the job, and rivals skip"), int(LockRole::Schedule));
     m_role->addItem(tr("Queued job: another process releases the lock later"), int(LockRole::QueuedJob));
     m_role->addItem(tr("Not a lock"), int(LockRole::None));
-    m_role->setCurrentIndex(std::max(m_role->findData(int(role)), 0));
+    m_role->setPlaceholderText(tr("Choose a role"));
+    const int likely = std::max(m_role->findData(int(role)), 0);
+    m_role->setCurrentIndex(roleContradiction(m_key, LockRole(m_role->itemData(likely).toInt()), m_report).isEmpty() ? likely : -1);
     m_preview->setObjectName(QStringLiteral("groupPreview"));
     m_preview->setFont(fixedFont());
     m_preview->setFrameShape(QFrame::StyledPanel);
@@ -60,14 +64,18 @@ NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role
 
 void NormalGroupDialog::preview()
 {
-    const Result<QByteArray> section = proposeGroup(m_file, m_key, LockRole(m_role->currentData().toInt()));
-    m_section = section.value_or(QByteArray());
+    const bool isChosen = m_role->currentIndex() >= 0;
+    const LockRole role = isChosen ? LockRole(m_role->currentData().toInt()) : LockRole::Leader;
+    const Result<QByteArray> section = proposeGroup(m_file, m_key, role);
+    m_section = isChosen ? section.value_or(QByteArray()) : QByteArray();
     m_preview->setText(QString::fromLatin1(m_section));
-    m_save->setEnabled(section.has_value());
-    if (section)
-        m_error->clear();
-    else
+    m_save->setEnabled(!m_section.isEmpty());
+    if (!section)
         m_error->showError(section.error());
+    else if (const QString warning = roleContradiction(m_key, role, m_report); !warning.isEmpty())
+        m_error->showMessage(Tone::Warning, warning);
+    else
+        m_error->clear();
 }
 
 void NormalGroupDialog::accept()

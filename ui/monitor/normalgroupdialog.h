@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/model/rolenames.h"
+#include "assessment/problemreport.h"
 
 #include <QDialog>
 
@@ -17,8 +17,8 @@ class MessageStrip;
 class NormalGroupDialog final : public QDialog {
     Q_OBJECT
 public:
-    /// `file` is the families file, and `role` is selected at first.
-    NormalGroupDialog(QString file, QByteArray key, LockRole role, QWidget* parent);
+    /// `file` is the families file, and `role` is selected at first unless the group's behavior in `report` contradicts it.
+    NormalGroupDialog(QString file, QByteArray key, LockRole role, ProblemReport report, QWidget* parent);
 
     /// What is previewed; once the dialog is accepted, what was written.
     [[nodiscard]] const QByteArray& section() const { return m_section; }
@@ -29,6 +29,7 @@ private:
 
     const QString m_file;
     const QByteArray m_key;
+    const ProblemReport m_report;
     QByteArray m_section;
     QComboBox* m_role;
     QLabel* m_preview;

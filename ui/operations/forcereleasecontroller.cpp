@@ -6,6 +6,7 @@
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
+#include "monitor/decisionfacts.h"
 
 #include <algorithm>
 
@@ -86,6 +87,7 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     const QList<DeadlockExit> exits = m_selection.count() == 1
         ? deadlockExits(m_session.trace().problems().diagnosis(), review.at(0).seen)
         : QList<DeadlockExit>();
+    const QString usualHold = m_selection.count() == 1 ? usualHoldComparison(review.at(0).seen, m_session.trace().problems().diagnosis()) : QString();
     auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
     const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
         m_selection.leftCount(), m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,
@@ -94,7 +96,7 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
             return deployment ? deployment->askHolder(request)
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
         },
-        &m_session.trace(), m_selection.batchCount(), m_selection.coverage(), exits };
+        &m_session.trace(), m_selection.batchCount(), m_selection.coverage(), exits, usualHold };
     m_dialog = new ForceReleaseDialog(*release, options, m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);

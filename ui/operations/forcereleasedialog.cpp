@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/errortext.h"
+#include "common/sessiontrace.h"
+#include "monitor/decisionfacts.h"
 #include "operations/forcereleasedialog.h"
 
 #include "base/text/bytetext.h"
@@ -74,6 +77,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
     , m_area(new FormArea(this))
+    , m_trace(options.trace)
     , m_card(new TargetCard(release.review().at(0), this))
     , m_more(new QToolButton(this))
     , m_act(new ActChoice(this))
@@ -121,6 +125,8 @@ void ForceReleaseDialog::build(const Options& options)
     bold.setBold(true);
     m_advice->setFont(bold);
     layout->addWidget(m_advice);
+    if (!options.usualHold.isEmpty())
+        layout->addWidget(new QLabel(capitalized(options.usualHold), this));
     m_exits = buildExits(options.deadlockExits);
     layout->addWidget(m_exits);
     buildLimit(options);
@@ -464,7 +470,10 @@ void ForceReleaseDialog::refreshList()
 void ForceReleaseDialog::refreshCard()
 {
     m_card->setReadValidity(readValidity(review().count(), m_isConnected));
-    m_card->show(review().at(currentRow()), review().anyToken());
+    ReleaseCandidate candidate = review().at(currentRow());
+    if (candidate.result && m_trace)
+        candidate.result = withNamedNextHolder(*candidate.result, m_trace->flow().report());
+    m_card->show(candidate, review().anyToken());
     m_card->setBusy(m_release.step() == LockRelease::Step::Checking || m_release.step() == LockRelease::Step::Sending);
 }
 

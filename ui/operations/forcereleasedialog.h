@@ -51,6 +51,7 @@ public:
         qsizetype batch = 1; ///< the number of this batch, from 1
         Coverage coverage = Coverage::complete(); ///< of the selection
         QList<DeadlockExit> deadlockExits {}; ///< if the one lock is part of a deadlock
+        QString usualHold {}; ///< the one lock's hold beside those of its group; may be empty
     };
     /// `release` outlives the dialog.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
@@ -111,6 +112,7 @@ private:
     MessageStrip* m_anyWarning;
     ReleaseList* m_list = nullptr; // of several locks
     FormArea* m_area; ///< the lock and what is to be done with it
+    SessionTrace* m_trace; // may be null
     TargetCard* m_card;
     AskStrip* m_ask = nullptr; // of one lock
     QToolButton* m_more; ///< shows the options and the details that most releases do not need

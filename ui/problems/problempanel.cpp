@@ -8,6 +8,7 @@
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/taborder.h"
+#include "monitor/decisionfacts.h"
 #include "problems/leadrow.h"
 #include "problems/problemrow.h"
 #include "trace/traceconsent.h"
@@ -41,6 +42,11 @@ bool needsTrace(const Problem& problem)
     return problem.isContended && std::ranges::any_of(problem.locks, [](const SharedLock& lock) {
         return !lock->extras->evidence || !lock->extras->evidence->isTraced();
     });
+}
+
+QString usualHoldOfProblem(const Problem& problem, const ProblemReport& report)
+{
+    return problem.isAboutCurrentHolds() && !problem.locks.empty() ? usualHoldComparison(*problem.locks.front(), report) : QString();
 }
 
 bool shareALock(const Problem& one, const Problem& other)
@@ -220,6 +226,7 @@ QList<qsizetype> ProblemPanel::keepRows(bool isCompact)
         row->setEnabled(next >= 0);
         // An ended problem is shown again, because presentation mode may have been turned on.
         row->showProblem(next < 0 ? Problem(row->problem()) : report.problems[size_t(next)], report.takenAt, isCompact);
+        row->setUsualHold(usualHoldOfProblem(row->problem(), report));
         if (next >= 0)
             shown += next;
     }
@@ -253,6 +260,7 @@ void ProblemPanel::showRows(qsizetype count, bool isCompact)
     for (qsizetype i = 0; i < count; ++i) {
         const Problem& problem = report.problems[size_t(m_first + i)];
         m_rows.at(i)->showProblem(problem, report.takenAt, isCompact);
+        m_rows.at(i)->setUsualHold(usualHoldOfProblem(problem, report));
         m_rows.at(i)->setMinimumHeight(0);
         m_rows.at(i)->setMaximumHeight(QWIDGETSIZE_MAX);
         m_rows.at(i)->setEnabled(true);

@@ -55,6 +55,7 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     , m_kind(new Badge(this))
     , m_summary(new ElidedLabel(this))
     , m_holder(new ElidedLabel(this))
+    , m_usual(new QLabel(this))
     , m_blocked(new QLabel(this))
     , m_normal(new QToolButton(this))
     , m_actions(new LockActionBar(this, true))
@@ -73,7 +74,7 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     });
     // All rows start their text at the same place.
     int widest = 0;
-    for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking, ProblemKind::Abandoned }) {
+    for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Abandoned, ProblemKind::LeaseTooShort }) {
         m_kind->setState(Tone::Danger, toneIcon(Tone::Danger), problemKindTitle(kind));
         widest = std::max(widest, m_kind->sizeHint().width());
     }
@@ -92,6 +93,7 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     row->setSpacing(8);
     row->addLayout(kindColumn);
     row->addLayout(texts, 1);
+    row->addWidget(m_usual);
     row->addWidget(m_blocked);
     row->addWidget(m_normal);
     row->addWidget(m_actions);
@@ -128,6 +130,12 @@ void ProblemRow::showProblem(const Problem& problem, SteadyTime now, bool isComp
     fitToWidth();
 }
 
+void ProblemRow::setUsualHold(const QString& comparison)
+{
+    m_usual->setText(comparison);
+    fitToWidth();
+}
+
 void ProblemRow::showSubject()
 {
     LockSubject subject;
@@ -153,6 +161,7 @@ void ProblemRow::resizeEvent(QResizeEvent*)
 void ProblemRow::fitToWidth()
 {
     const bool isNarrow = width() < fontMetrics().averageCharWidth() * charactersWithBlockedCount;
+    m_usual->setHidden(isNarrow || m_usual->text().isEmpty());
     m_blocked->setHidden(isNarrow);
     m_normal->setHidden(isNarrow || Presentation::isOn() || !normalRoleOf(m_problem));
 }

@@ -25,6 +25,7 @@ public:
 
     /// `isCompact` leaves the holder to the tool tip.
     void showProblem(const Problem& problem, SteadyTime now, bool isCompact);
+    void setUsualHold(const QString& comparison); ///< may be empty
     [[nodiscard]] const Problem& problem() const { return m_problem; }
 
 Q_SIGNALS:
@@ -42,6 +43,7 @@ private:
     Badge* m_kind;
     ElidedLabel* m_summary;
     ElidedLabel* m_holder;
+    QLabel* m_usual;
     QLabel* m_blocked;
     QToolButton* m_normal;
     LockActionBar* m_actions;

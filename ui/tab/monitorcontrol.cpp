@@ -24,7 +24,7 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_strip(new TrendStrip(m_sampler->trends(), context.registry.action(ActionId::ShowMonitor), context.window))
     , m_groups(new GroupTrendView(*m_model, context.window))
     , m_periodStrip(new MessageStrip(context.window))
-    , m_declarer(new GroupDeclarer(context.window))
+    , m_declarer(new GroupDeclarer(context.session, context.window))
 {
     connect(m_sampler, &TrendSampler::sampled, m_model, &GroupTrendModel::refresh);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);

@@ -117,7 +117,7 @@ void LockSummaryTest::theAdviceFits()
 
 void LockSummaryTest::unknownNeverReadsAsHealthy()
 {
-    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Use Trace"));
+    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Press F6"));
     LockRecord unconfirmed = renewed(0);
     unconfirmed.state = LockState::Stale;
     QVERIFY(lockAdvice(unconfirmed, m_now).startsWith(u"This is the last known state"));
@@ -127,7 +127,7 @@ void LockSummaryTest::unknownNeverReadsAsHealthy()
     LockRecord renewedOnce = lock();
     renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
     QCOMPARE(lockAdvice(renewedOnce, m_now + 500ms), QString());
-    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Use Trace"));
+    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Press F6"));
 }
 
 QTEST_MAIN(LockSummaryTest)

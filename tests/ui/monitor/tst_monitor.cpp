@@ -128,6 +128,14 @@ void MonitorTest::initTestCase()
 
 void MonitorTest::cleanupTestCase()
 {
+
+    // The orders are released all the time, which no leader does.
+    Q_EMIT groups()->normalRequested("lock:order:1", LockRole::Leader);
+    dialog = m_tab->findChildren<NormalGroupDialog*>().constLast();
+    QVERIFY2(visibleText(*dialog).contains(u"behaves like a mutex"), qPrintable(visibleText(*dialog)));
+    QVERIFY(!buttonIn(*dialog, u"Declare"_s)->isEnabled());
+    keepPicture(*dialog, u"monitor-not-normal"_s);
+    dialog->reject();
     m_orders.stop();
     m_fixture.reset();
     m_families.reset();

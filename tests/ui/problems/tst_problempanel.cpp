@@ -13,6 +13,7 @@
 #include "operations/release/acttext.h"
 #include "operations/typedconfirmation.h"
 #include "past/holdspanel.h"
+#include "deployment/problemwatch.h"
 #include "problems/problempanel.h"
 #include "problems/problemrow.h"
 #include "support/tracefixture.h"
@@ -703,8 +704,12 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
-    // Everything else is healthy.
-    QTRY_COMPARE_WITH_TIMEOUT(host.window.summary().tally.problems, 1, incidentPatience);
+    QVERIFY(visibleText(host.window).contains(u"This is a demo"));
+    // Besides the job that runs twice, everything else is healthy.
+    const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
+    const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(report.problems, isOfJob), incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(host.window.summary().tally.problems, 1 + std::ranges::count_if(report.problems, isOfJob), incidentPatience);
     const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
     QVERIFY(std::ranges::count(trends.groups(), Urgency::None, &GroupTrend::urgency) >= 8);
     QVERIFY(trends.activity().currentRate().value_or(0) > 1);
@@ -712,7 +717,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         QTRY_VERIFY_WITH_TIMEOUT(trends.totals().size() >= 115, 3 * incidentPatience);
     for (const GroupTrend& group : trends.groups()) {
         const auto wasProblem = [](const ActivitySecond& second) { return second.urgency >= Urgency::Warning; };
-        QVERIFY2(group.name().startsWith("lock:account:") || std::ranges::none_of(group.activity.seconds(), wasProblem),
+        QVERIFY2(group.name().startsWith("lock:account:") || group.name() == "lock:cron:monthlyReport" || std::ranges::none_of(group.activity.seconds(), wasProblem),
             group.name().constData());
     }
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
