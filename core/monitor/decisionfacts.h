@@ -14,6 +14,7 @@ namespace lockscope {
 [[nodiscard]] QString roleContradiction(const QByteArray& key, LockRole role, const ProblemReport& report);
 
 /// For display: `result` with the next holder's client name instead of its token, if `trace` has identified it.
-[[nodiscard]] ForceReleaseResult withNamedNextHolder(ForceReleaseResult result, const std::optional<TraceReport>& trace);
+[[nodiscard]] ForceReleaseResult withNamedNextHolder(
+    ForceReleaseResult result, const std::optional<TraceReport>& trace);
 
 } // namespace lockscope

@@ -30,7 +30,8 @@ void addToTally(ProblemTally& tally, const Problem& problem)
         return;
     // The clients that an earlier trace counted may have left since.
     if (problem.verdict.evidenceAge > threshold::freshWaiters) {
-        const auto isPolled = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };
+        const auto isPolled
+            = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };
         tally.blocked += std::ranges::any_of(problem.locks, isPolled) ? 1 : 0;
         tally.isBlockedExact = false;
         return;

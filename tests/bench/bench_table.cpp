@@ -2,14 +2,12 @@
 // The lock table at a million rows: what a delta costs, how long a sort or filter blocks the GUI thread, what painting
 // costs. Usage: bench_table [rows]
 #include "bench/benchreport.h"
-#include "locktable/groupspanel.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "table/lockview.h"
 
 #include <QApplication>
 #include <QImage>
-#include <QSignalSpy>
 #include <QTest>
 #include <QTimer>
 
@@ -29,7 +27,6 @@ public:
     void dataChanged();
     void arrangements();
     void painting();
-    void groups();
 
 private:
     [[nodiscard]] LockRecord lock(quint32 slot);
@@ -222,32 +219,6 @@ void TableBench::painting()
     report("G7 table, painting the countdown column", column, 0.5);
 }
 
-// Counting runs in a worker; what counts is how long the event loop was kept from its timer by the panel that shows it.
-void TableBench::groups()
-{
-    GroupsPanel panel(&m_model);
-    panel.resize(400, 800);
-    for (const LockGrouping grouping : { LockGrouping::Prefix, LockGrouping::Holder }) {
-        panel.hide();
-        panel.setGrouping(grouping);
-        bench::WaitMeter waits;
-        QElapsedTimer total;
-        panel.show();
-        QSignalSpy shown(&panel, &GroupsPanel::groupsShown);
-        QCoreApplication::processEvents();
-        total.start();
-        waits.start();
-        while (shown.isEmpty())
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-        const double result = elapsedMs(total);
-        QTest::qWait(50);
-        missed
-            |= !bench::report(grouping == LockGrouping::Prefix ? "table, groups by prefix" : "table, groups by holder",
-                { { QStringLiteral("rows"), qint64(m_rows) }, { QStringLiteral("result_ms"), result } },
-                { { "longest block ms", bench::percentile(waits.stop(), 1), 16 } });
-    }
-}
-
 } // namespace
 
 int main(int argc, char** argv)
@@ -260,6 +231,5 @@ int main(int argc, char** argv)
     table.apply();
     table.dataChanged();
     table.arrangements();
-    table.groups();
     return missed ? 1 : 0;
 }

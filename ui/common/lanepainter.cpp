@@ -30,8 +30,8 @@ void paintShapeInBar(QPainter& painter, const QRectF& bar, LaneShape shape)
     const QPointF middle(bar.left(), bar.center().y());
     switch (shape) {
     case LaneShape::Waiting:
-        return painter.fillRect(bar.adjusted(0, 4, 0, -4),
-            QColor(colors.muted.red(), colors.muted.green(), colors.muted.blue(), 140));
+        return painter.fillRect(
+            bar.adjusted(0, 4, 0, -4), QColor(colors.muted.red(), colors.muted.green(), colors.muted.blue(), 140));
     case LaneShape::Holding:
         return painter.fillRect(bar, colors.info);
     case LaneShape::Paused:
@@ -96,8 +96,8 @@ void paintLaneRuler(
         const QString text = textOf(time);
         const double width = painter.fontMetrics().horizontalAdvance(text) + 2;
         painter.setPen(currentColors().muted);
-        painter.drawText(
-            QRectF(std::min(x - width / 2, strip.width() - width), 2, width, strip.height() - 8), Qt::AlignCenter, text);
+        painter.drawText(QRectF(std::min(x - width / 2, strip.width() - width), 2, width, strip.height() - 8),
+            Qt::AlignCenter, text);
     }
     painter.restore();
 }
@@ -112,7 +112,8 @@ void paintLaneLegend(
     painter.drawLine(rest.topLeft(), rest.topRight());
     rest.adjust(10, 0, -frame.margins.right, 0);
     for (const auto& [shape, text] : entries) {
-        paintShapeInBar(painter, QRectF(rest.left() + (shape >= LaneShape::Expiry ? 10 : 0), rest.top() + 7, 18, 12), shape);
+        paintShapeInBar(
+            painter, QRectF(rest.left() + (shape >= LaneShape::Expiry ? 10 : 0), rest.top() + 7, 18, 12), shape);
         painter.setPen(currentColors().muted);
         painter.drawText(rest.adjusted(24, 0, 0, 0), Qt::AlignVCenter, text);
         rest.setLeft(rest.left() + 40 + painter.fontMetrics().horizontalAdvance(text));

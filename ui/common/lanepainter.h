@@ -18,11 +18,11 @@ void paintLaneShape(QPainter& painter, const LaneFrame& frame, size_t lane, Lane
     const QString& label = {});
 
 /// Labels each time that is a multiple of `step` after `offset` has been added.
-void paintLaneRuler(
-    QPainter& painter, const LaneFrame& frame, qint64 step, qint64 offset, const std::function<QString(qint64)>& textOf);
+void paintLaneRuler(QPainter& painter, const LaneFrame& frame, qint64 step, qint64 offset,
+    const std::function<QString(qint64)>& textOf);
 
 /// `note` is at the right end.
-void paintLaneLegend(
-    QPainter& painter, const LaneFrame& frame, const QList<std::pair<LaneShape, QString>>& entries, const QString& note);
+void paintLaneLegend(QPainter& painter, const LaneFrame& frame, const QList<std::pair<LaneShape, QString>>& entries,
+    const QString& note);
 
 } // namespace lockscope

@@ -189,9 +189,8 @@ void IncidentsPage::reload()
 void IncidentsPage::showList(QList<RecordedIncident> incidents)
 {
     const std::optional<RecordedIncident> before = selected() ? std::optional(*selected()) : std::nullopt;
-    std::ranges::stable_sort(incidents, std::greater(), [](const RecordedIncident& one) {
-        return std::pair(one.endedMs == 0, one.startedMs);
-    });
+    std::ranges::stable_sort(incidents, std::greater(),
+        [](const RecordedIncident& one) { return std::pair(one.endedMs == 0, one.startedMs); });
     m_incidents = std::move(incidents);
     const QSignalBlocker quiet(m_list);
     while (m_list->topLevelItemCount() > m_incidents.size())
@@ -223,7 +222,8 @@ void IncidentsPage::showList(QList<RecordedIncident> incidents)
                 static_cast<QAbstractItemView*>(m_list)->sizeHintForColumn(column))
                 + 16);
     // A short list leaves its room to the story.
-    m_list->setMaximumHeight(m_list->header()->sizeHint().height() + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
+    m_list->setMaximumHeight(m_list->header()->sizeHint().height()
+        + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
     m_empty->setVisible(m_incidents.isEmpty());
     m_splitter->setVisible(!m_incidents.isEmpty());
     showStory();

@@ -74,9 +74,13 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
         events.append({ alert.changedMs, text.arg(alert.rule) });
     }
     // In a deadlock, the other holder lives on after one lock has been released.
-    const auto alive = std::ranges::find_if(incident.holds, [&incident](const IncidentHold& hold) { return hold.endedMs == 0 || hold.endedMs > incident.aliveMs; });
+    const auto alive = std::ranges::find_if(incident.holds,
+        [&incident](const IncidentHold& hold) { return hold.endedMs == 0 || hold.endedMs > incident.aliveMs; });
     if (incident.aliveMs != 0 && alive != incident.holds.end()) {
-        events.append({ incident.aliveMs, IncidentStory::tr("%1 was still alive and kept %2.").arg(alive->client ? shortClientName(*alive->client) : incidentHolderName(*alive), displayText(alive->key, longestStoryKey)) });
+        events.append({ incident.aliveMs,
+            IncidentStory::tr("%1 was still alive and kept %2.")
+                .arg(alive->client ? shortClientName(*alive->client) : incidentHolderName(*alive),
+                    displayText(alive->key, longestStoryKey)) });
     }
     for (const AuditEntry& entry : incident.actions) {
         events.append({ entry.atMs,

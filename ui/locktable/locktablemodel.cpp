@@ -375,15 +375,6 @@ void LockTableModel::setGhostTime(Milliseconds time)
 
 void LockTableModel::noteForced(qint32 database, const QByteArray& key) { d->view.noteForced(database, key, now()); }
 
-LockGroupJob LockTableModel::groupJob(LockGrouping grouping) const
-{
-    LockGroupJob job;
-    job.rows = d->view.rows();
-    job.grouping = grouping;
-    job.now = now();
-    return job;
-}
-
 LockSearch LockTableModel::search(const QString& typed) const
 {
     LockSearch job;

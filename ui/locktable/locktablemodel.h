@@ -70,8 +70,6 @@ public:
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const;
     [[nodiscard]] LinkState link() const; ///< by the last delta
-    /// A count of all locks, filtered ones too, to be given to groupLocks() in any thread.
-    [[nodiscard]] LockGroupJob groupJob(LockGrouping grouping) const;
     // The same for searchLocks() and countFigures().
     [[nodiscard]] LockSearch search(const QString& typed) const;
     [[nodiscard]] LockCensus census() const;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "monitor/grouptrendview.h"
 
-#include "common/lockrequest.h"
 #include "common/clipboard.h"
+#include "common/lockrequest.h"
 #include "common/style/theme.h"
 #include "common/widgets/listkeys.h"
 #include "monitor/trendpaint.h"
@@ -19,7 +19,8 @@ namespace {
 
 LockSubject subjectOfGroup(const GroupTrend& group)
 {
-    return { .locks = { { group.firstKey, group.place.first } }, .pattern = group.hasOtherKeys ? group.name() : QByteArray() };
+    return { .locks = { { group.firstKey, group.place.first } },
+        .pattern = group.hasOtherKeys ? group.name() : QByteArray() };
 }
 
 } // namespace
@@ -179,7 +180,8 @@ void GroupTrendView::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Filter the table"), this, [this, name = group->name()] { Q_EMIT groupChosen(name); });
-    menu->addAction(tr("History"), this, [this, subject = subjectOfGroup(*group)] { sendLockRequest(*this, LockRequest::Action::History, subject); });
+    menu->addAction(tr("History"), this,
+        [this, subject = subjectOfGroup(*group)] { sendLockRequest(*this, LockRequest::Action::History, subject); });
     menu->addAction(tr("This is normal…"), this,
         [this, key = group->firstKey, role = group->role] { Q_EMIT normalRequested(key, role); });
     menu->popup(event->globalPos());

@@ -36,7 +36,8 @@ NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role
     m_role->addItem(tr("Not a lock"), int(LockRole::None));
     m_role->setPlaceholderText(tr("Choose a role"));
     const int likely = std::max(m_role->findData(int(role)), 0);
-    m_role->setCurrentIndex(roleContradiction(m_key, LockRole(m_role->itemData(likely).toInt()), m_report).isEmpty() ? likely : -1);
+    m_role->setCurrentIndex(
+        roleContradiction(m_key, LockRole(m_role->itemData(likely).toInt()), m_report).isEmpty() ? likely : -1);
     m_preview->setObjectName(QStringLiteral("groupPreview"));
     m_preview->setFont(fixedFont());
     m_preview->setFrameShape(QFrame::StyledPanel);

@@ -17,7 +17,8 @@ class MessageStrip;
 class NormalGroupDialog final : public QDialog {
     Q_OBJECT
 public:
-    /// `file` is the families file, and `role` is selected at first unless the group's behavior in `report` contradicts it.
+    /// `file` is the families file, and `role` is selected at first unless the group's behavior in `report` contradicts
+    /// it.
     NormalGroupDialog(QString file, QByteArray key, LockRole role, ProblemReport report, QWidget* parent);
 
     /// What is previewed; once the dialog is accepted, what was written.

@@ -87,7 +87,9 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     const QList<DeadlockExit> exits = m_selection.count() == 1
         ? deadlockExits(m_session.trace().problems().diagnosis(), review.at(0).seen)
         : QList<DeadlockExit>();
-    const QString usualHold = m_selection.count() == 1 ? usualHoldComparison(review.at(0).seen, m_session.trace().problems().diagnosis()) : QString();
+    const QString usualHold = m_selection.count() == 1
+        ? usualHoldComparison(review.at(0).seen, m_session.trace().problems().diagnosis())
+        : QString();
     auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
     const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
         m_selection.leftCount(), m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/forcereleasedialog.h"
 #include "base/errortext.h"
 #include "common/sessiontrace.h"
 #include "monitor/decisionfacts.h"
-#include "operations/forcereleasedialog.h"
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"

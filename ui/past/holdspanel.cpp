@@ -23,7 +23,6 @@
 #include <QTableView>
 #include <QTimer>
 
-
 namespace lockscope {
 
 namespace {

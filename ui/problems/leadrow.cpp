@@ -27,7 +27,8 @@ LeadRow::LeadRow(QWidget* parent)
     m_history->setText(tr("History"));
     m_history->setAutoRaise(true);
     m_history->setFixedHeight(m_facts->sizeHint().height() + 2);
-    connect(m_history, &QToolButton::clicked, this, [this] { sendLockRequest(*this, LockRequest::Action::History, m_locks); });
+    connect(m_history, &QToolButton::clicked, this,
+        [this] { sendLockRequest(*this, LockRequest::Action::History, m_locks); });
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(10, 1, 8, 2);
     row->setSpacing(10);
@@ -43,7 +44,8 @@ void LeadRow::showLead(const GroupSummary& lead, const ProblemReport& report)
     m_subject->setText(text.subject);
     m_facts->setText(text.facts);
     m_facts->setToolTip(plainTip(QStringList { text.facts, text.innocent, text.decision }.join(u'\n')));
-    m_locks = { .locks = { { lead.keys.value(0), lead.database } }, .pattern = lead.keys.size() == 1 ? QByteArray() : lead.glob };
+    m_locks = { .locks = { { lead.keys.value(0), lead.database } },
+        .pattern = lead.keys.size() == 1 ? QByteArray() : lead.glob };
     m_history->setAccessibleName(m_history->text() + u' ' + text.subject);
     setAccessibleName(tr("Unverified: %1. %2").arg(text.subject, text.facts));
     setAccessibleDescription(text.innocent + u' ' + text.decision);

@@ -46,7 +46,8 @@ bool needsTrace(const Problem& problem)
 
 QString usualHoldOfProblem(const Problem& problem, const ProblemReport& report)
 {
-    return problem.isAboutCurrentHolds() && !problem.locks.empty() ? usualHoldComparison(*problem.locks.front(), report) : QString();
+    return problem.isAboutCurrentHolds() && !problem.locks.empty() ? usualHoldComparison(*problem.locks.front(), report)
+                                                                   : QString();
 }
 
 bool shareALock(const Problem& one, const Problem& other)

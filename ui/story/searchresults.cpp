@@ -87,7 +87,8 @@ void SearchResults::refresh()
         return;
     const bool isFinal = !m_search->isRunning();
     const WatchStatus& status = m_session.shownStatus();
-    const LockSearch::Answer answer = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
+    const LockSearch::Answer answer
+        = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
     const bool hasRows = m_table.rowCount() > 0;
     m_matches = answer.matches;
     QStringList lines = answer.lines;
@@ -95,8 +96,10 @@ void SearchResults::refresh()
         lines += tr("Search the recorded holders for \"%1\"").arg(displayText(m_query->text()));
     m_list->clear();
     for (const QString& line : std::as_const(lines))
-        new QListWidgetItem(themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")), line, m_list);
-    m_list->setFixedHeight(std::min(m_list->count(), mostVisibleMatches) * m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() + 2);
+        new QListWidgetItem(
+            themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")), line, m_list);
+    m_list->setFixedHeight(
+        std::min(m_list->count(), mostVisibleMatches) * m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() + 2);
     m_list->setHidden(lines.isEmpty());
     m_places->setText(answer.places);
     m_places->setHidden(hasRows);

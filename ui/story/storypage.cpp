@@ -12,9 +12,9 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
-#include "recording/incidentfile.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
+#include "recording/incidentfile.h"
 #include "reports/diagnosis/storyreport.h"
 #include "story/storyview.h"
 #include "trace/tracepanel.h"
@@ -132,11 +132,13 @@ void StoryPage::buildEvents()
     m_events->setAllColumnsShowFocus(true);
     m_events->setTextElideMode(Qt::ElideMiddle);
     const auto currentEvent = [this] { return m_lanes->chronicle().story.value(m_events->currentIndex().row()); };
-    connect(m_events, &QTreeWidget::itemSelectionChanged, this, [this, currentEvent] { m_lanes->setMarkedTime(currentEvent().atMs); });
+    connect(m_events, &QTreeWidget::itemSelectionChanged, this,
+        [this, currentEvent] { m_lanes->setMarkedTime(currentEvent().atMs); });
     connect(m_events, &QTreeWidget::itemActivated, this, [this, currentEvent] {
         const StoryEvent event = currentEvent();
         // The table shows the hold that the event began or ended.
-        Q_EMIT momentWanted(event.atMs + (event.step < StoryStep::Released ? settlingMs : -1), { event.key, event.database });
+        Q_EMIT momentWanted(
+            event.atMs + (event.step < StoryStep::Released ? settlingMs : -1), { event.key, event.database });
     });
     connect(m_lanes, &StoryView::eventClicked, this, [this](qsizetype event) {
         m_tabs->setCurrentWidget(m_events);
@@ -299,14 +301,18 @@ void StoryPage::showEvents(const LockStory& story)
         delete m_events->topLevelItem(m_events->topLevelItemCount() - 1);
     for (int i = 0; i < story.size(); ++i) {
         const StoryEvent& event = story.at(i);
-        QTreeWidgetItem* row = i < m_events->topLevelItemCount() ? m_events->topLevelItem(i) : new QTreeWidgetItem(m_events);
+        QTreeWidgetItem* row
+            = i < m_events->topLevelItemCount() ? m_events->topLevelItem(i) : new QTreeWidgetItem(m_events);
         const QString client = displayText(event.client.toUtf8());
         row->setText(StoryTime, wallTimeText(event.atMs));
         row->setText(StoryKey, displayText(event.key, 200));
         row->setText(StoryClient, event.hasOtherClients ? tr("%1 and others").arg(client) : client);
         row->setText(StoryWhat, storyEventText(event));
-        const bool isMishap = event.overlapMs > 0 || (event.step > StoryStep::Released && event.step < StoryStep::Ended);
-        row->setForeground(StoryWhat, !isMishap ? QBrush() : currentColors().tone(event.step == StoryStep::Expired ? Tone::Warning : Tone::Danger));
+        const bool isMishap
+            = event.overlapMs > 0 || (event.step > StoryStep::Released && event.step < StoryStep::Ended);
+        row->setForeground(StoryWhat,
+            !isMishap ? QBrush()
+                      : currentColors().tone(event.step == StoryStep::Expired ? Tone::Warning : Tone::Danger));
         if (event.atMs == current.atMs && event.step == current.step && event.key == current.key)
             m_events->setCurrentItem(row);
     }
@@ -321,7 +327,8 @@ void StoryPage::exportTo(const QString& file)
 {
     QBuffer png;
     m_lanes->grab().save(&png, "PNG");
-    if (const Status saved = saveFile(file, chronicleFileContents(m_lanes->chronicle(), m_title->text(), png.data(), file)))
+    if (const Status saved
+        = saveFile(file, chronicleFileContents(m_lanes->chronicle(), m_title->text(), png.data(), file)))
         m_message->showMessage(Tone::Positive, tr("The history was saved as %1.").arg(file));
     else
         m_message->showError(saved.error());

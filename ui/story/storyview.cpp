@@ -49,7 +49,8 @@ void paintClockRuler(QPainter& painter, const LaneFrame& frame)
     constexpr std::array<qint64, 25> steps { 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10'000, 30'000,
         60'000, 120'000, 300'000, 600'000, 1'800'000, 3'600'000, 10'800'000, 21'600'000, storyDayMs, 7 * storyDayMs,
         91 * storyDayMs };
-    const qint64 step = *std::lower_bound(steps.begin(), steps.end() - 1, frame.length * labelDistance / frame.plotWidth());
+    const qint64 step
+        = *std::lower_bound(steps.begin(), steps.end() - 1, frame.length * labelDistance / frame.plotWidth());
     const qint64 offsetMs = QDateTime::fromMSecsSinceEpoch(frame.from).offsetFromUtc() * 1000LL;
     paintLaneRuler(painter, frame, step, offsetMs, [step](qint64 ms) {
         const QDateTime time = QDateTime::fromMSecsSinceEpoch(ms);
@@ -74,7 +75,8 @@ StoryView::StoryView(QWidget* parent)
     connect(&m_axis, &TimeAxis::presentWanted, this, &StoryView::resetPeriod);
     connect(&m_axis, &TimeAxis::allWanted, this, [this] {
         if (const LockStory& story = m_chronicle.story; !story.isEmpty())
-            choosePeriod(std::min(story.first().atMs, m_chronicle.fromMs), std::max(story.last().atMs, m_chronicle.untilMs));
+            choosePeriod(
+                std::min(story.first().atMs, m_chronicle.fromMs), std::max(story.last().atMs, m_chronicle.untilMs));
     });
     connect(&m_axis, &TimeAxis::clicked, this, [this](const QPoint& at) {
         if (const std::optional<StorySpan> span = spanAt(at))
@@ -131,7 +133,8 @@ std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
     std::optional<StorySpan> topmost;
     for (const QList<StorySpan> spans = lane ? m_chronicle.lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
          const StorySpan& span : spans) {
-        if (at.x() >= storyMargins.gutter && span.fromMs <= frame.timeAt(at.x() + 4) && span.untilMs >= frame.timeAt(at.x() - 4))
+        if (at.x() >= storyMargins.gutter && span.fromMs <= frame.timeAt(at.x() + 4)
+            && span.untilMs >= frame.timeAt(at.x() - 4))
             topmost = span;
     }
     return topmost;
@@ -159,7 +162,8 @@ void StoryView::paintEvent(QPaintEvent*)
     paintClockRuler(painter, frame);
     paintLegend(painter, frame);
     for (size_t lane = 0; lane < frame.laneCount; ++lane)
-        paintLaneName(painter, frame, lane, { storyLaneName(m_chronicle.lanes.at(qsizetype(lane))), 10, Qt::ElideRight });
+        paintLaneName(
+            painter, frame, lane, { storyLaneName(m_chronicle.lanes.at(qsizetype(lane))), 10, Qt::ElideRight });
     painter.setClipRect(viewport()->rect().adjusted(storyMargins.gutter, storyMargins.ruler, 0, -storyMargins.legend));
     paintLanes(painter, frame);
 }
@@ -181,7 +185,8 @@ void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
             continue;
         const double left = std::max(frame.xOf(gap.atMs), 0.0);
         const double right = std::min<double>(gap.untilMs == 0 ? width() : frame.xOf(gap.untilMs), width());
-        painter.fillRect(QRectF(left, 0, std::max(right - left, 0.0), height()), QBrush(currentColors().muted, Qt::FDiagPattern));
+        painter.fillRect(
+            QRectF(left, 0, std::max(right - left, 0.0), height()), QBrush(currentColors().muted, Qt::FDiagPattern));
     }
     painter.setPen(QPen(currentColors().text, 1, Qt::DashLine));
     if (m_markedMs >= frame.from && m_markedMs <= frame.until())

@@ -24,7 +24,8 @@ constexpr qint64 longestLanesView = 600'000'000'000; // ns
 constexpr LaneFrame::Margins clientMargins { .gutter = 92, .right = 12, .ruler = 26, .legend = 26 };
 constexpr int tickDistance = 110; // pixels, about
 constexpr int tokenEnd = 8; // last characters of a token
-constexpr std::array labShapes { LaneShape::Waiting, LaneShape::Holding, LaneShape::Paused, LaneShape::Dead }; // by kind
+constexpr std::array labShapes { LaneShape::Waiting, LaneShape::Holding, LaneShape::Paused,
+    LaneShape::Dead }; // by kind
 
 /// A round time, about as long as `ns`: 1, 2 or 5 times a power of ten.
 qint64 roundStep(double ns)
@@ -266,7 +267,8 @@ void LanesView::paintMark(QPainter& painter, const LaneFrame& frame, const Viola
             continue;
         const qint64 until = std::max(violation.until, violation.from);
         if (party->entered > 0) {
-            paintLaneShape(painter, frame, *lane, LaneShape::Holding, party->entered, party->left >= 0 ? party->left : until,
+            paintLaneShape(painter, frame, *lane, LaneShape::Holding, party->entered,
+                party->left >= 0 ? party->left : until,
                 QStringLiteral("…") + displayText(party->token).right(tokenEnd));
         }
         m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {

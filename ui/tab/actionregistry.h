@@ -55,7 +55,6 @@ enum class ActionId : quint8 {
     FocusTable,
     GoTo,
     ShowDetails,
-    ShowGroups,
     ShowMonitor,
     ShowServer,
     ShowDoctor,

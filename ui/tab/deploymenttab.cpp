@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/deploymenttab.h"
 
-#include "story/searchresults.h"
 #include "alerts/alertcontrol.h"
 #include "alerts/alertspanel.h"
 #include "board/wallboard.h"
@@ -23,7 +22,6 @@
 #include "incidents/incidentspage.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
-#include "locktable/groupspanel.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/viewsmenu.h"
@@ -36,6 +34,7 @@
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "problems/problempanel.h"
+#include "story/searchresults.h"
 #include "tab/announcementstrip.h"
 #include "tab/bannerarea.h"
 #include "tab/connectioncontrol.h"
@@ -53,8 +52,8 @@
 #include "tab/requestcontrol.h"
 #include "tab/serverwindows.h"
 #include "tab/statuspanel.h"
-#include "tab/tablecontrol.h"
 #include "tab/storycontrol.h"
+#include "tab/tablecontrol.h"
 
 #include <QCloseEvent>
 #include <QKeyEvent>
@@ -198,8 +197,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(m_problems->panel(), &ProblemPanel::normalRequested, &m_monitor->declarer(), &GroupDeclarer::ask);
     auto* page = new LocksPage(context,
         { m_monitor->strip(), m_problems->panel(), m_monitor->groups(), filterBar(), filterBar()->remarks(),
-            m_connection->completeness(), view(), details(), m_operations->holdings(), m_table->groups(),
-            m_story->results() });
+            m_connection->completeness(), view(), details(), m_operations->holdings(), m_story->results() });
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock().has_value()); });
     connect(page, &LocksPage::detailsClosed, this, [this] {
@@ -259,7 +257,8 @@ void DeploymentTab::buildStatusBar()
 void DeploymentTab::orderFocus()
 {
     QList<QWidget*> stops = tabStops(layout());
-    for (QWidget* stop : { filterBar()->searchBox(), m_story->results()->findChild<QWidget*>(QStringLiteral("searchResults")) }) {
+    for (QWidget* stop :
+        { filterBar()->searchBox(), m_story->results()->findChild<QWidget*>(QStringLiteral("searchResults")) }) {
         stops.removeAll(stop);
         stops.insert(stops.indexOf(view()), stop);
     }
@@ -397,9 +396,8 @@ void DeploymentTab::wirePast()
         m_recording = file;
         updateSummary();
     });
-    connect(m_session, &Session::momentChanged, this, [this] {
-        details()->showEventsUntil(m_session->past() ? m_session->past()->atMs : 0);
-    });
+    connect(m_session, &Session::momentChanged, this,
+        [this] { details()->showEventsUntil(m_session->past() ? m_session->past()->atMs : 0); });
 }
 
 void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
@@ -568,10 +566,7 @@ void DeploymentTab::applySettings(bool withBudget)
     m_registry->action(ActionId::ReduceMotion)->setChecked(m_settings.value(Setting::ReducedMotion).toBool());
 }
 
-void DeploymentTab::saveLayout()
-{
-    m_settings.setValue(Setting::TableLayout, view()->saveLayout());
-}
+void DeploymentTab::saveLayout() { m_settings.setValue(Setting::TableLayout, view()->saveLayout()); }
 
 bool DeploymentTab::event(QEvent* event)
 {

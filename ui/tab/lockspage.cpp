@@ -27,7 +27,6 @@ namespace lockscope {
 namespace {
 
 constexpr int sidePanelWidth = 320;
-constexpr int groupsPanelWidth = 260;
 constexpr int narrowLocksPage = 930; // leaves the table too little room beside the details
 constexpr int lowLocksPage = 460; // leaves the table too little room above the details
 constexpr int narrowestSideBySide = 800;
@@ -42,7 +41,7 @@ struct StoredPanel {
     bool isShownByDefault;
 };
 constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
-    StoredPanel { ActionId::ShowGroups, "groups", false },
+
     StoredPanel { ActionId::ShowMonitor, "monitor", true } };
 
 /// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
@@ -94,8 +93,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     context.pages.setLocksPage(this);
     context.pages.addPanel(ActionId::ShowMonitor, m_groupTrends);
     restorePanels();
-    for (const ActionId id :
-        { ActionId::ShowDetails, ActionId::ShowHoldings, ActionId::ShowGroups })
+    for (const ActionId id : { ActionId::ShowDetails, ActionId::ShowHoldings })
         connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
     connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::sizeMonitor);
     connect(m_groupTrends->model(), &QAbstractItemModel::rowsInserted, this, &LocksPage::sizeMonitor);
@@ -149,20 +147,17 @@ void LocksPage::buildSplitters(const Parts& parts)
 {
     m_details = buildPanel(ActionId::ShowDetails, parts.details);
     m_holdings = buildPanel(ActionId::ShowHoldings, parts.holdings);
-    m_groups = buildPanel(ActionId::ShowGroups, parts.groups);
     m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
     parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
     m_tableAndSide = splitterOf(Qt::Horizontal, { parts.table, m_side }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
-    QSplitter* columns = splitterOf(Qt::Horizontal, { m_groups, m_tableAndSide }, 1);
-    columns->setSizes({ groupsPanelWidth, groupsPanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
     area->setObjectName(QStringLiteral("locksArea"));
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     area->setWidgetResizable(true);
-    area->setWidget(columns);
+    area->setWidget(m_tableAndSide);
     static_cast<QVBoxLayout*>(layout())->addWidget(area, 1);
 }
 
@@ -226,7 +221,6 @@ void LocksPage::showPanels()
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
     m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
     m_side->setVisible(!m_details->isHidden() || !m_holdings->isHidden());
-    m_groups->setVisible(isChecked(ActionId::ShowGroups));
     sizeMonitor();
 }
 

@@ -33,7 +33,6 @@ public:
         QWidget* table;
         QWidget* details;
         QWidget* holdings;
-        QWidget* groups;
         QWidget* matches; ///< of the search, besides the table's rows
     };
     LocksPage(const WindowContext& context, const Parts& parts);
@@ -68,7 +67,6 @@ private:
     QSplitter* m_side = nullptr; // details and own locks
     QWidget* m_details = nullptr;
     QWidget* m_holdings = nullptr;
-    QWidget* m_groups = nullptr;
     QWidget* m_trends;
     ProblemPanel* m_problems;
     GroupTrendView* m_groupTrends;

@@ -33,7 +33,7 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
         { { Id::FocusTable, Id::ShowHistory }, { Id::ShowIncidents, Id::ShowAlerts, Id::ShowAudit },
             { Id::ShowServer, Id::ShowDoctor }, { Id::ShowStressLab }, { Id::NextTab, Id::PreviousTab } });
     withActions(view->addMenu(DeploymentTab::tr("Pa&nels")), registry,
-        { { Id::ShowMonitor, Id::ShowDetails, Id::ShowGroups, Id::ShowHoldings } });
+        { { Id::ShowMonitor, Id::ShowDetails, Id::ShowHoldings } });
     QMenu* table = withActions(
         view->addMenu(DeploymentTab::tr("Ta&ble")), registry, { { Id::PauseTable, Id::FoldBrief, Id::ShowEnded } });
     if (shared.columns) {

@@ -4,7 +4,6 @@
 #include "past/historyreader.h"
 #include "past/timetravel.h"
 
-
 class QPushButton;
 class QTimer;
 class QWidget;

@@ -15,9 +15,9 @@ namespace {
 /// What shows tokens, hosts or accounts, or needs them to be seen.
 constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, ActionId::FindLocks,
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
-    ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowGroups, ActionId::ShowServer, ActionId::ShowDoctor,
-    ActionId::ShowStressLab, ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident,
-    ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowLockHistory };
+    ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab,
+    ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident, ActionId::ShowIncidents,
+    ActionId::ShowHistory, ActionId::ShowLockHistory };
 
 } // namespace
 

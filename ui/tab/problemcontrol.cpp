@@ -121,7 +121,8 @@ void ProblemControl::followDeployment()
     // The demo's server is private, so its trace needs nobody's consent.
     m_isDemoPending = choice.spec.topology == Topology::Sandbox && choice.spec.sandbox.demoWorkload;
     if (m_isDemoPending && m_context.session.deployment())
-        m_context.notice.showMessage(Tone::Info, tr("This is a demo with simulated clients: click History beside a problem, or search for monthly-report."));
+        m_context.notice.showMessage(Tone::Info,
+            tr("This is a demo with simulated clients: click History beside a problem, or search for monthly-report."));
 }
 
 void ProblemControl::followStatus()

@@ -16,7 +16,8 @@ class RequestControl final : public QObject {
     Q_OBJECT
 public:
     /// All arguments outlive it.
-    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations, StoryControl& story);
+    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations,
+        StoryControl& story);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

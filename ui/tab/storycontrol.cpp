@@ -61,12 +61,14 @@ void StoryControl::wireSearch()
 {
     FilterBar* filter = m_table.filterBar();
     connect(filter, &FilterBar::filterChanged, this, [this, filter] { m_results->setText(filter->text()); });
-    connect(qobject_cast<QLineEdit*>(filter->searchBox()), &QLineEdit::returnPressed, m_results, &SearchResults::chooseFirst);
-    connect(m_results, &SearchResults::keyChosen, this, [this](const QByteArray& key, qint32 database, bool isOnlyOnServer) {
-        // A key that was never recorded has no history, but the details can read it.
-        sendLockRequest(*m_results, isOnlyOnServer ? LockRequest::Action::Show : LockRequest::Action::History,
-            { { { key, database } } });
-    });
+    connect(qobject_cast<QLineEdit*>(filter->searchBox()), &QLineEdit::returnPressed, m_results,
+        &SearchResults::chooseFirst);
+    connect(m_results, &SearchResults::keyChosen, this,
+        [this](const QByteArray& key, qint32 database, bool isOnlyOnServer) {
+            // A key that was never recorded has no history, but the details can read it.
+            sendLockRequest(*m_results, isOnlyOnServer ? LockRequest::Action::Show : LockRequest::Action::History,
+                { { { key, database } } });
+        });
     connect(m_results, &SearchResults::holderChosen, this, [this](const QString& holder) {
         if (StoryPage* page = show({}))
             page->showHoldsOf(holder);
@@ -100,7 +102,8 @@ StoryPage* StoryControl::show(const LockSubject& subject)
     }
     LockSelection locks;
     Problem named;
-    for (const QList<LockSubject::Lock> first = subject.locks.mid(0, mostStoryKeys); const LockSubject::Lock& lock : first) {
+    for (const QList<LockSubject::Lock> first = subject.locks.mid(0, mostStoryKeys);
+         const LockSubject::Lock& lock : first) {
         locks.database = named.database = lock.database;
         locks.matches += globEscaped(lock.key);
         named.keys += lock.key;
@@ -111,7 +114,9 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         locks = { .key = named.keys.constFirst(), .matches = {}, .families = {}, .database = named.database };
     m_context.pages.open(ActionId::ShowHistory);
     m_page->showLocks(locks,
-        !subject.pattern.isEmpty() ? displayText(subject.pattern) : named.keys.isEmpty() ? tr("All locks") : problemSubject(named),
+        !subject.pattern.isEmpty() ? displayText(subject.pattern)
+            : named.keys.isEmpty() ? tr("All locks")
+                                   : problemSubject(named),
         subject.atMs);
     return m_page;
 }

@@ -10,7 +10,6 @@
 #include "locks/status/health.h"
 #include "locktable/emptytext.h"
 #include "locktable/filterbar.h"
-#include "locktable/groupspanel.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/recentchangepaint.h"
@@ -48,7 +47,6 @@ TableControl::TableControl(const WindowContext& context)
     , m_model(new LockTableModel(m_session.clock(), this))
     , m_view(new LockTableView(m_model, context.window))
     , m_filterBar(new FilterBar(m_view, context.window))
-    , m_groups(new GroupsPanel(m_model, context.window))
     , m_viewsMenu(new ViewsMenu(m_savedViews, context.registry.action(ActionId::SaveView), context.window))
     , m_markMenu(new QMenu(tr("&Mark as"), context.window))
 {
@@ -117,13 +115,6 @@ void TableControl::wireFilter()
         if (m_session.deployment())
             m_session.deployment()->showPossible(shown);
         showCounts();
-    });
-    connect(m_groups, &GroupsPanel::groupChosen, this, &TableControl::putIntoFilter);
-    connect(m_filterBar, &FilterBar::filterChanged, this, [this] {
-        if (m_groupWord.isEmpty() || filterTermTexts(m_filterBar->text()).contains(m_groupWord))
-            return;
-        m_groupWord.clear();
-        m_groups->clearChoice();
     });
     connect(m_view, &LockTableView::briefActivated, this, [this](const QByteArray& pattern) {
         m_filterBar->setText(keyPatternTerm(pattern));
@@ -202,29 +193,12 @@ void TableControl::applyView(const SavedView& view)
     m_filterBar->setText(upgradedFilter(view.filter));
 }
 
-// The word takes the place of the one before it; what else was typed stays.
-void TableControl::putIntoFilter(const QString& groupWord)
-{
-    QStringList words = filterTermTexts(m_filterBar->text());
-    if (!m_groupWord.isEmpty())
-        words.removeAll(m_groupWord);
-    words.removeAll(groupWord);
-    words.append(groupWord);
-    m_groupWord = groupWord;
-    m_filterBar->setText(words.join(QLatin1Char(' ')));
-}
-
 // The rest of the filter would hide some of the holder's locks, so the term replaces it.
-void TableControl::showAllOf(const LockRecord& holder)
-{
-    m_groupWord = sameHolderTerm(holder);
-    m_filterBar->setText(m_groupWord);
-}
+void TableControl::showAllOf(const LockRecord& holder) { m_filterBar->setText(sameHolderTerm(holder)); }
 
 void TableControl::showOwner(const QString& owner, bool isPart)
 {
-    m_groupWord = isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8());
-    m_filterBar->setText(m_groupWord);
+    m_filterBar->setText(isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8()));
 }
 
 void TableControl::apply(LockDelta&& delta)

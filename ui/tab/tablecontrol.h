@@ -11,14 +11,13 @@ class QToolButton;
 namespace lockscope {
 
 class FilterBar;
-class GroupsPanel;
 class LockTableModel;
 class LockTableView;
 struct LockDelta;
 struct LockRecord;
 class ViewsMenu;
 
-/// What the table shows, and what it says while it is empty: joins table, filter, saved views and groups to the
+/// What the table shows, and what it says while it is empty: joins table, filter and saved views to the
 /// operator's actions. GUI thread.
 class TableControl final : public QObject {
     Q_OBJECT
@@ -28,7 +27,6 @@ public:
     // Widgets for the window to place.
     [[nodiscard]] LockTableView* view() const { return m_view; }
     [[nodiscard]] FilterBar* filterBar() const { return m_filterBar; }
-    [[nodiscard]] GroupsPanel* groups() const { return m_groups; }
     [[nodiscard]] ViewsMenu* viewsMenu() const { return m_viewsMenu; }
     [[nodiscard]] QMenu* markMenu() const { return m_markMenu; } ///< what an operator says of the selected keys
     [[nodiscard]] LockTableModel* model() const { return m_model; }
@@ -52,7 +50,6 @@ private:
     void fillMarkMenu();
     void markSelected(std::optional<KeyMark> mark) const;
     void applyView(const SavedView& view);
-    void putIntoFilter(const QString& groupWord);
     void selectFirstMatch();
     void refresh();
     void showCounts();
@@ -64,11 +61,9 @@ private:
     LockTableModel* m_model;
     LockTableView* m_view;
     FilterBar* m_filterBar;
-    GroupsPanel* m_groups;
     ViewsMenu* m_viewsMenu;
     QMenu* m_markMenu;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
-    QString m_groupWord; // that the groups have put into the filter
     QString m_user;
     bool m_isNewFilter = false; // and its rows are not there yet
 };

@@ -315,8 +315,7 @@ void TracePanel::showFindings(const TraceReport& report)
             continue;
         // The lanes show plain contention, which must not bury the problems.
         if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
-            findings.append(
-                { &finding, nullptr, isSelected(finding.database, finding.keys), finding.severity });
+            findings.append({ &finding, nullptr, isSelected(finding.database, finding.keys), finding.severity });
     }
     for (const Problem& problem : diagnosis.problems) {
         const bool isAsked = isSelected(problem.database, problem.keys);
@@ -326,7 +325,9 @@ void TracePanel::showFindings(const TraceReport& report)
     std::ranges::stable_sort(
         findings, std::greater(), [](const Card& card) { return std::pair(card.isSelected, card.severity); });
     // A trace of one lock follows its wait chain, so all its findings belong to that lock.
-    const qsizetype count = std::min<qsizetype>(m_trace.flow().reportKey() ? findings.size() : std::ranges::count(findings, true, &Card::isSelected), mostTraceCards);
+    const qsizetype count = std::min<qsizetype>(
+        m_trace.flow().reportKey() ? findings.size() : std::ranges::count(findings, true, &Card::isSelected),
+        mostTraceCards);
     while (m_cards.size() > count)
         delete m_cards.takeLast();
     for (qsizetype i = 0; i < count; ++i) {
@@ -367,7 +368,8 @@ void TracePanel::markOfferedKey()
         return m_message->showError(marked.error());
     m_marked += lock.id;
     m_message->showMessage(Tone::Positive,
-        tr("The lock table will now list %1 whenever the key exists.").arg(displayText(lock.key, longestTracePanelKey)));
+        tr("The lock table will now list %1 whenever the key exists.")
+            .arg(displayText(lock.key, longestTracePanelKey)));
     showOffer();
 }
 

@@ -83,7 +83,9 @@ LockSearch::Answer LockSearch::answer(const QList<qint32>& databases) const
         result.matches += match;
         result.lines += searchResultLine(match, recorded.story, databases);
     }
-    const QueryAnswer looked { .query = m_query, .scannedDatabases = keys.databases, .recordedSinceMs = recorded.firstMs };
+    const QueryAnswer looked {
+        .query = m_query, .scannedDatabases = keys.databases, .recordedSinceMs = recorded.firstMs
+    };
     result.places = isFinal ? searchLines(looked, {}, false).join(u' ') : LockSearchText::tr("Searching…");
     if (isFinal && !(keys.isComplete && recorded.isComplete))
         result.places += u' ' + LockSearchText::tr("The search is incomplete.");

@@ -48,7 +48,8 @@ public:
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
-        m_result.lanes = storyLanes(story, m_endMs, !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
+        m_result.lanes
+            = storyLanes(story, m_endMs, !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
         choosePeriod();
         if (m_sources.selection.isEverything() || !tellMistake())
             tellLatestHold();
@@ -130,7 +131,8 @@ QList<LockStory> ChronicleWriter::tracedStories() const
         stories += trace->story;
     }
     for (LockStory& story : stories)
-        story.removeIf([this](const StoryEvent& event) { return !event.isTraced || !isSelected(event.database, event.key); });
+        story.removeIf(
+            [this](const StoryEvent& event) { return !event.isTraced || !isSelected(event.database, event.key); });
     stories.removeAll(LockStory());
     return stories;
 }
@@ -151,7 +153,9 @@ qint64 ChronicleWriter::latestMishapMs() const
     const RecordedName& name = history->locks[history->intervals.back().lock];
     const bool isExpiryMishap = expectsRelease(name.database, name.key);
     for (const HeldInterval& held : history->intervals) {
-        if (held.ended == HoldEnd::Expired ? isExpiryMishap : held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
+        if (held.ended == HoldEnd::Expired
+                ? isExpiryMishap
+                : held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
             latestMs = std::max(latestMs, held.untilMs);
     }
     return latestMs;
@@ -252,7 +256,8 @@ void ChronicleWriter::addTracedWaiters(const TraceReport& trace)
     const qint64 endMs = trace.startedMs + trace.durationMs;
     LockStory waits;
     for (const TracedLock& lock : trace.locks) {
-        for (const QList<TracedWaiter> waiters = isSelected(lock.database, lock.key) ? lock.waiters : QList<TracedWaiter>();
+        for (const QList<TracedWaiter> waiters
+             = isSelected(lock.database, lock.key) ? lock.waiters : QList<TracedWaiter>();
              const TracedWaiter& waiter : waiters) {
             const StoryEvent wait { .step = StoryStep::Refused,
                 .atMs = endMs - waiter.waitingMs,
@@ -286,7 +291,8 @@ void ChronicleWriter::choosePeriod()
     qint64 untilMs = m_endMs;
     if (m_focusMs != 0) {
         const auto distance = [this](const StoryEvent& event) {
-            return std::tuple(event.key.isEmpty(), std::abs(event.atMs - m_focusMs), -event.overlapMs, -int(event.step));
+            return std::tuple(
+                event.key.isEmpty(), std::abs(event.atMs - m_focusMs), -event.overlapMs, -int(event.step));
         };
         const auto focus = std::ranges::min_element(story, {}, distance);
         int holds = focus->overlapMs > 0 ? 2 : 1;
@@ -319,8 +325,8 @@ bool ChronicleWriter::tellMistake()
     if (!m_problem)
         return tellIncidentOrLead();
     m_result.urgency = urgencyOf(*m_problem);
-    m_result.sentence = ChronicleText::tr("%1: %2.").arg(
-        problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
+    m_result.sentence
+        = ChronicleText::tr("%1: %2.").arg(problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
     m_result.fix = nextSteps(*m_problem, {}, 1).value(0).text;
     return true;
 }
@@ -328,9 +334,12 @@ bool ChronicleWriter::tellMistake()
 bool ChronicleWriter::tellDoubleRun()
 {
     LockStory shown = m_result.story;
-    shown.removeIf([this](const StoryEvent& event) { return event.atMs < m_result.fromMs || event.atMs > m_result.untilMs; });
-    const auto has = [&shown](StoryStep step) { return std::ranges::count(std::as_const(shown), step, &StoryEvent::step) > 0; };
-    const bool isProven = std::ranges::any_of(std::as_const(shown), [](const StoryEvent& event) { return event.overlapMs > 0; });
+    shown.removeIf(
+        [this](const StoryEvent& event) { return event.atMs < m_result.fromMs || event.atMs > m_result.untilMs; });
+    const auto has
+        = [&shown](StoryStep step) { return std::ranges::count(std::as_const(shown), step, &StoryEvent::step) > 0; };
+    const bool isProven
+        = std::ranges::any_of(std::as_const(shown), [](const StoryEvent& event) { return event.overlapMs > 0; });
     m_result.sentence = doubleRunText(shown);
     if (m_result.sentence.isEmpty() || (!isProven && !expectsRelease(shown.at(0).database, shown.at(0).key)))
         return false;
@@ -385,7 +394,8 @@ void ChronicleWriter::tellLatestHold()
                                 .arg(holds.size())
                                 .arg(std::count_if(holds.begin(), holds.end(),
                                     [](const HeldInterval& held) { return held.ended == HoldEnd::Expired; }))
-            + (m_focusMs != 0 && m_focusMs < m_result.story.value(0).atMs ? QString() : QString(u' ' + m_result.sentence));
+            + (m_focusMs != 0 && m_focusMs < m_result.story.value(0).atMs ? QString()
+                                                                          : QString(u' ' + m_result.sentence));
     }
 }
 

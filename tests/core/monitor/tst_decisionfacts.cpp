@@ -65,9 +65,11 @@ void DecisionFactsTest::aTracedNextHolderHasItsName()
 void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()
 {
     ProblemReport report;
-    Problem& problem = report.problems.emplace_back(Problem::of(Rule::Deadlock, TraceSeverity::Critical, TraceCertainty::Observed));
+    Problem& problem
+        = report.problems.emplace_back(Problem::of(Rule::Deadlock, TraceSeverity::Critical, TraceCertainty::Observed));
     problem.waiters = 6;
-    const auto blocked = [&report] { return blockedCountText(ProblemCounter().count(report, Health::Live, false, {})); };
+    const auto blocked
+        = [&report] { return blockedCountText(ProblemCounter().count(report, Health::Live, false, {})); };
     QCOMPARE(blocked(), u"6");
     problem.verdict.evidenceAge = 10min;
     QVERIFY2(!blocked().contains(u'6') && blocked() != u"0", qPrintable(blocked()));

@@ -50,7 +50,8 @@ private:
     {
         QList<StorySpan> spans;
         for (const StoryLane& lane : chronicle.lanes)
-            std::ranges::copy_if(lane.spans, std::back_inserter(spans), [kind](const StorySpan& span) { return span.kind == kind; });
+            std::ranges::copy_if(
+                lane.spans, std::back_inserter(spans), [kind](const StorySpan& span) { return span.kind == kind; });
         return spans;
     }
 };
@@ -73,7 +74,8 @@ void LockChronicleTest::anOldExpiryIsFoundAmongManyHolds()
 
     // Both clients have a lane of their own.
     const QList<StorySpan>& shared = chronicle.lanes.last().spans;
-    QVERIFY(std::ranges::none_of(shared, [&](const StorySpan& span) { return std::abs(span.fromMs - expiredMs) <= 8000; }));
+    QVERIFY(
+        std::ranges::none_of(shared, [&](const StorySpan& span) { return std::abs(span.fromMs - expiredMs) <= 8000; }));
 
     sources.focusMs = startMs + 500 * minuteMs;
     QCOMPARE(lockChronicle(sources).urgency, Urgency::None);
@@ -83,7 +85,9 @@ void LockChronicleTest::aStoredTraceShowsTheWorkWithoutTheLock()
 {
     const LockHistory history = historyOfJob(3, 0);
     const auto event = [](StoryStep step, qint64 atMs, const QString& client) {
-        return StoryEvent { .step = step, .atMs = startMs + atMs, .key = "lock:job", .client = client, .isTraced = true };
+        return StoryEvent {
+            .step = step, .atMs = startMs + atMs, .key = "lock:job", .client = client, .isTraced = true
+        };
     };
     RecordedIncident incident;
     incident.story = { event(StoryStep::Acquired, 0, u"a"_s), event(StoryStep::Refused, 2000, u"b"_s),
@@ -115,7 +119,8 @@ void LockChronicleTest::aHealthyLockHasNoFix()
 
 void LockChronicleTest::anExportKeepsNamesAsText()
 {
-    const LockChronicle chronicle { .story = { { .atMs = startMs, .key = "k", .client = u"<script>"_s } }, .sentence = u"<b>%2"_s };
+    const LockChronicle chronicle { .story = { { .atMs = startMs, .key = "k", .client = u"<script>"_s } },
+        .sentence = u"<b>%2"_s };
     const QByteArray page = chronicleFileContents(chronicle, u"<i>"_s, {}, u"a.HTML"_s);
     QVERIFY(!page.contains("<script>") && !page.contains("<i>") && page.contains("&lt;b&gt;%2"));
     QVERIFY(chronicleFileContents(chronicle, {}, {}, u"a.txt"_s).contains("<script>  already held"));
@@ -123,7 +128,9 @@ void LockChronicleTest::anExportKeepsNamesAsText()
 
 void LockChronicleTest::onlyPlainFiltersAreSearches()
 {
-    const auto textOf = [](const QString& filter) { return queryOfFilter(filter).value_or(LockQuery({}, LockQuery::Kind::Key)).text(); };
+    const auto textOf = [](const QString& filter) {
+        return queryOfFilter(filter).value_or(LockQuery({}, LockQuery::Kind::Key)).text();
+    };
     QCOMPARE(textOf(u"monthly close"_s), "monthly close");
     QCOMPARE(textOf(u"lock:order:*"_s), "lock:order:*");
     for (const QString& filter : { u"ab"_s, u"orders held>1m"_s, u"!orders"_s, u"holder:web-1"_s })

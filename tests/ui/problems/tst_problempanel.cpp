@@ -5,6 +5,7 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/elidedlabel.h"
+#include "deployment/problemwatch.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "monitor/trendsampler.h"
@@ -13,12 +14,11 @@
 #include "operations/release/acttext.h"
 #include "operations/typedconfirmation.h"
 #include "past/holdspanel.h"
-#include "deployment/problemwatch.h"
 #include "problems/problempanel.h"
 #include "problems/problemrow.h"
-#include "support/tracefixture.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
+#include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -408,7 +408,8 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().startsWith(problemKindTitle(kind)));
         const LockChronicle& shown = m_tab->findChild<StoryView*>()->chronicle();
         QTRY_VERIFY2(shown.sentence.startsWith(problemKindTitle(kind)), qPrintable(shown.sentence));
-        QVERIFY(std::ranges::any_of(shown.story, [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
+        QVERIFY(std::ranges::any_of(shown.story,
+            [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
         keepPicture(*m_fixture->shell, u"story-"_s + problemKindName(kind));
         QVERIFY(m_fixture->click("leaveStory") && m_tab->view()->isVisible());
     }
@@ -709,7 +710,8 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
     const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
     QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(report.problems, isOfJob), incidentPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(host.window.summary().tally.problems, 1 + std::ranges::count_if(report.problems, isOfJob), incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        host.window.summary().tally.problems, 1 + std::ranges::count_if(report.problems, isOfJob), incidentPatience);
     const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
     QVERIFY(std::ranges::count(trends.groups(), Urgency::None, &GroupTrend::urgency) >= 8);
     QVERIFY(trends.activity().currentRate().value_or(0) > 1);
@@ -717,7 +719,8 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         QTRY_VERIFY_WITH_TIMEOUT(trends.totals().size() >= 115, 3 * incidentPatience);
     for (const GroupTrend& group : trends.groups()) {
         const auto wasProblem = [](const ActivitySecond& second) { return second.urgency >= Urgency::Warning; };
-        QVERIFY2(group.name().startsWith("lock:account:") || group.name() == "lock:cron:monthlyReport" || std::ranges::none_of(group.activity.seconds(), wasProblem),
+        QVERIFY2(group.name().startsWith("lock:account:") || group.name() == "lock:cron:monthlyReport"
+                || std::ranges::none_of(group.activity.seconds(), wasProblem),
             group.name().constData());
     }
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture

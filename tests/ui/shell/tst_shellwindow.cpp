@@ -60,8 +60,8 @@ private Q_SLOTS:
 namespace {
 
 constexpr int shellPatience = ShellFixture::patience;
-constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowAlerts,
-    ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
+constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowAlerts, ActionId::ShowAudit,
+    ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 void clickRow(QTreeWidget* list, int row)
 {
@@ -230,11 +230,11 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     }
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
     fixture.openFake(QStringLiteral("orders"));
-    QVERIFY(fixture.action(ActionId::ShowGroups)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
+    QVERIFY(fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
     fixture.action(ActionId::ShowMonitor)->trigger();
     fixture.start();
     fixture.openFake(QStringLiteral("billing"));
-    QVERIFY(fixture.action(ActionId::ShowGroups)->isChecked() && !fixture.action(ActionId::ShowMonitor)->isChecked());
+    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked() && !fixture.action(ActionId::ShowMonitor)->isChecked());
 }
 
 void ShellWindowTest::goToSearchesAllTabs()

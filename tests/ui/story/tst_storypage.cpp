@@ -2,6 +2,7 @@
 #include "base/text/translations.h"
 #include "deployment/traceflow.h"
 #include "locktable/filterbar.h"
+#include "locktable/locktableview.h"
 #include "problems/problempanel.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
@@ -9,7 +10,6 @@
 #include "support/tracefixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
-#include "locktable/locktableview.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
@@ -106,7 +106,8 @@ LockChronicle StoryPageTest::shown() const
 
 bool StoryPageTest::draws(StorySpan::Kind kind) const
 {
-    return std::ranges::any_of(shown().lanes, [kind](const StoryLane& lane) { return std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0; });
+    return std::ranges::any_of(shown().lanes,
+        [kind](const StoryLane& lane) { return std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0; });
 }
 
 void StoryPageTest::keepPictures(const QString& name) const
@@ -156,7 +157,8 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
     QTRY_VERIFY_WITH_TIMEOUT(m_window->click("historyOfLocks") || draws(StorySpan::Kind::Unprotected), patience);
     QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Unprotected), patience);
     m_tab->findChild<TraceFlow*>()->finishEarly();
-    QTRY_VERIFY_WITH_TIMEOUT(shown().sentence.contains(u"worker-a") && shown().sentence.contains(u"worker-b"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        shown().sentence.contains(u"worker-a") && shown().sentence.contains(u"worker-b"), patience);
     keepPictures(u"story"_s);
     QCOMPARE(shown().lanes.size(), 2);
     QVERIFY(draws(StorySpan::Kind::Waiting) && draws(StorySpan::Kind::Removal));
@@ -177,14 +179,16 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
 
 void StoryPageTest::theSearchLooksBeyondTheTable()
 {
-    m_server->client.run({ "SET", "job-lock:default:weeklyInvoice", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    m_server->client.run(
+        { "SET", "job-lock:default:weeklyInvoice", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
     m_server->client.run({ "SET", "myapp:jobs:tax-sync", "1" });
     m_server->client.run({ "SELECT", "2" });
     m_server->client.run({ "SET", "lock:daily-export", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
     search(u"weekly-invoice"_s);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->model()->rowCount(), 1, patience);
     search(u"daily export"_s);
-    QTRY_VERIFY2_WITH_TIMEOUT(found().startsWith(u"lock:daily-export") && found().contains(u"database 2"), qPrintable(found()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        found().startsWith(u"lock:daily-export") && found().contains(u"database 2"), qPrintable(found()), patience);
     search(u"tax-sync"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(found().contains(u"not recognized as a lock"), qPrintable(found()), patience);
     search(u"no-such-job"_s);

@@ -7,7 +7,6 @@
 #include "doctor/doctorpage.h"
 #include "families/familyfilewatcher.h"
 #include "lockdetails/lockdetailspanel.h"
-#include "locktable/groupspanel.h"
 #include "operations/acquiredialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
@@ -68,8 +67,8 @@ private Q_SLOTS:
 
 namespace {
 
-constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::ShowHistory,
-    ActionId::ShowAlerts, ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
+constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowAlerts,
+    ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 bool isInteractive(const QWidget* widget)
 {
@@ -189,7 +188,7 @@ private:
 QList<QDialog*> openAll(WindowFixture& fixture)
 {
     for (const ActionId id : { ActionId::Acquire, ActionId::ForceRelease, ActionId::Connect, ActionId::Shortcuts,
-             ActionId::About, ActionId::SaveView, ActionId::ShowGroups })
+             ActionId::About, ActionId::SaveView })
         fixture.action(id)->trigger();
     return fixture.shell.findChildren<QDialog*>();
 }
@@ -420,13 +419,9 @@ void AccessibilityTest::listsHaveKeysOfTheirOwn()
     grant.ttl = grant.validity = 60s;
     grant.validUntil = SystemClock::instance().now() + 60s;
     fixture.window.heldLocks()->add(grant, false);
-    auto* groups = fixture.window.findChild<GroupsPanel*>();
-    groups->setGrouping(LockGrouping::Prefix);
-    fixture.action(ActionId::ShowGroups)->setChecked(true);
-    QTRY_VERIFY(!groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).isEmpty());
-    groups->tree()->setCurrentItem(groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).first());
-    const QList<std::pair<QWidget*, QString>> lists { { groups->tree(), QStringLiteral("lock") },
-        { fixture.window.findChild<HoldingsPanel*>()->findChild<QTreeWidget*>(), QStringLiteral("held:mine") } };
+    const QList<std::pair<QWidget*, QString>> lists {
+        { fixture.window.findChild<HoldingsPanel*>()->findChild<QTreeWidget*>(), QStringLiteral("held:mine") }
+    };
     for (const auto& [list, text] : lists) {
         list->setFocus();
         QVERIFY(list->hasFocus());

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
-#include "locktable/groupspanel.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "support/testsupport.h"
@@ -120,8 +119,6 @@ void HostileTextTest::nothingInTheWindowObeysAKey()
     fixture.fake->put(key, "token-" + evil, std::chrono::minutes(5), LockEventKind::Acquired);
     QTRY_VERIFY(fixture.select(key));
     QTRY_VERIFY(fixture.fake->inspections() > 0);
-    fixture.action(ActionId::ShowGroups)->setChecked(true);
-    fixture.window.findChild<GroupsPanel*>()->setGrouping(LockGrouping::Prefix);
     QTest::qWait(50); // lets the panels fill; what they show by then is judged
     checkWidgets(fixture.window);
     QVERIFY(checkModels(fixture.window) > 0);

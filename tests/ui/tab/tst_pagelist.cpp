@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pagelist.h"
 
-#include "operations/holdingspanel.h"
 #include "alerts/alertspanel.h"
+#include "operations/holdingspanel.h"
 #include "ui/windowfixture.h"
 
 namespace lockscope {

@@ -3,7 +3,6 @@
 #include "connections/completenessstrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
-#include "locktable/groupspanel.h"
 #include "operations/acquiredialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
@@ -129,20 +128,6 @@ void StatesTest::windows_data()
             else
                 fixture.fake->put(keys[i], fixture.fake->lock(keys[i])->token, left + 300ms, LockEventKind::Renewed);
         }
-    });
-    add("groups by prefix", many, usual, [busy](WindowFixture& fixture) {
-        busy(fixture);
-        auto* panel = fixture.window.findChild<GroupsPanel*>();
-        panel->setGrouping(LockGrouping::Prefix);
-        fixture.action(ActionId::ShowGroups)->setChecked(true);
-        QTRY_VERIFY(panel->tree()->topLevelItemCount() > 0);
-        panel->tree()->expandAll();
-    });
-    add("groups by holder", many, usual, [](WindowFixture& fixture) {
-        auto* panel = fixture.window.findChild<GroupsPanel*>();
-        fixture.action(ActionId::ShowGroups)->setChecked(true);
-        QTRY_VERIFY(panel->tree()->topLevelItemCount() > 0);
-        Q_EMIT panel->tree()->itemActivated(panel->tree()->topLevelItem(0), 0);
     });
     add("filter matches nothing", many, usual,
         [](WindowFixture& fixture) { fixture.window.filterBar()->setText(QStringLiteral("nothing-like-this")); });

@@ -8,13 +8,13 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
+#include "story/storyview.h"
 #include "support/contendedlock.h"
 #include "support/tracedcapture.h"
-#include "story/storyview.h"
+#include "tab/pagelist.h"
 #include "trace/deadlockgraph.h"
 #include "trace/tracefindingcard.h"
 #include "trace/tracepanel.h"
-#include "tab/pagelist.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -123,7 +123,8 @@ struct TracedWindow {
 
     [[nodiscard]] bool showsParties(const ContendedLock& lock) const
     {
-        return hasLane(lock.holder.address(), StorySpan::Kind::Holding) && hasLane(lock.waiter.address(), StorySpan::Kind::Waiting);
+        return hasLane(lock.holder.address(), StorySpan::Kind::Holding)
+            && hasLane(lock.waiter.address(), StorySpan::Kind::Waiting);
     }
 
     /// Traces until the page shows both clients.
