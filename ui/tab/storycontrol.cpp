@@ -13,12 +13,12 @@
 #include "locktable/locktableview.h"
 #include "past/holdspanel.h"
 #include "past/recordingsign.h"
+#include "reports/diagnosis/lockchronicle.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
 #include "tab/tablecontrol.h"
-#include "watch/discovery/keytemplate.h"
 
 #include <QAction>
 #include <QLineEdit>
@@ -100,18 +100,14 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         m_context.notice.showMessage(Tone::Info, tr("The history names clients. Press F8 to leave presentation mode."));
         return nullptr;
     }
-    LockSelection locks;
     Problem named;
-    for (const QList<LockSubject::Lock> first = subject.locks.mid(0, mostStoryKeys);
-         const LockSubject::Lock& lock : first) {
-        locks.database = named.database = lock.database;
-        locks.matches += globEscaped(lock.key);
-        named.keys += lock.key;
-    }
-    if (!subject.pattern.isEmpty())
+    for (qsizetype i = 0; i < std::min(subject.locks.size(), mostStoryKeys); ++i)
+        named.keys += subject.locks.at(i).key;
+    LockSelection locks = selectionOfKeys(named.keys, subject.locks.value(0).database);
+    if (!subject.pattern.isEmpty()) {
+        locks.key.reset();
         locks.matches = { subject.pattern };
-    else if (named.keys.size() == 1)
-        locks = { .key = named.keys.constFirst(), .matches = {}, .families = {}, .database = named.database };
+    }
     m_context.pages.open(ActionId::ShowHistory);
     m_page->showLocks(locks,
         !subject.pattern.isEmpty() ? displayText(subject.pattern)

@@ -11,6 +11,7 @@
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
+#include "watch/discovery/keytemplate.h"
 
 #include <QCoreApplication>
 
@@ -402,6 +403,18 @@ void ChronicleWriter::tellLatestHold()
 } // namespace
 
 LockChronicle lockChronicle(const ChronicleSources& sources) { return ChronicleWriter(sources).write(); }
+
+LockSelection selectionOfKeys(const QByteArrayList& keys, qint32 database)
+{
+    LockSelection selection;
+    if (!keys.isEmpty())
+        selection.database = database;
+    if (keys.size() == 1)
+        selection.key = keys.first();
+    else
+        std::ranges::transform(keys, std::back_inserter(selection.matches), globEscaped);
+    return selection;
+}
 
 QByteArray chronicleFileContents(
     const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName)
