@@ -2,38 +2,26 @@
 #include "alerts/alertcontrol.h"
 
 #include "alerts/alertrulesdialog.h"
-#include "alerts/alertspanel.h"
 #include "alerts/presentablenotice.h"
 #include "alerts/silencesdialog.h"
 #include "common/presentation.h"
 
-#include <algorithm>
+#include <QWidget>
 
 namespace lockscope {
 
 AlertControl::AlertControl(QWidget* window)
     : QObject(window)
     , m_window(window)
-    , m_panel(new AlertsPanel(m_alerts, window))
 {
     connect(&Presentation::instance(), &Presentation::changed, this, &AlertControl::noticesChanged);
     connect(&m_alerts, &AlertWatch::changed, this, &AlertControl::noticesChanged);
     connect(&m_alerts, &AlertWatch::told, this, [this](const Notice& notice) {
-        // Whoever looks at the window sees the count on the Alerts button.
+        // Whoever looks at the window sees the mark on the Incidents button.
         if (notice.state == NoticeState::Resolved || !m_window->isActiveWindow() || !m_window->isVisible())
             m_desktop.tell(presentableNotice(notice));
     });
     connect(&m_desktop, &DesktopNotifier::activated, this, &AlertControl::openNotice);
-    connect(m_panel, &AlertsPanel::lockActivated, this, &AlertControl::lockWanted);
-    connect(m_panel, &AlertsPanel::silencesWanted, this, &AlertControl::openSilences);
-    connect(m_panel, &AlertsPanel::rulesWanted, this, [this] { openRules({}); });
-    connect(m_panel, &AlertsPanel::filterRuleWanted, this, &AlertControl::alertOnFilter);
-}
-
-void AlertControl::setFilter(const QString& text)
-{
-    m_filter = text.trimmed();
-    m_panel->setHasFilter(!m_filter.isEmpty());
 }
 
 void AlertControl::openSilences(const QString& noticeId)
@@ -57,10 +45,7 @@ void AlertControl::openNotice(const QString& noticeId)
     m_window->show();
     m_window->raise();
     m_window->activateWindow();
-    Q_EMIT panelWanted();
-    m_panel->select(noticeId);
-    if (const Notice* notice = m_alerts.find(noticeId); notice && !notice->locks.isEmpty())
-        Q_EMIT lockWanted(notice->locks.first());
+    Q_EMIT noticeWanted(noticeId);
 }
 
 } // namespace lockscope

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/incidentspage.h"
 
+#include "alerts/alertbar.h"
+#include "alerts/alertcontrol.h"
+#include "alerts/alertdetails.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "common/figure.h"
@@ -9,10 +12,13 @@
 #include "common/urgencytone.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/taborder.h"
 #include "deployment/alertwatch.h"
 #include "deployment/incidenthistory.h"
+#include "deployment/problemwatch.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
+#include "problems/problemrow.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -51,30 +57,63 @@ void readIncidentList(IncidentRead& job)
         job.incidents = recordedIncidents(job.recording, job.query, job.auditFile);
 }
 
-/// The page opens on clients that are blocked now, or else on the latest incident that an operator acted on.
-std::tuple<bool, bool, Urgency> weightOfIncident(const RecordedIncident& incident)
+Urgency urgencyOfEntry(const ProblemListEntry& entry)
 {
-    const Urgency urgency = urgencyOf(incident);
-    return { incident.endedMs == 0 && urgency == Urgency::Blocking, !incident.actions.isEmpty(), urgency };
+    return entry.problem ? urgencyOf(*entry.problem)
+        : entry.incident ? urgencyOf(*entry.incident)
+                         : Urgency::WorthChecking;
 }
 
-bool isSameIncident(const RecordedIncident& one, const RecordedIncident& other)
+/// The page opens on clients that are blocked now, or else on the latest incident that an operator acted on.
+std::tuple<bool, bool, Urgency> weightOfEntry(const ProblemListEntry& entry)
 {
-    return one.startedMs == other.startedMs && one.database == other.database
-        && one.keys.value(0) == other.keys.value(0);
+    const Urgency urgency = urgencyOfEntry(entry);
+    return { entry.endedMs == 0 && urgency == Urgency::Blocking, entry.incident && !entry.incident->actions.isEmpty(),
+        urgency };
+}
+
+LockSubject subjectOfEntry(const ProblemListEntry& entry)
+{
+    if (entry.problem && !entry.problem->hasEnded())
+        return subjectOfProblem(*entry.problem);
+    // A stored incident has no tokens, so a release from here could hit a later holder.
+    LockSubject subject {
+        .locks = {}, .mostReleased = 0, .atMs = entry.incident ? entry.incident->lastSeenMs : entry.endedMs
+    };
+    const auto add = [&subject](const auto& part) {
+        for (qsizetype i = 0; part && i < part->keys.size(); ++i)
+            subject.locks.append({ part->keys.at(i), part->database });
+    };
+    entry.incident ? add(entry.incident) : entry.problem ? add(entry.problem) : add(entry.lead);
+    return subject;
+}
+
+bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
+{
+    if (one.incident && other.incident && (!one.problem || !other.problem)) {
+        return one.startedMs == other.startedMs && one.incident->database == other.incident->database
+            && one.incident->keys.value(0) == other.incident->keys.value(0);
+    }
+    if (one.problem && other.problem)
+        return one.problem->kind == other.problem->kind && one.problem->keys.contains(other.problem->keys.value(0));
+    if (one.lead && other.lead)
+        return one.lead->glob == other.lead->glob && one.lead->database == other.lead->database;
+    return !one.alerts.isEmpty() && one.alerts.first().id == other.alerts.value(0).id;
 }
 
 } // namespace
 
-IncidentsPage::IncidentsPage(QString auditFile, const AlertWatch& alerts, QWidget* parent)
+IncidentsPage::IncidentsPage(QString auditFile, const ProblemWatch& problems, AlertControl& alerts, QWidget* parent)
     : QWidget(parent)
     , m_auditFile(std::move(auditFile))
-    , m_alerts(alerts)
+    , m_problems(problems)
+    , m_alerts(alerts.watch())
     , m_message(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_list(new QTreeWidget(this))
     , m_story(new IncidentStory(this))
+    , m_alert(new AlertDetails(this))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("incidentsPage"));
@@ -83,13 +122,11 @@ IncidentsPage::IncidentsPage(QString auditFile, const AlertWatch& alerts, QWidge
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     m_list->setObjectName(QStringLiteral("incidents"));
     m_list->setAccessibleName(tr("Incidents"));
-    m_list->setHeaderLabels(
-        { tr("Started"), tr("Incident"), tr("Duration"), tr("Ending"), tr("Alerts"), tr("Actions") });
+    m_list->setHeaderLabels({ tr("Started"), tr("Problem"), tr("Duration"), tr("State"), tr("Alerts"), tr("Actions") });
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(IncidentTitle, QHeaderView::Stretch);
-    m_actions->setOffersRelease(false);
     m_actions->takeKeysOf(m_list);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(m_list);
@@ -97,9 +134,17 @@ IncidentsPage::IncidentsPage(QString auditFile, const AlertWatch& alerts, QWidge
     m_splitter->setSizes({ 1000, 1200 });
     m_splitter->hide();
     auto* layout = new QVBoxLayout(this);
+    auto* alerting = new AlertBar(m_alerts, this);
+    connect(alerting, &AlertBar::rulesWanted, &alerts, [&alerts] { alerts.openRules({}); });
+    connect(alerting, &AlertBar::silencesWanted, &alerts, [&alerts] { alerts.openSilences({}); });
+    connect(m_alert, &AlertDetails::silenceWanted, &alerts, &AlertControl::openSilences);
+    connect(&m_alerts, &AlertWatch::changed, this, &IncidentsPage::showList);
+    connect(&problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
+    layout->addWidget(alerting);
     layout->addWidget(m_message);
     layout->addWidget(m_empty, 1);
     layout->addWidget(m_splitter, 1);
+    orderTabs(layout);
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &IncidentsPage::reload);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &IncidentsPage::showStory);
@@ -114,20 +159,26 @@ QWidget* IncidentsPage::buildStory()
     area->setFrameShape(QFrame::NoFrame);
     area->setWidgetResizable(true);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setWidget(m_story);
+    area->setWidget(new QWidget);
+    auto* column = new QVBoxLayout(area->widget());
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_story);
+    column->addWidget(m_alert);
+    column->addStretch(1);
     auto* visit = new QPushButton(tr("Go to that time"), pane);
     visit->setObjectName(QStringLiteral("visitIncident"));
     visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
     auto* save = new QPushButton(tr("Export…"), pane);
     save->setObjectName(QStringLiteral("exportRecordedIncident"));
     connect(visit, &QPushButton::clicked, this, [this] {
-        if (const RecordedIncident* incident = selected())
+        if (const std::optional<RecordedIncident> incident = selected().incident)
             Q_EMIT momentWanted(incident->lastSeenMs);
     });
     connect(save, &QPushButton::clicked, this, [this] {
-        if (const RecordedIncident* incident = selected())
+        if (const std::optional<RecordedIncident> incident = selected().incident)
             Q_EMIT exportRequested(*incident);
     });
+    m_incidentButtons = { visit, save };
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_actions);
     buttons->addStretch();
@@ -144,7 +195,7 @@ void IncidentsPage::setRecording(const QString& file, bool isRecorded)
 {
     m_isRecorded = isRecorded;
     if (std::exchange(m_recording, file) != file)
-        showList({});
+        m_incidents.clear();
     reload();
 }
 
@@ -162,6 +213,7 @@ void IncidentsPage::reload()
     const quint64 number = ++m_latestRead;
     if (!isVisible())
         return;
+    showList();
     IncidentRead job { m_recording, {}, m_auditFile };
     if (m_period.isSet()) {
         job.query.sinceMs = m_period.fromMs;
@@ -180,39 +232,29 @@ void IncidentsPage::reload()
             m_empty->setText(!read.incidents ? QString()
                     : m_period.isSet()       ? tr("No incidents were recorded in the selected period.")
                                              : tr("No incidents have been recorded."));
-            showList(read.incidents.value_or(QList<RecordedIncident>()));
+            m_incidents = read.incidents.value_or(QList<RecordedIncident>());
+            showList();
             const auto took = std::chrono::duration_cast<Milliseconds>(steadyNow() - start);
             m_next.start(std::max(incidentReloadPause, took * restAfterIncidentRead));
         });
 }
 
-void IncidentsPage::showList(QList<RecordedIncident> incidents)
+void IncidentsPage::showList()
 {
-    const std::optional<RecordedIncident> before = selected() ? std::optional(*selected()) : std::nullopt;
-    std::ranges::stable_sort(incidents, std::greater(),
-        [](const RecordedIncident& one) { return std::pair(one.endedMs == 0, one.startedMs); });
-    m_incidents = std::move(incidents);
+    if (!isVisible())
+        return;
+    const ProblemListEntry before = selected();
+    m_entries = problemList(m_problems.diagnosis(), m_incidents, m_alerts.notices());
+    m_entries.removeIf([this](const ProblemListEntry& entry) {
+        return m_period.isSet() && (entry.lead || !m_period.overlaps(entry.startedMs, entry.endedMs));
+    });
     const QSignalBlocker quiet(m_list);
-    while (m_list->topLevelItemCount() > m_incidents.size())
+    while (m_list->topLevelItemCount() > m_entries.size())
         delete m_list->topLevelItem(m_list->topLevelItemCount() - 1);
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    const auto count = [](qsizetype number) { return number > 0 ? QString::number(number) : unknownFigure(); };
-    auto current = int(std::ranges::max_element(m_incidents, {}, weightOfIncident) - m_incidents.begin());
-    for (int i = 0; i < m_incidents.size(); ++i) {
-        const RecordedIncident& incident = m_incidents.at(i);
-        QTreeWidgetItem* row = i < m_list->topLevelItemCount() ? m_list->topLevelItem(i) : new QTreeWidgetItem(m_list);
-        const qint64 endMs = incident.endedMs != 0 ? incident.endedMs : incident.lastSeenMs;
-        row->setText(IncidentStart, wallSecondText(incident.startedMs));
-        row->setText(IncidentTitle, incidentTitle(incident));
-        const Tone worst = urgencyTone(urgencyOf(incident));
-        row->setIcon(IncidentTitle, tintedListIcon(toneIcon(worst), currentColors().tone(worst)));
-        row->setText(IncidentLength, u"\u2265 " + wholeSecondsText(Milliseconds(endMs - incident.startedMs)));
-        row->setText(IncidentEnding, incidentEndingText(incident, nowMs));
-        row->setText(IncidentAlerts, count(alertsOfIncident(incident, m_alerts.notices()).size()));
-        row->setText(IncidentActions, count(incident.actions.size()));
-        const Tone tone = incident.endedMs != 0 ? Tone::Neutral : worst;
-        row->setForeground(IncidentEnding, currentColors().tone(tone));
-        current = before && isSameIncident(*before, incident) ? i : current;
+    auto current = int(std::ranges::max_element(m_entries, {}, weightOfEntry) - m_entries.begin());
+    for (auto row = 0; row < m_entries.size(); ++row) {
+        showRow(row);
+        current = isSameEntry(before, m_entries.at(row)) ? row : current;
     }
     if (m_list->currentItem() != m_list->topLevelItem(current))
         m_list->setCurrentItem(m_list->topLevelItem(current));
@@ -224,28 +266,65 @@ void IncidentsPage::showList(QList<RecordedIncident> incidents)
     // A short list leaves its room to the story.
     m_list->setMaximumHeight(m_list->header()->sizeHint().height()
         + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
-    m_empty->setVisible(m_incidents.isEmpty());
-    m_splitter->setVisible(!m_incidents.isEmpty());
+    m_empty->setVisible(m_entries.isEmpty());
+    m_splitter->setVisible(!m_entries.isEmpty());
     showStory();
 }
 
-const RecordedIncident* IncidentsPage::selected() const
+void IncidentsPage::showRow(int row)
 {
-    const int row = m_list->indexOfTopLevelItem(m_list->currentItem());
-    return row >= 0 && row < m_incidents.size() ? &m_incidents.at(row) : nullptr;
+    const ProblemListEntry& entry = m_entries.at(row);
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const Tone worst = urgencyTone(urgencyOfEntry(entry));
+    NoticeLook look { entry.lead ? tr("unverified")
+            : entry.endedMs == 0 ? tr("ongoing")
+                                 : tr("ended"),
+        toneIcon(worst), worst };
+    if (entry.incident && (!entry.problem || entry.endedMs != 0))
+        look.word = incidentEndingText(*entry.incident, nowMs);
+    else if (!entry.problem && !entry.lead)
+        look = noticeLook(entry.alerts.value(0));
+    const qint64 endMs = entry.endedMs != 0 ? entry.endedMs : entry.incident ? entry.incident->lastSeenMs : nowMs;
+    QTreeWidgetItem* item = row < m_list->topLevelItemCount() ? m_list->topLevelItem(row) : new QTreeWidgetItem(m_list);
+    item->setText(IncidentStart, entry.startedMs == 0 ? unknownFigure() : wallSecondText(entry.startedMs));
+    item->setText(IncidentTitle, entryTitle(entry, m_problems.diagnosis()));
+    item->setIcon(IncidentTitle, tintedListIcon(look.icon, currentColors().tone(look.tone)));
+    item->setText(IncidentLength,
+        entry.startedMs == 0 ? unknownFigure()
+                             : QString(u"\u2265 " + wholeSecondsText(Milliseconds(endMs - entry.startedMs))));
+    item->setText(IncidentEnding, look.word);
+    item->setForeground(IncidentEnding, currentColors().tone(entry.endedMs != 0 ? Tone::Neutral : look.tone));
+    item->setText(IncidentAlerts, entry.alerts.isEmpty() ? unknownFigure() : noticeLook(entry.alerts.first()).word);
+    const qsizetype actions = entry.incident ? entry.incident->actions.size() : 0;
+    item->setText(IncidentActions, actions > 0 ? QString::number(actions) : unknownFigure());
+}
+
+ProblemListEntry IncidentsPage::selected() const { return m_entries.value(m_list->currentIndex().row()); }
+
+void IncidentsPage::selectAlert(const QString& noticeId)
+{
+    const auto found = std::ranges::find_if(std::as_const(m_entries), [&noticeId](const ProblemListEntry& entry) {
+        return !entry.alerts.isEmpty() && (noticeId.isEmpty() || entry.alerts.first().id == noticeId);
+    });
+    if (found != m_entries.cend())
+        m_list->setCurrentItem(m_list->topLevelItem(int(found - m_entries.cbegin())));
 }
 
 void IncidentsPage::showStory()
 {
-    const RecordedIncident* incident = selected();
-    if (!incident)
-        return;
-    m_story->showIncident(*incident, m_alerts.notices());
-    // A stored incident has no tokens, so a release from here could hit a later holder.
-    LockSubject subject { .locks = {}, .mostReleased = 0, .atMs = incident->lastSeenMs };
-    for (const QByteArray& key : incident->keys)
-        subject.locks.append({ key, incident->database });
-    m_actions->setSubject(subject);
+    const ProblemListEntry entry = selected();
+    const bool hasStory = entry.problem || entry.incident || entry.lead;
+    const bool hasAlert = !entry.alerts.isEmpty() && (!hasStory || entry.alerts.first().state != NoticeState::Resolved);
+    if (hasStory)
+        m_story->showEntry(entry, m_problems.diagnosis());
+    if (hasAlert)
+        m_alert->showNotice(entry.alerts.first());
+    m_story->setVisible(hasStory);
+    m_alert->setVisible(hasAlert);
+    m_actions->setSubject(hasAlert && !hasStory ? m_alert->subject() : subjectOfEntry(entry));
+    m_actions->setVisible(!hasAlert); // the alert has the same buttons
+    for (QWidget* button : std::as_const(m_incidentButtons))
+        button->setVisible(entry.incident.has_value());
 }
 
 } // namespace lockscope

@@ -3,7 +3,7 @@
 
 #include "base/result.h"
 #include "common/selectedperiod.h"
-#include "recording/recordedincident.h"
+#include "reports/diagnosis/problemlist.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -14,23 +14,27 @@ class QTreeWidget;
 
 namespace lockscope {
 
+class AlertControl;
+class AlertDetails;
 class AlertWatch;
 class IncidentStory;
 class LockActionBar;
 class MessageStrip;
+class ProblemWatch;
 
-/// Lists the incidents of a recording, the current ones first, and shows the story of the selected one. It reads them
-/// in a worker, and only while it is visible. GUI thread.
+/// One list of the current problems, the leads and the past incidents, with their alerts and actions. It reads the
+/// incidents in a worker, and only while it is visible. GUI thread.
 class IncidentsPage final : public QWidget {
     Q_OBJECT
 public:
-    /// An empty `auditFile` is the default location. `alerts` outlives the page.
-    IncidentsPage(QString auditFile, const AlertWatch& alerts, QWidget* parent);
+    /// An empty `auditFile` is the default location. `problems` and `alerts` outlive the page.
+    IncidentsPage(QString auditFile, const ProblemWatch& problems, AlertControl& alerts, QWidget* parent);
 
     /// Empty: there is no recording. `isRecorded`: new incidents are added to it.
     void setRecording(const QString& file, bool isRecorded);
     /// Lists only the incidents that overlap this period, if it is set.
     void setPeriod(const SelectedPeriod& period);
+    void selectAlert(const QString& noticeId); ///< empty: the first alert
 
 Q_SIGNALS:
     void exportRequested(const lockscope::RecordedIncident& incident);
@@ -43,21 +47,26 @@ protected:
 private:
     [[nodiscard]] QWidget* buildStory();
     void reload();
-    void showList(QList<RecordedIncident> incidents);
+    void showList();
+    void showRow(int row);
     void showStory();
-    [[nodiscard]] const RecordedIncident* selected() const;
+    [[nodiscard]] ProblemListEntry selected() const; ///< empty if there is none
 
     const QString m_auditFile;
+    const ProblemWatch& m_problems;
     const AlertWatch& m_alerts;
     QString m_recording;
     SelectedPeriod m_period;
-    QList<RecordedIncident> m_incidents; // in the order of the rows
+    QList<RecordedIncident> m_incidents;
+    QList<ProblemListEntry> m_entries; // in the order of the rows
     MessageStrip* m_message;
     QLabel* m_empty;
     QSplitter* m_splitter;
     QTreeWidget* m_list;
     IncidentStory* m_story;
+    AlertDetails* m_alert;
     LockActionBar* m_actions;
+    QList<QWidget*> m_incidentButtons;
     QTimer m_next;
     quint64 m_latestRead = 0; // the result of an earlier one is outdated
     bool m_isRecorded = false;

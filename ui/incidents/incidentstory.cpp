@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
 #include "base/text/bytetext.h"
 #include "common/selectedperiod.h"
 #include "common/widgets/labels.h"
@@ -65,7 +66,7 @@ QString storyWaitersText(const RecordedIncident& incident)
 StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>& alerts)
 {
     StoryEvents events { { incident.startedMs, IncidentStory::tr("The problem began at this time or earlier.") } };
-    for (const Notice& alert : alertsOfIncident(incident, alerts)) {
+    for (const Notice& alert : alerts) {
         if (alert.state == NoticeState::Resolved)
             events.append({ alert.sinceMs, IncidentStory::tr("The condition of the alert %1 began.").arg(alert.rule) });
         const QString text = alert.state == NoticeState::Resolved
@@ -106,12 +107,21 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
 
 } // namespace
 
-QString incidentTitle(const RecordedIncident& incident)
+QString entryTitle(const ProblemListEntry& entry, const ProblemReport& report)
 {
-    Problem problem;
-    problem.keys = incident.keys;
-    problem.keyCount = incident.keyCount;
-    return IncidentStory::tr("%1: %2").arg(problemTitle(incident.kind, urgencyOf(incident)), problemSubject(problem));
+    const QString form = IncidentStory::tr("%1: %2");
+    if (entry.problem)
+        return form.arg(problemTitle(entry.problem->kind, urgencyOf(*entry.problem)), problemSubject(*entry.problem));
+    if (entry.lead) {
+        const LeadText text = leadText(*entry.lead, report);
+        return form.arg(text.subject, text.facts);
+    }
+    if (!entry.incident)
+        return entry.alerts.value(0).cause;
+    Problem named;
+    named.keys = entry.incident->keys;
+    named.keyCount = entry.incident->keyCount;
+    return form.arg(problemTitle(entry.incident->kind, urgencyOf(*entry.incident)), problemSubject(named));
 }
 
 QString incidentEndingText(const RecordedIncident& incident, qint64 nowMs)
@@ -120,21 +130,6 @@ QString incidentEndingText(const RecordedIncident& incident, qint64 nowMs)
         return incident.ending == HoldEnd::Unknown ? IncidentStory::tr("ended") : holdEndText(incident.ending);
     return nowMs - incident.lastSeenMs <= ongoingIncidentAgeMs ? IncidentStory::tr("ongoing")
                                                                : IncidentStory::tr("no end was recorded");
-}
-
-QList<Notice> alertsOfIncident(const RecordedIncident& incident, const QList<Notice>& alerts)
-{
-    QList<Notice> found;
-    std::ranges::copy_if(alerts, std::back_inserter(found), [&incident](const Notice& alert) {
-        const bool isResolved = alert.state == NoticeState::Resolved;
-        return (isResolved || alert.state == NoticeState::Firing)
-            && (incident.endedMs == 0 || alert.sinceMs <= incident.endedMs)
-            && (!isResolved || alert.changedMs >= incident.startedMs)
-            && std::ranges::any_of(alert.locks, [&incident](const NoticedLock& lock) {
-                   return lock.database == incident.database && incident.keys.contains(lock.key);
-               });
-    });
-    return found;
 }
 
 IncidentStory::IncidentStory(QWidget* parent)
@@ -153,15 +148,26 @@ IncidentStory::IncidentStory(QWidget* parent)
     layout->addWidget(m_title);
     layout->addWidget(m_cycle, 0, Qt::AlignLeading);
     layout->addLayout(m_form);
-    layout->addStretch(1);
 }
 
-void IncidentStory::showIncident(const RecordedIncident& incident, const QList<Notice>& alerts)
+void IncidentStory::showEntry(const ProblemListEntry& entry, const ProblemReport& report)
 {
-    m_title->setText(incidentTitle(incident));
-    const QList<DeadlockStep> cycle = storedCycleOf(incident);
+    m_title->setText(entryTitle(entry, report));
+    const QList<DeadlockStep> cycle = entry.incident ? storedCycleOf(*entry.incident) : QList<DeadlockStep>();
     m_cycle->setCycle(cycle);
     m_cycle->setVisible(!cycle.isEmpty());
+    Lines lines = entry.incident ? linesOf(*entry.incident, entry.alerts) : Lines();
+    if (entry.problem && !entry.problem->hasEnded())
+        lines.append({ tr("Now"), problemSummary(*entry.problem) });
+    if (entry.lead) {
+        const LeadText text = leadText(*entry.lead, report);
+        lines += { { tr("May be normal"), text.innocent }, { tr("To decide"), text.decision } };
+    }
+    showLines(lines);
+}
+
+IncidentStory::Lines IncidentStory::linesOf(const RecordedIncident& incident, const QList<Notice>& alerts)
+{
     Lines lines;
     for (const IncidentHold& hold : incident.holds.mid(0, mostStoryHolds)) {
         const QString name = hold.client ? clientNameText(*hold.client) : incidentHolderName(hold);
@@ -178,7 +184,7 @@ void IncidentStory::showIncident(const RecordedIncident& incident, const QList<N
         lines.append({ tr("Result"), doubleRun });
     for (const StoryEvents events = storyEventsOf(incident, alerts); const auto& [ms, text] : events)
         lines.append({ wallSecondText(ms), text });
-    showLines(lines);
+    return lines;
 }
 
 // Unchanged lines keep their labels, and with them the text that the user has selected.

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/notice.h"
-#include "recording/recordedincident.h"
+#include "reports/diagnosis/problemlist.h"
 
 #include <QWidget>
 
@@ -13,17 +12,18 @@ namespace lockscope {
 
 class DeadlockGraph;
 
-/// What happened in one incident: the wait graph, the holders and waiters, and its events in order. GUI thread.
+/// One problem, lead or incident: the wait graph, the holders and waiters, and its events in order. GUI thread.
 class IncidentStory final : public QWidget {
     Q_OBJECT
 public:
     explicit IncidentStory(QWidget* parent);
 
-    /// `alerts` are all that the window knows; the story picks those about its locks.
-    void showIncident(const RecordedIncident& incident, const QList<Notice>& alerts);
+    /// `entry` is from the list of `report`, and is more than an alert.
+    void showEntry(const ProblemListEntry& entry, const ProblemReport& report);
 
 private:
     using Lines = QList<std::pair<QString, QString>>;
+    [[nodiscard]] static Lines linesOf(const RecordedIncident& incident, const QList<Notice>& alerts);
     void showLines(const Lines& lines);
 
     QLabel* m_title;
@@ -33,10 +33,8 @@ private:
 };
 
 /// Translated: `Possibly blocking: lock:a`, with the title that the problem panel uses.
-[[nodiscard]] QString incidentTitle(const RecordedIncident& incident);
+[[nodiscard]] QString entryTitle(const ProblemListEntry& entry, const ProblemReport& report);
 /// Translated: `force-released`, `expired`, `ongoing`.
 [[nodiscard]] QString incidentEndingText(const RecordedIncident& incident, qint64 nowMs);
-/// The alerts that named one of the incident's locks while it lasted.
-[[nodiscard]] QList<Notice> alertsOfIncident(const RecordedIncident& incident, const QList<Notice>& alerts);
 
 } // namespace lockscope

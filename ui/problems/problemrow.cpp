@@ -126,7 +126,7 @@ void ProblemRow::showProblem(const Problem& problem, SteadyTime now, bool isComp
     setAccessibleName(spoken.join(u'\n'));
     m_actions->setAccessibleName(accessibleName());
     m_actions->setOffersRelease(!isQuiet);
-    showSubject();
+    m_actions->setSubject(subjectOfProblem(problem));
     fitToWidth();
 }
 
@@ -136,19 +136,18 @@ void ProblemRow::setUsualHold(const QString& comparison)
     fitToWidth();
 }
 
-void ProblemRow::showSubject()
+LockSubject subjectOfProblem(const Problem& problem)
 {
     LockSubject subject;
-    for (const SharedLock& lock : m_problem.locks)
+    for (const SharedLock& lock : problem.locks)
         subject.locks.append({ lock->key, lock->database, lock->id.isValid() ? lock : SharedLock() });
-    for (const QByteArray& key : subject.locks.isEmpty() ? m_problem.keys : QList<QByteArray>())
-        subject.locks.append({ key, m_problem.database });
-    if (m_problem.kind == ProblemKind::Deadlock)
+    for (const QByteArray& key : subject.locks.isEmpty() ? problem.keys : QList<QByteArray>())
+        subject.locks.append({ key, problem.database });
+    if (problem.kind == ProblemKind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
-    else if (!m_problem.isAboutCurrentHolds() || m_problem.severity == TraceSeverity::Info
-        || m_problem.verdict.holdsData)
+    else if (!problem.isAboutCurrentHolds() || problem.severity == TraceSeverity::Info || problem.verdict.holdsData)
         subject.mostReleased = 0;
-    m_actions->setSubject(subject);
+    return subject;
 }
 
 void ProblemRow::resizeEvent(QResizeEvent*)

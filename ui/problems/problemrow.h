@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/problemreport.h"
+#include "common/lockrequest.h"
 #include "common/style/theme.h"
 #include "connections/suggestedcommand.h"
 
@@ -36,7 +37,6 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void showSubject();
     void fitToWidth();
 
     Problem m_problem;
@@ -48,5 +48,8 @@ private:
     QToolButton* m_normal;
     LockActionBar* m_actions;
 };
+
+/// The problem's locks, and how many of them a release may take.
+[[nodiscard]] LockSubject subjectOfProblem(const Problem& problem);
 
 } // namespace lockscope

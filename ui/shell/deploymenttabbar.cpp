@@ -95,17 +95,17 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
         return;
     const qsizetype alerts = summary.alerts.value_or(0);
-    const QString count = summary.tally.quietSinceMs != 0 ? tr("%1, quiet") : QStringLiteral("%1");
+    // A bare number is always the number of problems.
     if (summary.hasLostLock)
         tail->alerts->setState(Tone::Danger, QStringLiteral("danger"), tr("Lock lost"));
     else if (summary.tally.problems > 0)
         tail->alerts->setState(
-            urgencyTone(summary.tally.worst), QStringLiteral("warning"), count.arg(problemCountText(summary.tally)));
+            urgencyTone(summary.tally.worst), QStringLiteral("warning"), problemCountText(summary.tally));
     else if (summary.tally.quietSinceMs != 0 && alerts == 0)
         tail->alerts->setState(Tone::Warning, QStringLiteral("warning"), tr("Quiet"));
     else
         tail->alerts->setState(
-            summary.alertTone(), QStringLiteral("notifications"), count.arg(QLocale().toString(alerts)));
+            summary.alertTone(), QStringLiteral("notifications"), tr("%Ln alerts", nullptr, int(alerts)));
     tail->alerts->setVisible(
         alerts > 0 || summary.tally.problems > 0 || summary.hasLostLock || summary.tally.quietSinceMs != 0);
     tail->resize(tail->layout()->sizeHint());

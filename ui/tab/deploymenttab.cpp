@@ -2,7 +2,6 @@
 #include "tab/deploymenttab.h"
 
 #include "alerts/alertcontrol.h"
-#include "alerts/alertspanel.h"
 #include "board/wallboard.h"
 #include "common/clipboard.h"
 #include "common/presentation.h"
@@ -332,20 +331,14 @@ void DeploymentTab::wireAlerts()
         m_alerts->setFilter(filterBar()->text());
         onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty());
     });
-    m_alerts->panel()->hide();
-    m_pages->addPage(ActionId::ShowAlerts, [this] { return m_alerts->panel(); });
-    connect(m_alerts, &AlertControl::panelWanted, this, [this] {
-        Q_EMIT attentionWanted();
-        m_pages->open(ActionId::ShowAlerts);
-    });
+    const auto showAlert = [this](const QString& noticeId) {
+        if (!Presentation::isOn())
+            static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectAlert(noticeId);
+    };
+    connect(m_registry->action(ActionId::ShowAlerts), &QAction::triggered, this, [showAlert] { showAlert({}); });
+    connect(m_alerts, &AlertControl::noticeWanted, this, &DeploymentTab::attentionWanted);
+    connect(m_alerts, &AlertControl::noticeWanted, this, showAlert);
     connect(m_alerts, &AlertControl::noticesChanged, this, &DeploymentTab::updateSummary);
-    connect(m_alerts, &AlertControl::lockWanted, this, [this](const NoticedLock& lock) {
-        m_pages->open(ActionId::FocusTable);
-        if (model()->record(lock.id))
-            m_guide->showLock(lock.id);
-        else
-            m_table->tellMissing(lock.key);
-    });
 }
 
 void DeploymentTab::wireSession()
@@ -405,7 +398,6 @@ void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
     m_pages->addPage(ActionId::ShowIncidents, [this] { return makeIncidentsPage(); });
     connect(m_monitor, &MonitorControl::periodChanged, this, [this, &serverWindows] {
         m_story->setPeriod(m_monitor->period());
-        m_alerts->panel()->setPeriod(m_monitor->period());
         serverWindows.setPeriod(m_monitor->period());
     });
     const RecordingKeeper* keeper = &m_past->keeper();
@@ -419,7 +411,7 @@ void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
 
 QWidget* DeploymentTab::makeIncidentsPage()
 {
-    auto* page = new IncidentsPage(m_options.auditFile, m_alerts->watch(), this);
+    auto* page = new IncidentsPage(m_options.auditFile, m_session->trace().problems(), *m_alerts, this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
         page->setRecording(

@@ -33,8 +33,6 @@ constexpr std::array pageBarEntries {
         "window.md#locks" },
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
         QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "history", "window.md#incidents" },
-    PageBarEntry { ActionId::ShowAlerts, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Alerts"), "",
-        "window.md#alerts" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
         "force-release.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),
@@ -206,15 +204,12 @@ void PageBar::addView(ActionId view, const QString& title)
             button->setChecked(true);
     });
     m_viewBar->layout()->addWidget(button);
-    if (view == ActionId::ShowAlerts)
-        m_alerts = button;
 }
 
 void PageBar::setAlertCount(qsizetype count, Tone tone)
 {
     m_incidents->setMark(count > 0 ? std::optional(tone) : std::nullopt);
     m_incidents->setAccessibleDescription(count > 0 ? tr("%Ln alerts", nullptr, int(count)) : QString());
-    m_alerts->setText(count > 0 ? tr("Alerts (%L1)").arg(count) : tr("Alerts"));
 }
 
 void PageBar::paintEvent(QPaintEvent*) { QPainter(this).fillRect(width() - 1, 0, 1, height(), currentColors().border); }

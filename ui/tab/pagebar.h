@@ -22,7 +22,7 @@ public:
     PageBar(const ActionRegistry& registry, PageList& pages, QWidget* parent);
 
     [[nodiscard]] QWidget* viewBar() const { return m_viewBar; } ///< for the tab to place above the page
-    /// Marks the page and the view of the alerts; 0: no mark.
+    /// Marks the Incidents page; 0: no mark.
     void setAlertCount(qsizetype count, Tone tone);
 
 protected:
@@ -36,7 +36,6 @@ private:
     PageList& m_pages;
     QWidget* m_viewBar;
     PageButton* m_incidents = nullptr;
-    QToolButton* m_alerts = nullptr;
 };
 
 /// The first view of the page that has this view.

@@ -17,7 +17,7 @@ constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, Ac
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
     ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab,
     ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident, ActionId::ShowIncidents,
-    ActionId::ShowHistory, ActionId::ShowLockHistory };
+    ActionId::ShowAlerts, ActionId::ShowHistory, ActionId::ShowLockHistory };
 
 } // namespace
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcontrol.h"
-#include "alerts/alertspanel.h"
+#include "alerts/alertdetails.h"
 #include "alerts/rulestext.h"
 #include "common/presentation.h"
 #include "locktable/filterbar.h"
@@ -178,11 +178,12 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     const AlertControl& control = *live.part<AlertControl>();
     QTRY_COMPARE_WITH_TIMEOUT(control.watch().firingCount(), 1, patienceMs);
     live.action(ActionId::ShowAlerts)->trigger();
+    const AlertDetails& details = *live.part<AlertDetails>();
     const QString server = live.cli.server().socketPath();
-    QTRY_VERIFY_WITH_TIMEOUT(textsOf(*control.panel()).contains(u"secret-host"), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(textsOf(details).contains(u"secret-host"), patienceMs);
     // The commands under "Copy as" name the server.
-    const auto copiedTexts = [&control] {
-        QMenu* menu = control.panel()->findChild<QToolButton*>(u"copyLocks"_s)->menu();
+    const auto copiedTexts = [&details] {
+        QMenu* menu = details.findChild<QToolButton*>(u"copyLocks"_s)->menu();
         Q_EMIT menu->aboutToShow();
         QString texts;
         for (const QList<QAction*> actions = menu->actions(); QAction * action : actions) {
@@ -193,9 +194,7 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     };
     QVERIFY(copiedTexts().contains(server));
     Presentation::instance().setOn(true);
-    const QString shown = textsOf(*control.panel()) + copiedTexts();
-    QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
-        qPrintable(shown));
+    QVERIFY(!details.isVisible() && !live.action(ActionId::ShowAlerts)->isEnabled());
 }
 
 } // namespace lockscope

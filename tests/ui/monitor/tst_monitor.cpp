@@ -250,7 +250,7 @@ void MonitorTest::stoppedWorkersAreObvious()
     QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"Quiet"_s);
     summary.tally.problems = 2;
     bar.setSummary(1, summary);
-    QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"2, quiet"_s);
+    QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"2"_s);
 }
 
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()

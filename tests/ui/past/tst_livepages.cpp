@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcontrol.h"
 #include "alerts/alertrulesdialog.h"
-#include "alerts/alertspanel.h"
 #include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "doctor/doctorpage.h"
 #include "doctor/findingcard.h"
+#include "incidents/incidentspage.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
@@ -312,8 +313,7 @@ void LivePagesTest::pagesFitASmallWindow()
 
     AlertWatch& alerts = m_live->part<AlertControl>()->watch();
     QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
-    AlertsPanel panel(alerts);
-    panel.setHasFilter(true);
+    IncidentsPage panel({}, session().trace().problems(), *m_live->part<AlertControl>(), nullptr);
     AlertRulesDialog rules(alerts);
     HoldsPanel history({});
     history.setFile(m_live->window->past()->keeper().file(), false);

@@ -434,20 +434,19 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
     QVERIFY(m_tab->details()->lock()->key.startsWith("lock:import:chunk:"));
 
-    const QWidget* alerts = m_tab->pages().open(ActionId::ShowAlerts);
-    QTRY_VERIFY_WITH_TIMEOUT(actionIn(alerts, "releaseLocks")->isEnabled(), incidentPatience);
+    const QWidget* alerts = m_tab->pages().open(ActionId::ShowIncidents);
     keepPicture(*m_fixture->shell, u"problems-alerts"_s);
     QVERIFY(!namesIn(*alerts).contains(u"lockscope-cli"));
-    auto* notices = alerts->findChild<QTreeWidget*>(u"notices"_s);
+    auto* notices = alerts->findChild<QTreeWidget*>(u"incidents"_s);
     const auto select = [notices](const QString& cause) {
         notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 1).value(0));
         return notices->currentItem() != nullptr;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(select(u"deadlocked"_s), incidentPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(select(u"Deadlock"_s), incidentPatience);
     QTest::keyClick(notices, Qt::Key_Delete);
     QVERIFY(dialog() && dialog()->review().count() == 1); // as in the panel
     QVERIFY(takeDialogKey().startsWith("lock:account:"));
-    QTRY_VERIFY_WITH_TIMEOUT(select(u"30 locks have no TTL"_s), incidentPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(select(u"Abandoned: 30 locks"_s), incidentPatience);
     QCOMPARE(actionIn(alerts, "releaseLocks")->text(), u"Release 30…"_s);
     actionIn(alerts, "showLocks")->click();
     QVERIFY(m_tab->view()->isVisible());

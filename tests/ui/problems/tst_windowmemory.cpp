@@ -3,6 +3,8 @@
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
 
+#include <QTreeWidget>
+
 using namespace lockscope;
 using namespace Qt::StringLiterals;
 
@@ -28,6 +30,8 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     live.window->connectTo(choice);
     QTRY_VERIFY(!panelText().contains(lead));
     QTRY_VERIFY2_WITH_TIMEOUT(panelText().contains(lead), qPrintable(panelText()), LiveWindow::patienceMs);
+    live.action(ActionId::ShowIncidents)->trigger();
+    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(3), u"unverified"_s);
 }
 
 void WindowMemoryTest::droppedLocksAreAProblem()
@@ -38,6 +42,10 @@ void WindowMemoryTest::droppedLocksAreAProblem()
     QVERIFY(live.waitForScan());
     live.cli.ask({ "FLUSHALL" });
     QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().tally.problems, 1, LiveWindow::patienceMs);
+    live.action(ActionId::ShowIncidents)->trigger();
+    const auto* list = live.part<QTreeWidget>("incidents");
+    QTRY_VERIFY_WITH_TIMEOUT(live.part<QWidget>("visitIncident")->isVisible(), LiveWindow::patienceMs);
+    QCOMPARE(list->findItems(u"Lost: lock:export"_s, Qt::MatchStartsWith, 1).size(), 1);
     keepPicture(live.host->shell, u"problems-lost"_s);
 }
 

@@ -60,8 +60,8 @@ private Q_SLOTS:
 namespace {
 
 constexpr int shellPatience = ShellFixture::patience;
-constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowAlerts, ActionId::ShowAudit,
-    ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
+constexpr std::array shellPages { ActionId::ShowIncidents, ActionId::ShowAudit, ActionId::ShowStressLab,
+    ActionId::ShowServer, ActionId::FocusTable };
 
 void clickRow(QTreeWidget* list, int row)
 {
@@ -253,7 +253,7 @@ void ShellWindowTest::goToSearchesAllTabs()
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.visible("jumpDialog"), shellPatience);
     };
     for (DeploymentTab* from : { second, static_cast<DeploymentTab*>(nullptr) }) {
-        first->pages().open(ActionId::ShowAlerts);
+        first->pages().open(ActionId::ShowIncidents);
         goTo(from, QStringLiteral("zebra"));
         QCOMPARE(fixture.shell->currentTab(), first);
         QVERIFY(first->view()->isVisible());

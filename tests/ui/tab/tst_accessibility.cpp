@@ -67,8 +67,8 @@ private Q_SLOTS:
 
 namespace {
 
-constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowAlerts,
-    ActionId::ShowAudit, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
+constexpr std::array pagesOfATab { ActionId::ShowIncidents, ActionId::ShowHistory, ActionId::ShowAudit,
+    ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 bool isInteractive(const QWidget* widget)
 {

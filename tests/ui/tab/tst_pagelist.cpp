@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pagelist.h"
 
-#include "alerts/alertspanel.h"
+#include "alerts/alertbar.h"
 #include "operations/holdingspanel.h"
 #include "ui/windowfixture.h"
 
@@ -17,8 +17,8 @@ private Q_SLOTS:
 void PageListTest::aPanelComesBeforeAnotherPage()
 {
     WindowFixture fixture;
-    const auto* alerts = fixture.window.findChild<AlertsPanel*>();
     fixture.action(ActionId::ShowAlerts)->trigger();
+    const auto* alerts = fixture.window.findChild<AlertBar*>();
     QTRY_VERIFY(!alerts->visibleRegion().isEmpty());
     QVERIFY(!fixture.window.view()->isVisible());
     fixture.action(ActionId::ShowHoldings)->trigger();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertbar.h"
 #include "alerts/alertcontrol.h"
 #include "alerts/alertrulesdialog.h"
-#include "alerts/alertspanel.h"
 #include "connections/connectionopener.h"
 #include "deployment/alertwatch.h"
 #include "deployment/recordingplace.h"
@@ -49,7 +49,7 @@ Q_SIGNALS:
 };
 
 /// Alerts in the window: badge, list, marks, silences, rules, and the desktop's messages.
-class AlertsPanelTest final : public QObject {
+class WindowAlertsTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase()
@@ -75,9 +75,9 @@ private Q_SLOTS:
 
 private:
     void write(const QByteArray& rules) const;
-    [[nodiscard]] QAbstractButton* badge() const { return part<QAbstractButton>("showAlertsView"); }
-    [[nodiscard]] bool hasCount() const { return badge()->text().contains(u'('); }
-    [[nodiscard]] QTreeWidget* notices() const { return part<QTreeWidget>("notices"); }
+    void showAlerts() const { m_fixture->action(ActionId::ShowAlerts)->trigger(); }
+    [[nodiscard]] bool hasCount() const { return m_fixture->window.summary().alerts.value_or(0) > 0; }
+    [[nodiscard]] QTreeWidget* notices() const { return part<QTreeWidget>("incidents"); }
     template <typename T> [[nodiscard]] T* part(const char* name) const
     {
         return m_fixture->window.findChild<T*>(QString::fromLatin1(name));
@@ -95,13 +95,13 @@ const QByteArray ruleForOneLock = "[rule paid-twice]\nfilter = key:lock:payments
 
 } // namespace
 
-void AlertsPanelTest::write(const QByteArray& rules) const
+void WindowAlertsTest::write(const QByteArray& rules) const
 {
     QFile file(m_folder->filePath(QStringLiteral("alerts.conf")));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(rules) == rules.size());
 }
 
-void AlertsPanelTest::init()
+void WindowAlertsTest::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("LOCKSCOPE_ALERTS_FILE", m_folder->filePath(QStringLiteral("alerts.conf")).toUtf8());
@@ -112,33 +112,34 @@ void AlertsPanelTest::init()
     m_fixture = std::make_unique<WindowFixture>(options);
 }
 
-void AlertsPanelTest::cleanup()
+void WindowAlertsTest::cleanup()
 {
     m_fixture.reset();
     m_folder.reset();
 }
 
-void AlertsPanelTest::aLockInTroubleIsToldQuietly()
+void WindowAlertsTest::aLockInTroubleIsToldQuietly()
 {
     m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
     QTRY_VERIFY(m_fixture->window.model()->rowCount() > 0);
     QVERIFY(!hasCount());
     const LockId id = m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
     QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
-    QVERIFY(!notices()->isVisible()); // nothing opens by itself
-    badge()->click();
+    QVERIFY(!notices()); // nothing opens by itself
+    showAlerts();
     QTRY_VERIFY(notices()->isVisible());
     QCOMPARE(notices()->topLevelItemCount(), 1);
-    QCOMPARE(notices()->topLevelItem(0)->text(0), QStringLiteral("critical"));
+    QCOMPARE(notices()->topLevelItem(0)->text(3), QStringLiteral("critical"));
     auto* locks = part<QListWidget>("noticedLocks");
     QVERIFY2(locks->item(0)->text().contains(QStringLiteral("lock:payments")), qPrintable(locks->item(0)->text()));
+    locks->setCurrentRow(0);
     Q_EMIT locks->itemActivated(locks->item(0));
     QCOMPARE(m_fixture->window.view()->currentLock(), id);
     QVERIFY(m_fixture->window.view()->isVisible());
-    badge()->click();
+    showAlerts();
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("resolved"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(3), QStringLiteral("resolved"), patience);
 
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     constexpr qint64 hourMs = 3'600'000;
@@ -148,13 +149,13 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
     }
 }
 
-void AlertsPanelTest::aStuckLockIsNeverAnAllClear()
+void WindowAlertsTest::aStuckLockIsNeverAnAllClear()
 {
     m_fixture->action(ActionId::ShowAlerts)->trigger();
     const auto* summary = part<QLabel>("alertSummary");
     const auto* remarks = part<QLabel>("alertRemarks");
     m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
-    const QString allClear = AlertsPanel::tr("No alerts");
+    const QString allClear = AlertBar::tr("No alerts");
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
     m_fixture->fake->put("lock:forever", "web-2:1", Milliseconds(-1));
     QTRY_VERIFY_WITH_TIMEOUT(remarks->isVisible() && remarks->text().contains(QStringLiteral("--stuck")), patience);
@@ -165,9 +166,9 @@ void AlertsPanelTest::aStuckLockIsNeverAnAllClear()
     QTRY_VERIFY_WITH_TIMEOUT(summary->text() != allClear, patience);
 }
 
-void AlertsPanelTest::theFilterBecomesARule()
+void WindowAlertsTest::theFilterBecomesARule()
 {
-    auto* button = part<QPushButton>("alertOnFilter");
+    auto* button = part<QToolButton>("alertOnFilterButton");
     QVERIFY(button->isHidden());
     const QString filter = QStringLiteral(R"("two words" key=="lock:a b")");
     m_fixture->window.filterBar()->setText(filter);
@@ -179,7 +180,7 @@ void AlertsPanelTest::theFilterBecomesARule()
 }
 
 /// `lockscope-cli alerts` reads this file when no recorder runs.
-void AlertsPanelTest::theWindowPublishesItsAlertsWhileItIsOpen()
+void WindowAlertsTest::theWindowPublishesItsAlertsWhileItIsOpen()
 {
     const QList<ConnectionSpec> masters = m_fixture->lastChoice.masters();
     const AlertFiles files = AlertFiles::beside(standardRecording(masters)).ofWindow();
@@ -202,11 +203,11 @@ void AlertsPanelTest::theWindowPublishesItsAlertsWhileItIsOpen()
     QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(files.state), patience);
 }
 
-void AlertsPanelTest::aSilenceHasAnEndAndAReason()
+void WindowAlertsTest::aSilenceHasAnEndAndAReason()
 {
     m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
     QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
-    badge()->click();
+    showAlerts();
     QTRY_VERIFY(part<QPushButton>("silenceNotice")->isVisible());
     part<QPushButton>("silenceNotice")->click();
     auto* add = part<QPushButton>("addSilence");
@@ -217,21 +218,21 @@ void AlertsPanelTest::aSilenceHasAnEndAndAReason()
     QCOMPARE(list->topLevelItemCount(), 1);
     QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("planned work"));
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("silenced"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(3), QStringLiteral("silenced"), patience);
     list->setCurrentItem(list->topLevelItem(0));
     part<QPushButton>("endSilence")->click();
     QCOMPARE(list->topLevelItemCount(), 0);
     QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
 }
 
-void AlertsPanelTest::aSilenceShowsWhatItMatches()
+void WindowAlertsTest::aSilenceShowsWhatItMatches()
 {
     m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
     m_fixture->fake->put("old:lock:Payments7", "web-3:1", std::chrono::minutes(1));
     write("[rule paid-twice]\nfilter = key==lock:payments\nseverity = critical\n");
     const AlertWatch& alerts = m_fixture->window.findChild<AlertControl*>()->watch();
     QTRY_VERIFY_WITH_TIMEOUT(alerts.firingCount() == 1 && alerts.notices().first().keyCount == 1, patience);
-    badge()->click();
+    showAlerts();
     QTRY_VERIFY(part<QPushButton>("silenceNotice")->isVisible());
     part<QPushButton>("silenceNotice")->click();
     part<QLineEdit>("silenceReason")->setText(QStringLiteral("planned work"));
@@ -245,7 +246,7 @@ void AlertsPanelTest::aSilenceShowsWhatItMatches()
     QVERIFY(preview->text().contains(QStringLiteral("held > soon")));
 }
 
-void AlertsPanelTest::suggestedCommandsKeepTheConnection()
+void WindowAlertsTest::suggestedCommandsKeepTheConnection()
 {
     SavedConnection saved;
     saved.name = QStringLiteral("my shop");
@@ -262,10 +263,11 @@ void AlertsPanelTest::suggestedCommandsKeepTheConnection()
         release.endsWith(QStringLiteral(" --connection 'eu/my shop' --environment production")), qPrintable(release));
 }
 
-void AlertsPanelTest::rulesAreEditedWithAPreview()
+void WindowAlertsTest::rulesAreEditedWithAPreview()
 {
     m_fixture->fake->put("lock:orders", "web-2:1", std::chrono::minutes(1));
     QTRY_VERIFY(m_fixture->window.model()->rowCount() > 0);
+    showAlerts();
     part<QPushButton>("alertRules")->click();
     auto* editor = part<QPlainTextEdit>("ruleEditor");
     auto* preview = part<QTreeWidget>("rulePreview");
@@ -287,8 +289,9 @@ void AlertsPanelTest::rulesAreEditedWithAPreview()
     QVERIFY(file.readAll().startsWith("[rule orders]"));
 }
 
-void AlertsPanelTest::thePreviewKnowsNothingOfASilentServer()
+void WindowAlertsTest::thePreviewKnowsNothingOfASilentServer()
 {
+    showAlerts();
     part<QPushButton>("alertRules")->click();
     const QWidget* dialog = part<QPlainTextEdit>("ruleEditor")->window();
     const auto says = [dialog](const QString& text) {
@@ -309,7 +312,7 @@ void AlertsPanelTest::thePreviewKnowsNothingOfASilentServer()
     QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("No alerts would fire")), patience);
 }
 
-void AlertsPanelTest::rulesAreSavedSafely()
+void WindowAlertsTest::rulesAreSavedSafely()
 {
     VERIFY_SAVES_SAFELY(QStringLiteral("alerts.conf"), ruleForOneLock, [](const QString& path) {
         AlertWatch alerts(path);
@@ -322,12 +325,12 @@ void AlertsPanelTest::rulesAreSavedSafely()
     });
 }
 
-void AlertsPanelTest::faultsInTheRulesAreTold()
+void WindowAlertsTest::faultsInTheRulesAreTold()
 {
     write("[rule broken]\nnonsense = 1\n");
     m_fixture->action(ActionId::ShowAlerts)->trigger();
     const auto isTold = [this] {
-        const QList<QLabel*> labels = m_fixture->window.findChild<AlertsPanel*>()->findChildren<QLabel*>();
+        const QList<QLabel*> labels = m_fixture->window.findChild<AlertBar*>()->findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
             return label->isVisible() && label->text().contains(QStringLiteral("alerts.conf:2"));
         });
@@ -338,7 +341,7 @@ void AlertsPanelTest::faultsInTheRulesAreTold()
 }
 
 /// The recorder and `alerts silence` write the same file.
-void AlertsPanelTest::aSilenceOfAnotherProgramCounts()
+void WindowAlertsTest::aSilenceOfAnotherProgramCounts()
 {
     m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
     QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
@@ -349,8 +352,9 @@ void AlertsPanelTest::aSilenceOfAnotherProgramCounts()
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
 }
 
-void AlertsPanelTest::theDesktopsMessageOpensTheLock()
+void WindowAlertsTest::theDesktopsMessageOpensTheLock()
 {
+    showAlerts();
     QCOMPARE(part<QLabel>("noNotifications") == nullptr, NotificationService::isSupported());
 #ifdef LOCKSCOPE_NO_DBUS
     QSKIP("Qt D-Bus is not installed");
@@ -384,5 +388,5 @@ void AlertsPanelTest::theDesktopsMessageOpensTheLock()
 
 } // namespace lockscope
 
-QTEST_MAIN(lockscope::AlertsPanelTest)
-#include "tst_alertspanel.moc"
+QTEST_MAIN(lockscope::WindowAlertsTest)
+#include "tst_windowalerts.moc"

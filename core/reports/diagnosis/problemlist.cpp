@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/problemlist.h"
+
+#include "assessment/results/groupresults.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& problem)
+{
+    const auto isShared = [&incident](const QByteArray& key) { return incident.keys.contains(key); };
+    if (incident.database != problem.database
+        || (problem.keys.isEmpty() ? incident.kind != problem.kind : std::ranges::none_of(problem.keys, isShared)))
+        return false;
+    if (problem.remembered)
+        return problem.remembered->startedMs == incident.startedMs;
+    // A trace's finding outlasts the incident that recorded it.
+    return incident.endedMs == 0
+        || (problem.locks.empty() && incident.kind == problem.kind && incident.endedMs >= problem.startedAtMs);
+}
+
+bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
+{
+    const bool isResolved = alert.state == NoticeState::Resolved;
+    if ((entry.endedMs != 0 && (!isResolved || alert.sinceMs > entry.endedMs))
+        || (isResolved && alert.changedMs < entry.startedMs))
+        return false;
+    return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) {
+        return (entry.problem && lock.database == entry.problem->database && entry.problem->keys.contains(lock.key))
+            || (entry.incident && lock.database == entry.incident->database && entry.incident->keys.contains(lock.key));
+    });
+}
+
+void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& alerts)
+{
+    for (const Notice& alert : alerts) {
+        const bool isResolved = alert.state == NoticeState::Resolved;
+        // Only an entry's first alert can be silenced, so each further active one is an entry of its own.
+        const auto owner = std::find_if(entries.begin(), entries.end(), [&](const ProblemListEntry& entry) {
+            return isAlertOfEntry(alert, entry)
+                && (isResolved || entry.alerts.isEmpty() || entry.alerts.first().state == NoticeState::Resolved);
+        });
+        if (owner == entries.end())
+            entries.append(
+                { .alerts = { alert }, .startedMs = alert.sinceMs, .endedMs = isResolved ? alert.changedMs : 0 });
+        else
+            owner->alerts.insert(isResolved ? owner->alerts.size() : 0, alert);
+    }
+}
+
+} // namespace
+
+QList<ProblemListEntry> problemList(
+    const ProblemReport& report, const QList<RecordedIncident>& incidents, const QList<Notice>& alerts)
+{
+    QList<ProblemListEntry> entries;
+    for (const Problem& problem : report.problems) {
+        if (problem.severity != TraceSeverity::Info)
+            entries.append({ .problem = problem, .startedMs = problem.startedAtMs, .endedMs = problem.endedAtMs });
+    }
+    const qsizetype problems = entries.size();
+    for (const RecordedIncident& incident : incidents) {
+        bool isListed = false;
+        for (qsizetype i = 0; i < problems; ++i) {
+            ProblemListEntry& entry = entries[i];
+            if (entry.incident || !entry.problem || !isIncidentOfProblem(incident, *entry.problem))
+                continue;
+            entry.incident = incident;
+            entry.startedMs = incident.startedMs;
+            isListed = true;
+        }
+        if (!isListed)
+            entries.append({ .incident = incident, .startedMs = incident.startedMs, .endedMs = incident.endedMs });
+    }
+    addAlertsToEntries(entries, alerts);
+    for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads)
+        entries.append({ .lead = lead });
+    std::stable_sort(entries.begin() + problems, entries.end(), [](const auto& one, const auto& other) {
+        return std::pair(one.endedMs == 0, one.startedMs) > std::pair(other.endedMs == 0, other.startedMs);
+    });
+    return entries;
+}
+
+} // namespace lockscope

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertbar.h"
+
+#include "base/platform/desktop/notificationservice.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "deployment/alertwatch.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// Says "No alerts" only when the rules were evaluated for all locks and nothing speaks against it.
+QString alertSummary(const AlertWatch& alerts)
+{
+    if (const qsizetype firing = alerts.firingCount(); firing > 0)
+        return AlertBar::tr("%Ln alerts", nullptr, int(firing));
+    if (alerts.isBlind())
+        return AlertBar::tr("Alerting is paused until the locks can be read");
+    const auto has
+        = [&alerts](NoticeState state) { return std::ranges::count(alerts.notices(), state, &Notice::state) > 0; };
+    if (has(NoticeState::Pending))
+        return AlertBar::tr("Alerts are pending");
+    if (has(NoticeState::Firing))
+        return AlertBar::tr("All firing alerts are silenced");
+    return alerts.remarks().lines.isEmpty() ? AlertBar::tr("No alerts") : AlertBar::tr("No alerts are firing");
+}
+
+} // namespace
+
+AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
+    : QWidget(parent)
+    , m_alerts(alerts)
+    , m_summary(textLabel({}, this))
+    , m_remarks(textLabel({}, this))
+    , m_trouble(new MessageStrip(this))
+{
+    m_summary->setObjectName(QStringLiteral("alertSummary"));
+    m_remarks->setObjectName(QStringLiteral("alertRemarks"));
+    m_remarks->setForegroundRole(QPalette::PlaceholderText);
+    auto* silences = new QPushButton(tr("S&ilences…"), this);
+    auto* rules = new QPushButton(tr("&Rules…"), this);
+    silences->setObjectName(QStringLiteral("silences"));
+    rules->setObjectName(QStringLiteral("alertRules"));
+    connect(silences, &QPushButton::clicked, this, &AlertBar::silencesWanted);
+    connect(rules, &QPushButton::clicked, this, &AlertBar::rulesWanted);
+    auto* bar = new QHBoxLayout;
+    bar->addWidget(m_summary, 1);
+    bar->addWidget(silences);
+    bar->addWidget(rules);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addLayout(bar);
+    layout->addWidget(m_remarks);
+    if (!NotificationService::isSupported()) {
+        QLabel* note
+            = textLabel(tr("Desktop notifications are unavailable because this build has no D-Bus support."), this);
+        note->setObjectName(QStringLiteral("noNotifications"));
+        layout->addWidget(note);
+    }
+    layout->addWidget(m_trouble);
+    connect(&alerts, &AlertWatch::changed, this, &AlertBar::refresh);
+    refresh();
+}
+
+void AlertBar::refresh()
+{
+    m_summary->setText(alertSummary(m_alerts));
+    m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
+    // Firing alerts get the room.
+    const bool qualifiesSummary = m_alerts.firingCount() == 0 || !m_alerts.remarks().coverage.isComplete();
+    m_remarks->setVisible(qualifiesSummary && !m_alerts.remarks().lines.isEmpty());
+    if (m_alerts.trouble().isEmpty())
+        m_trouble->clear();
+    else
+        m_trouble->showMessage(Tone::Warning,
+            tr("The alert rules or silences have errors. The last valid rules and silences remain in effect."),
+            m_alerts.trouble());
+}
+
+} // namespace lockscope

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+
+namespace lockscope {
+
+class AlertWatch;
+class MessageStrip;
+
+/// The state of alerting, with the buttons for its rules and silences. GUI thread.
+class AlertBar final : public QWidget {
+    Q_OBJECT
+public:
+    /// `alerts` outlives it.
+    explicit AlertBar(const AlertWatch& alerts, QWidget* parent = nullptr);
+
+Q_SIGNALS:
+    void silencesWanted();
+    void rulesWanted();
+
+private:
+    void refresh();
+
+    const AlertWatch& m_alerts;
+    QLabel* m_summary;
+    QLabel* m_remarks;
+    MessageStrip* m_trouble;
+};
+
+} // namespace lockscope

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertdetails.h"
+
+#include "base/config/typedbytes.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "common/lockactionbar.h"
+#include "common/locktext.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/plaintip.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QListWidget>
+#include <QPushButton>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int longestNoticedKey = 80;
+
+QString silenceText(const Notice& notice)
+{
+    return notice.silenced ? AlertDetails::tr("Silenced until %1 (reason: %2)")
+                                 .arg(wallTimeText(notice.silenced->untilMs), notice.silenced->reason)
+                           : QString();
+}
+
+QString lockLine(const NoticedLock& lock)
+{
+    QStringList facts { displayText(lock.key, longestNoticedKey) };
+    if (!lock.holder.isEmpty() && !isFingerprint(lock.holder.toUtf8())) // the table has the token itself
+        facts += lock.holder;
+    if (lock.heldMs > 0)
+        facts += AlertDetails::tr("held %1").arg(heldText(Milliseconds(lock.heldMs), lock.heldBound));
+    if (lock.waiters > 0)
+        facts += (lock.isWaiterCountExact ? u"" : u"\u2265") + AlertDetails::tr("%Ln waiting", nullptr, lock.waiters);
+    return facts.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+NoticeLook noticeLook(const Notice& notice)
+{
+    if (notice.state == NoticeState::CannotTell)
+        return { AlertDetails::tr("unknown"), QStringLiteral("help"), Tone::Warning };
+    if (notice.state == NoticeState::Resolved)
+        return { AlertDetails::tr("resolved"), QStringLiteral("check"), Tone::Neutral };
+    if (notice.silenced)
+        return { AlertDetails::tr("silenced"), QStringLiteral("pause"), Tone::Neutral };
+    if (notice.state == NoticeState::Pending)
+        return { AlertDetails::tr("pending"), QStringLiteral("state-due"), Tone::Neutral };
+    if (notice.severity == AlertSeverity::Critical)
+        return { AlertDetails::tr("critical"), QStringLiteral("danger"), Tone::Danger };
+    return notice.severity == AlertSeverity::Warning
+        ? NoticeLook { AlertDetails::tr("warning"), QStringLiteral("warning"), Tone::Warning }
+        : NoticeLook { AlertDetails::tr("info"), QStringLiteral("info"), Tone::Info };
+}
+
+AlertDetails::AlertDetails(QWidget* parent)
+    : QWidget(parent)
+    , m_cause(textLabel({}, this))
+    , m_evidence(textLabel({}, this))
+    , m_locks(new QListWidget(this))
+    , m_actions(new LockActionBar(this))
+    , m_silence(new QPushButton(tr("&Silence this…"), this))
+{
+    QFont bold = m_cause->font();
+    bold.setBold(true);
+    m_cause->setFont(bold);
+    m_locks->setObjectName(QStringLiteral("noticedLocks"));
+    m_locks->setAccessibleName(tr("Locks"));
+    m_locks->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_locks->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_silence->setObjectName(QStringLiteral("silenceNotice"));
+    auto* top = new QHBoxLayout;
+    top->addWidget(m_cause, 1);
+    top->addWidget(m_silence, 0, Qt::AlignTop);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 8, 0, 0);
+    layout->addLayout(top);
+    layout->addWidget(m_evidence);
+    layout->addWidget(m_actions, 0, Qt::AlignLeading);
+    layout->addWidget(m_locks);
+    m_actions->setCommands([this] {
+        return QList<LockActionBar::Command> { { tr("Command to inspect"), m_notice.look },
+            { tr("Command to diagnose"), m_notice.diagnose }, { tr("Command to trace"), m_notice.trace },
+            { tr("Command to fix"), m_notice.mend } };
+    });
+    m_actions->takeKeysOf(m_locks);
+    connect(m_silence, &QPushButton::clicked, this, [this] { Q_EMIT silenceWanted(m_notice.id); });
+    connect(m_locks, &QListWidget::itemSelectionChanged, this, [this] { m_actions->setSubject(subject()); });
+    connect(m_locks, &QListWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::Show); });
+}
+
+LockSubject AlertDetails::subject() const
+{
+    LockSubject subject;
+    const int selected = m_locks->selectedItems().isEmpty() ? -1 : m_locks->currentRow();
+    if (selected >= 0 && selected < m_notice.locks.size()) {
+        subject.locks.append({ m_notice.locks[selected].key, m_notice.locks[selected].database });
+        if (!m_notice.locks[selected].id.isValid())
+            subject.mostReleased = 0;
+    } else if (m_notice.held.isEmpty()) {
+        for (const NoticedLock& lock : m_notice.locks)
+            subject.locks.append({ lock.key, lock.database });
+    } else {
+        for (const auto& [database, key] : m_notice.held)
+            subject.locks.append({ key, database });
+    }
+    if (m_notice.state == NoticeState::Resolved || m_notice.held.isEmpty())
+        subject.mostReleased = 0; // any holder now is another one
+    else if (m_notice.isDeadlock && subject.locks.size() > 1)
+        subject.mostReleased = 1;
+    return subject;
+}
+
+void AlertDetails::showNotice(const Notice& notice)
+{
+    if (std::exchange(m_notice, notice).id != notice.id)
+        m_locks->clearSelection();
+    m_actions->setSubject(subject());
+    m_cause->setText(notice.cause);
+    QStringList evidence { notice.evidence, silenceText(notice) };
+    evidence.removeAll(QString());
+    m_evidence->setText(evidence.join(QLatin1Char('\n')));
+    while (m_locks->count() > notice.locks.size())
+        delete m_locks->takeItem(m_locks->count() - 1);
+    while (m_locks->count() < notice.locks.size())
+        m_locks->addItem(QString());
+    for (int row = 0; row < notice.locks.size(); ++row) {
+        m_locks->item(row)->setText(lockLine(notice.locks[row]));
+        m_locks->item(row)->setToolTip(plainTip(notice.locks[row].evidence));
+    }
+    m_locks->setVisible(!notice.locks.isEmpty());
+    if (m_locks->count() > 0)
+        m_locks->setFixedHeight(m_locks->count() * m_locks->sizeHintForRow(0) + 2 * m_locks->frameWidth());
+    m_silence->setVisible(notice.state != NoticeState::Resolved && notice.rule != QLatin1StringView("blind"));
+}
+
+} // namespace lockscope

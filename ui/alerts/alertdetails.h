@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "alerts/notice.h"
+#include "common/lockrequest.h"
+#include "common/style/theme.h"
+
+#include <QWidget>
+
+class QLabel;
+class QListWidget;
+class QPushButton;
+
+namespace lockscope {
+
+class LockActionBar;
+
+/// How to show an alert's state: always a word and an icon, never a color alone.
+struct NoticeLook {
+    QString word;
+    QString icon;
+    Tone tone;
+};
+
+[[nodiscard]] NoticeLook noticeLook(const Notice& notice);
+
+/// One alert: its cause, its evidence, its worst locks and the actions on them. GUI thread.
+class AlertDetails final : public QWidget {
+    Q_OBJECT
+public:
+    explicit AlertDetails(QWidget* parent);
+
+    void showNotice(const Notice& notice);
+    [[nodiscard]] LockSubject subject() const; ///< the selected lock, or else all locks of the alert
+
+Q_SIGNALS:
+    void silenceWanted(const QString& noticeId);
+
+private:
+    Notice m_notice;
+    QLabel* m_cause;
+    QLabel* m_evidence;
+    QListWidget* m_locks;
+    LockActionBar* m_actions;
+    QPushButton* m_silence;
+};
+
+} // namespace lockscope
