@@ -221,7 +221,7 @@ if(LOCKSCOPE_SHARED) # the shared libraries are not installed
 endif()
 
 if(LOCKSCOPE_GUI)
-    set_tests_properties(tst_program tst_auditwindow tst_alertspanel tst_problempanel tst_livepages tst_shellwindow
+    set_tests_properties(tst_program tst_auditwindow tst_windowalerts tst_problempanel tst_livepages tst_shellwindow
         tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepanel tst_tracedproblems tst_states tst_monitor tst_tabs
         PROPERTIES COST 30)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.

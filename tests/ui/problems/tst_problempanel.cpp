@@ -447,8 +447,8 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QVERIFY(dialog() && dialog()->review().count() == 1); // as in the panel
     QVERIFY(takeDialogKey().startsWith("lock:account:"));
     QTRY_VERIFY_WITH_TIMEOUT(select(u"Abandoned: 30 locks"_s), incidentPatience);
-    QCOMPARE(actionIn(alerts, "releaseLocks")->text(), u"Release 30…"_s);
-    actionIn(alerts, "showLocks")->click();
+    QCOMPARE(m_fixture->visible<QToolButton>("releaseLocks")->text(), u"Release 30…"_s);
+    QVERIFY(m_fixture->click("showLocks"));
     QVERIFY(m_tab->view()->isVisible());
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
 }
