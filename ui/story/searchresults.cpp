@@ -76,7 +76,7 @@ void SearchResults::start()
             listed += *lock;
     }
     m_choosesFirst = m_choosesFirst && listed.isEmpty();
-    m_search = std::make_unique<LockSearch>(m_session.deployment(), *m_query, m_recording, listed);
+    m_search = std::make_unique<FilterSearch>(m_session.deployment(), *m_query, m_recording, listed);
     m_progress.start(std::chrono::milliseconds(150));
 }
 
@@ -87,7 +87,7 @@ void SearchResults::refresh()
         return;
     const bool isFinal = !m_search->isRunning();
     const WatchStatus& status = m_session.shownStatus();
-    const LockSearch::Answer answer
+    const FilterSearch::Answer answer
         = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
     const bool hasRows = m_table.rowCount() > 0;
     m_matches = answer.matches;

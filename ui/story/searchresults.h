@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/search/locksearch.h"
+#include "deployment/search/filtersearch.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -45,7 +45,7 @@ private:
     QTimer m_progress;
     QString m_recording;
     std::optional<LockQuery> m_query;
-    std::unique_ptr<LockSearch> m_search;
+    std::unique_ptr<FilterSearch> m_search;
     QList<LockMatch> m_matches; // in the order of the rows
     bool m_choosesFirst = false;
 };

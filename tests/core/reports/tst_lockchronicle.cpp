@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/search/locksearch.h"
+#include "deployment/search/filtersearch.h"
 #include "reports/diagnosis/lockchronicle.h"
 
 #include <QTest>

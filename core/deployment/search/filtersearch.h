@@ -10,7 +10,7 @@ namespace lockscope {
 
 /// Finds what a filtered table cannot show: locks that have ended, keys in other databases, and keys that were not
 /// recognized as locks. Use it from the deployment's thread.
-class LockSearch {
+class FilterSearch {
 public:
     /// A value with translated plain text.
     struct Answer {
@@ -21,7 +21,7 @@ public:
 
     /// `listed` are the first rows of the table. Only without them does it scan the servers. `deployment` may be null,
     /// and `recording` may be empty.
-    LockSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed);
+    FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed);
 
     [[nodiscard]] bool isRunning() const;
     /// The results so far. `databases` are those of the table.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/search/locksearch.h"
+#include "deployment/search/filtersearch.h"
 
 #include "assessment/search/queryanswer.h"
 #include "reports/diagnosis/answerreport.h"
@@ -13,7 +13,7 @@ namespace lockscope {
 
 namespace {
 
-struct LockSearchText {
+struct FilterSearchText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Search)
 };
 
@@ -29,7 +29,7 @@ QString searchResultLine(const LockMatch& match, const LockStory& story, const Q
             ending = event.step >= StoryStep::Released ? storyEventText(event) : QString();
     }
     if (!match.isLock && databases.contains(match.database))
-        ending = LockSearchText::tr("not recognized as a lock");
+        ending = FilterSearchText::tr("not recognized as a lock");
     const QString line = matchLines({ match }, databases, 1).value(0);
     return ending.isEmpty() ? line : QString(line.chopped(1) + u", " + ending + u')');
 }
@@ -50,7 +50,7 @@ std::optional<LockQuery> queryOfFilter(const QString& filter)
     return text.size() < shortestSearchText ? std::nullopt : std::optional(LockQuery::ofArgument(text));
 }
 
-LockSearch::LockSearch(
+FilterSearch::FilterSearch(
     Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed)
     : m_query(query)
     , m_listed(std::move(listed))
@@ -60,9 +60,9 @@ LockSearch::LockSearch(
 {
 }
 
-bool LockSearch::isRunning() const { return m_lookup->isSearchingServers() || m_lookup->isSearchingRecording(); }
+bool FilterSearch::isRunning() const { return m_lookup->isSearchingServers() || m_lookup->isSearchingRecording(); }
 
-LockSearch::Answer LockSearch::answer(const QList<qint32>& databases) const
+FilterSearch::Answer FilterSearch::answer(const QList<qint32>& databases) const
 {
     const bool isFinal = !isRunning();
     const FoundKeys keys = m_lookup->keys();
@@ -86,9 +86,9 @@ LockSearch::Answer LockSearch::answer(const QList<qint32>& databases) const
     const QueryAnswer looked {
         .query = m_query, .scannedDatabases = keys.databases, .recordedSinceMs = recorded.firstMs
     };
-    result.places = isFinal ? searchLines(looked, {}, false).join(u' ') : LockSearchText::tr("Searching…");
+    result.places = isFinal ? searchLines(looked, {}, false).join(u' ') : FilterSearchText::tr("Searching…");
     if (isFinal && !(keys.isComplete && recorded.isComplete))
-        result.places += u' ' + LockSearchText::tr("The search is incomplete.");
+        result.places += u' ' + FilterSearchText::tr("The search is incomplete.");
     return result;
 }
 
