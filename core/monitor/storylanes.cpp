@@ -2,6 +2,7 @@
 #include "monitor/storylanes.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace lockscope {
 
@@ -142,25 +143,25 @@ private:
 
 qint64 startOfStoryLane(const StoryLane& lane) { return std::ranges::min(lane.spans, {}, &StorySpan::fromMs).fromMs; }
 
-/// Clients that were part of a mistake come first, and then those that were active last.
-std::pair<int, qint64> weightOfStoryLane(const StoryLane& lane)
+/// Clients that were part of a mistake come first, and then those that were active nearest to `focusMs`.
+std::pair<bool, qint64> weightOfStoryLane(const StoryLane& lane, qint64 focusMs)
 {
-    std::pair<int, qint64> weight;
+    std::pair weight(false, std::numeric_limits<qint64>::min());
     for (const StorySpan& span : lane.spans) {
         const bool isMistake = span.kind == StorySpanKind::Unprotected || span.kind == StorySpanKind::Overlap;
-        weight = std::max(weight, { isMistake ? 2 : span.kind >= StorySpanKind::Expiry ? 1 : 0, span.untilMs });
+        weight = std::max(weight, { isMistake, -std::max<qint64>({ span.fromMs - focusMs, focusMs - span.untilMs, 0 }) });
     }
     return weight;
 }
 
 } // namespace
 
-QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, bool expectsRelease)
+QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs, bool expectsRelease)
 {
     QList<StoryLane> lanes = StoryLaneBuilder(story, endMs, expectsRelease).build();
     StoryLane others { .clients = 0 };
     if (lanes.size() > mostStoryLanes) {
-        std::ranges::stable_sort(lanes, std::greater(), weightOfStoryLane);
+        std::ranges::stable_sort(lanes, std::greater(), [focusMs](const StoryLane& lane) { return weightOfStoryLane(lane, focusMs); });
         for (; lanes.size() >= mostStoryLanes; ++others.clients)
             others.spans += lanes.takeLast().spans;
     }

@@ -67,7 +67,7 @@ QString lockAdvice(const SharedLock& lock, SteadyTime now)
             "This lock may be stuck. Press F6 to trace the holder before you force-release the lock.");
     const bool isTraced = lock->extras->evidence && lock->extras->evidence->isTraced();
     if (!isTraced && (verdict.liveness != Liveness::Alive || verdict.isContended))
-        return LockSummary::tr("Press F6 to trace whether the holder is active and who is waiting.");
+        return LockSummary::tr("Press F6 to see whether the holder is active and who is waiting.");
     return {};
 }
 

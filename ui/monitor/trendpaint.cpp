@@ -48,6 +48,8 @@ void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
     const auto bar = [&](int height, const QBrush& brush) {
         painter.fillRect(cell.x(), cell.y() + (cell.height() - height) / 2, cell.width(), height, brush);
     };
+    QColor amber = colors.warning;
+    amber.setAlphaF(0.6F); // no heavier than the badge of the same problem
     QColor calm = colors.info;
     calm.setAlphaF(0.55F);
     switch (mark) {
@@ -62,7 +64,7 @@ void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
     case TrendMark::WorthChecking:
         return bar(cell.height() * 3 / 5, colors.muted);
     case TrendMark::Warning:
-        return bar(cell.height() * 4 / 5, colors.warning);
+        return bar(cell.height() * 4 / 5, amber);
     case TrendMark::Blocking:
         return bar(cell.height(), colors.danger);
     }

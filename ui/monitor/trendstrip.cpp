@@ -64,7 +64,9 @@ protected:
         const QRect chart(left, line.y() + 3, std::min(width() - left, widestSparkline), line.height() - 6);
         if (chart.width() < narrowestSparkline)
             return;
-        const QColor color = m_tone == Tone::Neutral ? colors.info : colors.tone(m_tone);
+        // Blue means healthy, which a problem that has ended was not.
+        const bool countsTrouble = m_member && m_member != &DeploymentSecond::held;
+        const QColor color = m_tone != Tone::Neutral ? colors.tone(m_tone) : countsTrouble ? colors.muted : colors.info;
         if (!m_member)
             return paintRateSparkline(painter, chart, m_trends.totalsSpan(), color, m_trends.activity());
         paintSparkline(painter, chart, m_trends.totalsSpan(), color, [this](qsizetype ago) {

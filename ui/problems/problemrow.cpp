@@ -74,8 +74,8 @@ ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
     });
     // All rows start their text at the same place.
     int widest = 0;
-    for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Abandoned, ProblemKind::LeaseTooShort }) {
-        m_kind->setState(Tone::Danger, toneIcon(Tone::Danger), problemKindTitle(kind));
+    for (const ProblemKind kind : { ProblemKind::Blocking, ProblemKind::Abandoned, ProblemKind::LeaseTooShort }) {
+        m_kind->setState(Tone::Danger, toneIcon(Tone::Danger), problemTitle(kind, Urgency::Warning));
         widest = std::max(widest, m_kind->sizeHint().width());
     }
     m_kind->setState(Tone::Neutral, {}, urgencyText(Urgency::WorthChecking));

@@ -66,7 +66,8 @@ void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()
 {
     ProblemReport report;
     Problem& problem
-        = report.problems.emplace_back(Problem::of(Rule::Deadlock, TraceSeverity::Critical, TraceCertainty::Observed));
+        = report.problems.emplace_back(Problem::of(Rule::NoHandover, TraceSeverity::Critical, TraceCertainty::Observed));
+    problem.kind = ProblemKind::Deadlock;
     problem.waiters = 6;
     const auto blocked
         = [&report] { return blockedCountText(ProblemCounter().count(report, Health::Live, false, {})); };

@@ -128,14 +128,6 @@ void MonitorTest::initTestCase()
 
 void MonitorTest::cleanupTestCase()
 {
-
-    // The orders are released all the time, which no leader does.
-    Q_EMIT groups()->normalRequested("lock:order:1", LockRole::Leader);
-    dialog = m_tab->findChildren<NormalGroupDialog*>().constLast();
-    QVERIFY2(visibleText(*dialog).contains(u"behaves like a mutex"), qPrintable(visibleText(*dialog)));
-    QVERIFY(!buttonIn(*dialog, u"Declare"_s)->isEnabled());
-    keepPicture(*dialog, u"monitor-not-normal"_s);
-    dialog->reject();
     m_orders.stop();
     m_fixture.reset();
     m_families.reset();
@@ -204,6 +196,14 @@ void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
     QVERIFY(m_fixture->click("undoDeclaration"));
     QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
     QCOMPARE(QFileInfo(m_families->path()).size(), 0);
+
+    // The orders are released all the time, which no leader does.
+    Q_EMIT groups()->normalRequested("lock:order:1", LockRole::Leader);
+    dialog = m_tab->findChildren<NormalGroupDialog*>().constLast();
+    QVERIFY2(visibleText(*dialog).contains(u"behaves like a mutex"), qPrintable(visibleText(*dialog)));
+    QVERIFY(!buttonIn(*dialog, u"Declare"_s)->isEnabled());
+    keepPicture(*dialog, u"monitor-not-normal"_s);
+    dialog->reject();
     m_orders.stop();
 }
 

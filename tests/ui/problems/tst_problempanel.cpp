@@ -34,6 +34,7 @@
 #include <QRegularExpression>
 #include <QTableView>
 #include <QToolButton>
+#include <QTreeWidget>
 #include <QUuid>
 
 #include <QComboBox>
@@ -495,7 +496,6 @@ void ProblemPanelTest::nothingOverlaps()
 {
     ShellWindow& shell = *m_fixture->shell;
     actionIn(row(ProblemKind::Blocking), "showLocks")->click();
-    m_fixture->action(ActionId::ShowTimeline)->setChecked(true);
     m_fixture->action(ActionId::CopyLink)->trigger();
     for (const QSize size : { QSize(720, 640), QSize(960, 500), QSize(1280, 800) }) {
         shell.resize(size);
@@ -521,7 +521,6 @@ void ProblemPanelTest::nothingOverlaps()
         }
         flow().cancel();
     }
-    m_fixture->action(ActionId::ShowTimeline)->setChecked(false);
 }
 
 void ProblemPanelTest::aBatchNeedsItsConfirmation()

@@ -154,7 +154,7 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
     m_tab->findChild<ProblemPanel*>()->diagnoseNow();
     QVERIFY(m_server->waitUntilMonitored());
     runTwice();
-    QTRY_VERIFY_WITH_TIMEOUT(m_window->click("historyOfLocks") || draws(StorySpan::Kind::Unprotected), patience);
+    QVERIFY(QTest::qWaitFor([this] { return m_window->click("historyOfLocks"); }, patience));
     QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Unprotected), patience);
     m_tab->findChild<TraceFlow*>()->finishEarly();
     QTRY_VERIFY_WITH_TIMEOUT(
