@@ -90,10 +90,10 @@ bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
     case QEvent::MouseButtonPress:
     case QEvent::MouseButtonDblClick:
         handlePress(*static_cast<QMouseEvent*>(event));
-        return isPressed();
+        return m_drag != Drag::None;
     case QEvent::MouseMove:
         handleMove(*static_cast<QMouseEvent*>(event));
-        return isPressed();
+        return m_drag != Drag::None;
     case QEvent::MouseButtonRelease:
         handleRelease();
         return true;
@@ -104,26 +104,20 @@ bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
 
 bool TimeAxis::handleKey(const QKeyEvent& event)
 {
-    const double anchor = m_cursor ? fractionAt(frame().xOf(*m_cursor)) : m_options.hasCursor ? 1 : 0.5;
     const int direction = event.key() == Qt::Key_Left || event.key() == Qt::Key_PageUp ? -1 : 1;
     switch (event.key()) {
     case Qt::Key_Left:
     case Qt::Key_Right:
-        if (m_options.hasCursor) {
-            Q_EMIT cursorStepped(direction);
-            break;
-        }
-        [[fallthrough]];
     case Qt::Key_PageUp:
     case Qt::Key_PageDown:
         pan(direction * axisPanStep);
         break;
     case Qt::Key_Plus:
     case Qt::Key_Equal:
-        zoom(1 / zoomStep, anchor);
+        zoom(1 / zoomStep, 0.5);
         break;
     case Qt::Key_Minus:
-        zoom(zoomStep, anchor);
+        zoom(zoomStep, 0.5);
         break;
     case Qt::Key_Home:
         Q_EMIT allWanted();
@@ -162,8 +156,7 @@ void TimeAxis::handlePress(const QMouseEvent& event)
     } else if (m_pointer.y() >= m_options.margins.ruler) {
         m_drag = Drag::Click;
     } else if (m_pointer.x() >= m_options.margins.gutter) {
-        m_drag = m_options.hasCursor ? Drag::Cursor : Drag::Pan;
-        handleMove(event);
+        m_drag = Drag::Pan;
     }
 }
 
@@ -172,9 +165,7 @@ void TimeAxis::handleMove(const QMouseEvent& event)
     const int moved = m_pointer.x() - event.pos().x();
     if (m_drag == Drag::Click && std::abs(moved) >= QApplication::startDragDistance())
         m_drag = Drag::Pan;
-    if (m_drag == Drag::Cursor) {
-        Q_EMIT cursorDragged(event.pos().x());
-    } else if (m_drag == Drag::Pan && moved != 0) {
+    if (m_drag == Drag::Pan && moved != 0) {
         m_pointer = event.pos();
         pan(double(moved) / frame().plotWidth());
     }
@@ -185,7 +176,6 @@ void TimeAxis::handleRelease()
     if (m_drag == Drag::Click)
         Q_EMIT clicked(m_pointer);
     m_drag = Drag::None;
-    Q_EMIT released();
 }
 
 } // namespace lockscope

@@ -20,8 +20,7 @@ namespace lockscope {
 /// share:
 ///
 /// - The wheel, `+` and `-` zoom. Over the lane names, the wheel scrolls the lanes unless Ctrl is held.
-/// - Dragging the lanes, Shift+wheel, Page Up and Page Down pan.
-/// - Dragging the ruler, Left and Right move the cursor. In a view without a cursor they pan.
+/// - Dragging, Shift+wheel, Left, Right, Page Up and Page Down pan.
 /// - Home shows everything, and End returns to the present.
 ///
 /// Gestures only emit signals; the view applies its own limits and calls setRange(). Times are in the view's unit.
@@ -33,7 +32,6 @@ public:
         LaneFrame::Margins margins {};
         qint64 shortest = 1; ///< of the visible range
         qint64 longest = 1;
-        bool hasCursor = false;
         std::function<QString(const QPoint&)> textAt {}; ///< the tooltip for a point of the viewport, as plain text
     };
     static constexpr double zoomStep = 1.5;
@@ -46,14 +44,11 @@ public:
     [[nodiscard]] qint64 length() const { return m_length; }
     /// Keeps `from`, and limits the length.
     void setRange(qint64 from, qint64 until);
-    /// The time that stays in place when the keyboard zooms; nothing: the present.
-    void setCursor(std::optional<qint64> time) { m_cursor = time; }
 
     /// Sets the range of the view's vertical scroll bar.
     void setLaneCount(size_t count);
 
     [[nodiscard]] LaneFrame frame() const;
-    [[nodiscard]] bool isPressed() const { return m_drag != Drag::None; }
 
     void zoom(double factor, double at); ///< `at`: the fraction of the width that stays in place
     void pan(double fraction); ///< of the visible range
@@ -61,10 +56,7 @@ public:
 Q_SIGNALS:
     void zoomed(qint64 from, qint64 until);
     void panned(qint64 from, qint64 until);
-    void cursorDragged(double x);
-    void cursorStepped(int direction); ///< -1 or 1
     void clicked(const QPoint& at); ///< below the ruler, without dragging
-    void released();
     void allWanted();
     void presentWanted();
 
@@ -72,7 +64,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Drag : quint8 { None, Click, Pan, Cursor };
+    enum class Drag : quint8 { None, Click, Pan };
     [[nodiscard]] double fractionAt(double x) const;
     [[nodiscard]] bool handleKey(const QKeyEvent& event);
     [[nodiscard]] bool handleWheel(const QWheelEvent& event);
@@ -84,7 +76,6 @@ private:
     const Options m_options;
     qint64 m_from = 0;
     qint64 m_length;
-    std::optional<qint64> m_cursor;
     size_t m_laneCount = 0;
     Drag m_drag = Drag::None;
     QPoint m_pointer; ///< where the press or the last pan was

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockdetailspanel.h"
 
-#include "activity/activitycolumns.h"
 #include "activity/activitymodel.h"
 #include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
@@ -225,10 +224,6 @@ QWidget* LockDetailsPanel::buildHistory()
     auto* view = new QTableView;
     view->setModel(m_history);
     view->setAccessibleName(tr("Recent events for this lock"));
-    // Narrow: the token is in the tool tip, and both token and TTL are in the activity view.
-    view->setColumnHidden(int(ActivityColumn::Ttl), true);
-    view->setColumnHidden(int(ActivityColumn::Key), true);
-    view->setColumnHidden(int(ActivityColumn::Token), true);
     view->setSelectionMode(QAbstractItemView::NoSelection);
     view->setFocusPolicy(Qt::TabFocus);
     view->setTabKeyNavigation(false);
@@ -239,7 +234,7 @@ QWidget* LockDetailsPanel::buildHistory()
     const int line = view->fontMetrics().height() + 6;
     view->verticalHeader()->setDefaultSectionSize(line);
     view->horizontalHeader()->resizeSection(
-        int(ActivityColumn::Time), activityColumnWidth(ActivityColumn::Time, *view));
+        int(ActivityColumn::Time), QFontMetrics(fixedFont()).horizontalAdvance(QStringLiteral("00:00:00.00000")));
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
     view->setFixedHeight(line * historyLines);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -64,7 +64,7 @@ void paintClockRuler(QPainter& painter, const LaneFrame& frame)
 
 StoryView::StoryView(QWidget* parent)
     : QAbstractScrollArea(parent)
-    , m_axis(*this, { storyMargins, 20, 366 * storyDayMs, false, [this](const QPoint& at) { return textAt(at); } })
+    , m_axis(*this, { storyMargins, 20, 366 * storyDayMs, [this](const QPoint& at) { return textAt(at); } })
 {
     setObjectName(QStringLiteral("storyLanes"));
     setAccessibleName(tr("Client lanes"));

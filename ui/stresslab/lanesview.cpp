@@ -50,8 +50,7 @@ QString tickText(qint64 time, qint64 step)
 
 LanesView::LanesView(QWidget* parent)
     : QAbstractScrollArea(parent)
-    , m_axis(*this,
-          { clientMargins, shortestView, longestLanesView, false, [this](const QPoint& at) { return textAt(at); } })
+    , m_axis(*this, { clientMargins, shortestView, longestLanesView, [this](const QPoint& at) { return textAt(at); } })
 {
     setAccessibleName(tr("Client lanes"));
     setFocusPolicy(Qt::StrongFocus);

@@ -32,7 +32,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr int longestMissingKey = 120;
 /// What leads on from an empty table.
 constexpr std::array offeredActions { ActionId::FindLocks, ActionId::Connect, ActionId::Connections,
     ActionId::TrySandbox };
@@ -209,23 +208,6 @@ void TableControl::apply(LockDelta&& delta)
     m_model->apply(std::move(delta));
     if (isReset)
         bar->setValue(scrolled);
-}
-
-bool TableControl::select(const QByteArray& key, qint32 database, std::optional<quint16> node)
-{
-    for (int row = 0; const LockRecord* record = m_model->recordAt(row); ++row) {
-        if (record->key == key && record->database == database && (!node || record->node == *node)) {
-            m_view->selectLock(record->id);
-            return true;
-        }
-    }
-    return false;
-}
-
-void TableControl::tellMissing(const QByteArray& key) const
-{
-    m_context.notice.showMessage(Tone::Info, tr("%1 is not in the table.").arg(displayText(key, longestMissingKey)),
-        tr("The lock was released, has expired, or is hidden by the filter."));
 }
 
 void TableControl::fillMarkMenu()

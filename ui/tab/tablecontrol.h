@@ -33,10 +33,6 @@ public:
 
     /// Shows what has changed. Where all is told anew, the table stays where it was scrolled to.
     void apply(LockDelta&& delta);
-    /// Selects the row of this lock; false where it has none.
-    bool select(const QByteArray& key, qint32 database, std::optional<quint16> node = {});
-    /// Says that no row has this key.
-    void tellMissing(const QByteArray& key) const;
     void showAllOf(const LockRecord& holder);
     void showOwner(const QString& owner, bool isPart); ///< all that it has, or all whose owner has that in it
     /// The account of the connection; empty for the default one.

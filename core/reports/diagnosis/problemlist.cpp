@@ -25,7 +25,7 @@ bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& proble
 bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
 {
     const bool isResolved = alert.state == NoticeState::Resolved;
-    if ((entry.endedMs != 0 && (!isResolved || alert.sinceMs > entry.endedMs))
+    if ((entry.endedMs != 0 && !entry.problem && (!isResolved || alert.sinceMs > entry.endedMs))
         || (isResolved && alert.changedMs < entry.startedMs))
         return false;
     return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) {

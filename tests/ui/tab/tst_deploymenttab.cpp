@@ -316,10 +316,10 @@ void DeploymentTabTest::activityFollowsTheSelection()
     fixture.fake->put("lock:mine", "t", 60s);
     fixture.fake->put("lock:other", "t", 60s);
     QTRY_VERIFY(fixture.select("lock:mine"));
-    const QAbstractItemModel* events = fixture.window.findChild<ActivityModel*>();
+    const auto* events = fixture.window.findChild<ActivityModel*>();
     QTRY_COMPARE(events->rowCount(), 1);
     QVERIFY(fixture.select("lock:other"));
-    QCOMPARE(events->index(0, int(ActivityColumn::Key)).data().toString(), QStringLiteral("lock:other"));
+    QCOMPARE(events->eventAt(0)->key, "lock:other");
 }
 
 void DeploymentTabTest::everyWayOpensTheSameDialog()
