@@ -64,7 +64,7 @@ Urgency urgencyOfEntry(const ProblemListEntry& entry)
                          : Urgency::WorthChecking;
 }
 
-/// The page opens on clients that are blocked now, or else on the latest incident that an operator acted on.
+/// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
 std::tuple<bool, bool, Urgency> weightOfEntry(const ProblemListEntry& entry)
 {
     const Urgency urgency = urgencyOfEntry(entry);

@@ -125,7 +125,7 @@ void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
     QCOMPARE(alerts.firingCount(), 1);
     QCOMPARE(std::ranges::count(alerts.silenceableRules(), u"billing"_s, &AlertRule::name), 1);
 
-    Q_EMIT host.window.findChild<AlertControl*>()->panelWanted();
+    Q_EMIT host.window.findChild<AlertControl*>()->noticeWanted(first().id);
     keepPicture(host.shell, u"recorder-alerts"_s);
     const QWidget* page = host.window.pages().open(ActionId::ShowIncidents);
     const auto story = [page] { return allText(*page->findChild<IncidentStory*>()); };

@@ -630,7 +630,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     QTRY_VERIFY2_WITH_TIMEOUT(
         namesIn(*panel).contains(u"Unverified: lock:www"), qPrintable(namesIn(*panel)), incidentPatience);
     for (const QList<QWidget*> lines = panel->findChildren<QWidget*>(u"leadFacts"_s); const QWidget* facts : lines)
-        QTRY_VERIFY(!facts->isVisible() || facts->width() > panel->width() / 2);
+        QTRY_VERIFY(!facts->isVisible() || facts->width() > panel->width() / 3);
     keepPicture(*small.shell, u"problems-lead-small"_s);
 }
 

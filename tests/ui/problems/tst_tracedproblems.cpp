@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/traceflow.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "past/recordingkeeper.h"
 #include "problems/problempanel.h"

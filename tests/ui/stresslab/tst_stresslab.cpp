@@ -206,13 +206,13 @@ void StressLabTest::aBrokenStrategyIsShown()
     QTRY_COMPARE_WITH_TIMEOUT(int(past->strip()->tone()), int(Tone::Danger), patience);
     QVERIFY2(past->strip()->detail().contains(QStringLiteral("client")), qPrintable(past->strip()->detail()));
     const QString first = past->strip()->detail();
-    const auto* lanes = fixture.window.findChild<StoryView*>();
-    QTRY_VERIFY_WITH_TIMEOUT(lanes && lanes->isVisible(), patience);
-    const LockStory& story = lanes->chronicle().story;
-    QVERIFY(std::ranges::any_of(story, [lanes](const StoryEvent& event) {
-        return event.overlapMs > 0 && event.atMs >= lanes->axis().from() && event.atMs <= lanes->axis().until();
+    const auto* drawn = fixture.window.findChild<StoryView*>();
+    QTRY_VERIFY_WITH_TIMEOUT(drawn && drawn->isVisible(), patience);
+    const LockStory& story = drawn->chronicle().story;
+    QVERIFY(std::ranges::any_of(story, [drawn](const StoryEvent& event) {
+        return event.overlapMs > 0 && event.atMs >= drawn->axis().from() && event.atMs <= drawn->axis().until();
     }));
-    QVERIFY(lanes->axis().length() < story.last().atMs - story.first().atMs);
+    QVERIFY(drawn->axis().length() < story.last().atMs - story.first().atMs);
     keepPicture(fixture.shell, QStringLiteral("story-violation"));
     past->goToOverlap(true);
     QTRY_VERIFY(past->strip()->detail() != first);
