@@ -38,6 +38,13 @@ constexpr Milliseconds shortestStoryPause { 1000 };
 constexpr int restAfterStoryRead = 20; // times as long as the read took
 enum StoryColumn : quint8 { StoryTime, StoryKey, StoryClient, StoryWhat };
 
+QBrush storyEventBrush(const StoryEvent& event)
+{
+    if (event.overlapMs <= 0 && (event.step <= StoryStep::Released || event.step >= StoryStep::Ended))
+        return {};
+    return currentColors().tone(event.step == StoryStep::Expired ? Tone::Warning : Tone::Danger);
+}
+
 } // namespace
 
 StoryPage::StoryPage(const Session& session, const QString& auditFile, QWidget* parent)
@@ -308,11 +315,7 @@ void StoryPage::showEvents(const LockStory& story)
         row->setText(StoryKey, displayText(event.key, 200));
         row->setText(StoryClient, event.hasOtherClients ? tr("%1 and others").arg(client) : client);
         row->setText(StoryWhat, storyEventText(event));
-        const bool isMishap
-            = event.overlapMs > 0 || (event.step > StoryStep::Released && event.step < StoryStep::Ended);
-        row->setForeground(StoryWhat,
-            !isMishap ? QBrush()
-                      : currentColors().tone(event.step == StoryStep::Expired ? Tone::Warning : Tone::Danger));
+        row->setForeground(StoryWhat, storyEventBrush(event));
         if (event.atMs == current.atMs && event.step == current.step && event.key == current.key)
             m_events->setCurrentItem(row);
     }
@@ -335,6 +338,13 @@ void StoryPage::exportTo(const QString& file)
 }
 
 void StoryPage::showEvent(QShowEvent*) { read(); }
+
+void StoryPage::changeEvent(QEvent* event)
+{
+    for (int i = 0; event->type() == QEvent::PaletteChange && i < m_events->topLevelItemCount(); ++i)
+        m_events->topLevelItem(i)->setForeground(StoryWhat, storyEventBrush(m_lanes->chronicle().story.value(i)));
+    QWidget::changeEvent(event);
+}
 
 void StoryPage::keyPressEvent(QKeyEvent* event)
 {

@@ -328,7 +328,8 @@ bool ChronicleWriter::tellMistake()
     m_result.urgency = urgencyOf(*m_problem);
     m_result.sentence
         = ChronicleText::tr("%1: %2.").arg(problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
-    m_result.fix = nextSteps(*m_problem, {}, 1).value(0).text;
+    const NextStep step = nextSteps(*m_problem, {}, 1).value(0);
+    m_result.fix = step.text.chopped(step.warning.size()).trimmed(); // the warning is about a command
     return true;
 }
 

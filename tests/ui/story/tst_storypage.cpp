@@ -143,6 +143,12 @@ void StoryPageTest::aNameLeadsToAnExpiryWithoutATrace()
     QVERIFY2(shown().sentence.contains(u"may have run twice"), qPrintable(shown().sentence));
 
     auto* events = m_window->visible<QTreeWidget>("storyEvents");
+    const QTreeWidgetItem* expiry = events->findItems(u"expired"_s, Qt::MatchStartsWith, 3).value(0);
+    QVERIFY(expiry);
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        QTRY_COMPARE(expiry->foreground(3).color(), currentColors().tone(Tone::Warning));
+    }
     events->setCurrentItem(events->topLevelItem(0));
     QTest::keyClick(events, Qt::Key_Return);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->selectedLocks().value(0).key, key, patience);
