@@ -34,20 +34,26 @@ bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
     });
 }
 
+bool hasFiredAndLasts(const Notice& alert)
+{
+    return alert.state != NoticeState::Resolved && alert.state != NoticeState::Pending;
+}
+
 void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& alerts)
 {
     for (const Notice& alert : alerts) {
         const bool isResolved = alert.state == NoticeState::Resolved;
-        // Only an entry's first alert can be silenced, so each further active one is an entry of its own.
+        // Only an entry's first alert can be silenced, so each further one that has fired is an entry of its own.
         const auto owner = std::find_if(entries.begin(), entries.end(), [&](const ProblemListEntry& entry) {
             return isAlertOfEntry(alert, entry)
-                && (isResolved || entry.alerts.isEmpty() || entry.alerts.first().state == NoticeState::Resolved);
+                && (!hasFiredAndLasts(alert) || entry.alerts.isEmpty() || !hasFiredAndLasts(entry.alerts.first()));
         });
         if (owner == entries.end())
             entries.append(
                 { .alerts = { alert }, .startedMs = alert.sinceMs, .endedMs = isResolved ? alert.changedMs : 0 });
         else
-            owner->alerts.insert(isResolved ? owner->alerts.size() : 0, alert);
+            owner->alerts.insert(
+                isResolved || std::ranges::any_of(std::as_const(owner->alerts), hasFiredAndLasts) ? owner->alerts.size() : 0, alert);
     }
 }
 

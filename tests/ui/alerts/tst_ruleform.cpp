@@ -20,7 +20,7 @@ namespace lockscope {
 
 using namespace Qt::StringLiterals;
 
-/// The rule form and the Alerts page on a real server.
+/// The rule form and the details of an alert on a real server.
 class RuleFormTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -106,8 +106,8 @@ void RuleFormTest::aFilterBecomesAnAlertThatTheCliShows()
     live.hold("lock:order:1", "worker-2:1");
     QVERIFY(live.waitForScan());
     live.window->filterBar()->setText(u"lock:invoice:*"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!live.part<QPushButton>("alertOnFilter")->isHidden(), patienceMs);
-    live.part<QPushButton>("alertOnFilter")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(live.part<QAbstractButton>("alertOnFilterButton")->isEnabled(), patienceMs);
+    live.part<QAbstractButton>("alertOnFilterButton")->click();
     QCOMPARE(live.part<QLineEdit>("ruleFilter")->text(), u"lock:invoice:*"_s);
     const QWidget& preview = *live.part<QTreeWidget>("rulePreview")->parentWidget();
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(preview).contains(u"lock:invoice:1"), patienceMs);
@@ -136,6 +136,7 @@ void RuleFormTest::editsKeepCommentsAndUnknownKeys()
     const QByteArray before = "# Owned by SRE\n[rule slow] ; see the runbook\nfilter=lock:a  # why\nteam = payments\n\n"
                               "# pager\n[hook page]\ncommand = cat\n";
     const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI), before);
+    live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     type(live, "ruleFilter", u"lock:b"_s);
     live.part<QCheckBox>("ruleEnabled")->setChecked(false);
@@ -147,6 +148,7 @@ void RuleFormTest::editsKeepCommentsAndUnknownKeys()
 void RuleFormTest::aDefaultRuleKeepsItsCondition()
 {
     const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     auto* choice = live.part<QComboBox>("ruleChoice");
     choice->setCurrentIndex(choice->findData(u"no-ttl"_s));
@@ -161,6 +163,7 @@ void RuleFormTest::aDefaultRuleKeepsItsCondition()
 void RuleFormTest::anotherProgramsChangeIsNotOverwritten()
 {
     const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     live.part<QPushButton>("newRule")->click();
     QFile file(live.rulesFile());
