@@ -149,7 +149,8 @@ std::pair<bool, qint64> weightOfStoryLane(const StoryLane& lane, qint64 focusMs)
     std::pair weight(false, std::numeric_limits<qint64>::min());
     for (const StorySpan& span : lane.spans) {
         const bool isMistake = span.kind == StorySpanKind::Unprotected || span.kind == StorySpanKind::Overlap;
-        weight = std::max(weight, { isMistake, -std::max<qint64>({ span.fromMs - focusMs, focusMs - span.untilMs, 0 }) });
+        weight
+            = std::max(weight, { isMistake, -std::max<qint64>({ span.fromMs - focusMs, focusMs - span.untilMs, 0 }) });
     }
     return weight;
 }
@@ -161,7 +162,8 @@ QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs
     QList<StoryLane> lanes = StoryLaneBuilder(story, endMs, expectsRelease).build();
     StoryLane others { .clients = 0 };
     if (lanes.size() > mostStoryLanes) {
-        std::ranges::stable_sort(lanes, std::greater(), [focusMs](const StoryLane& lane) { return weightOfStoryLane(lane, focusMs); });
+        std::ranges::stable_sort(
+            lanes, std::greater(), [focusMs](const StoryLane& lane) { return weightOfStoryLane(lane, focusMs); });
         for (; lanes.size() >= mostStoryLanes; ++others.clients)
             others.spans += lanes.takeLast().spans;
     }

@@ -33,8 +33,8 @@ struct StoryLane {
 /// Beyond this number, the least notable clients share the last lane.
 inline constexpr qsizetype mostStoryLanes = 8;
 
-/// A hold without an ending lasts until `endMs`. Clients near `focusMs` keep their own lanes. With `expectsRelease`, the holder of an expired lock may still be
-/// working.
+/// A hold without an ending lasts until `endMs`. Clients near `focusMs` keep their own lanes. With `expectsRelease`,
+/// the holder of an expired lock may still be working.
 [[nodiscard]] QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs, bool expectsRelease);
 
 } // namespace lockscope

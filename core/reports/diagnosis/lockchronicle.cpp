@@ -49,8 +49,8 @@ public:
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
-        m_result.lanes
-            = storyLanes(story, m_endMs, m_focusMs != 0 ? m_focusMs : m_endMs, !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
+        m_result.lanes = storyLanes(story, m_endMs, m_focusMs != 0 ? m_focusMs : m_endMs,
+            !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
         choosePeriod();
         if (m_sources.selection.isEverything() || !tellMistake())
             tellLatestHold();

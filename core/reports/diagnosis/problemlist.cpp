@@ -52,8 +52,10 @@ void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& a
             entries.append(
                 { .alerts = { alert }, .startedMs = alert.sinceMs, .endedMs = isResolved ? alert.changedMs : 0 });
         else
-            owner->alerts.insert(
-                isResolved || std::ranges::any_of(std::as_const(owner->alerts), hasFiredAndLasts) ? owner->alerts.size() : 0, alert);
+            owner->alerts.insert(isResolved || std::ranges::any_of(std::as_const(owner->alerts), hasFiredAndLasts)
+                    ? owner->alerts.size()
+                    : 0,
+                alert);
     }
 }
 

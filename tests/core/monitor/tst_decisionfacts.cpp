@@ -65,8 +65,8 @@ void DecisionFactsTest::aTracedNextHolderHasItsName()
 void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()
 {
     ProblemReport report;
-    Problem& problem
-        = report.problems.emplace_back(Problem::of(Rule::NoHandover, TraceSeverity::Critical, TraceCertainty::Observed));
+    Problem& problem = report.problems.emplace_back(
+        Problem::of(Rule::NoHandover, TraceSeverity::Critical, TraceCertainty::Observed));
     problem.kind = ProblemKind::Deadlock;
     problem.waiters = 6;
     const auto blocked

@@ -280,8 +280,7 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     list->setCurrentItem(list->findItems(u"force"_s, Qt::MatchContains, 3).constFirst());
     QCoreApplication::processEvents(); // shows the new lines
     const QString story = allText(*m_tab->findChild<IncidentStory*>());
-    QVERIFY2(
-        story.contains(u"lock:poller") && story.contains(u"Reason: <b>poller</b> hung"), qPrintable(story));
+    QVERIFY2(story.contains(u"lock:poller") && story.contains(u"Reason: <b>poller</b> hung"), qPrintable(story));
     keepPicture(*m_fixture->shell, u"incidents"_s);
 
     QFile file(m_fixture->folder.filePath(u"incident.json"_s));

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/text/translations.h"
 #include "deployment/traceflow.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
@@ -24,7 +23,6 @@ using namespace Qt::StringLiterals;
 class StoryPageTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase();
     void init();
     void cleanup();
     void aNameLeadsToAnExpiryWithoutATrace();
@@ -47,12 +45,6 @@ private:
     std::unique_ptr<ShellFixture> m_window;
     DeploymentTab* m_tab = nullptr;
 };
-
-void StoryPageTest::initTestCase()
-{
-    if (qEnvironmentVariableIsSet("LOCKSCOPE_SCREENS_IN_CHINESE"))
-        installTranslations(*qApp, QLocale(u"zh_CN"_s));
-}
 
 void StoryPageTest::init()
 {
