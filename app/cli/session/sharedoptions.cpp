@@ -47,9 +47,10 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
     for (const ConnectionSpec& spec : specs)
         masters += spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
     for (const QString& name : names) {
-        if (name == QLatin1StringView("plain") && masters > 1)
+        if (ownLockFamilies().contains(name.toUtf8()) && masters > 1)
             return usage(
-                Cli::tr("--family plain requires a single --uri, because multiple masters are treated as a Redlock"));
+                Cli::tr("--family %1 requires a single --uri, because multiple masters are treated as a Redlock")
+                    .arg(name));
         if (name == QLatin1StringView("redlock") && masters == 1)
             return usage(
                 Cli::tr("--family redlock requires several independent masters: specify --uri once per master"));
