@@ -59,6 +59,12 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     if (verdict.lastSign != unknownTime)
         return AssessmentText::tr("The holder's status is unknown: it was last active %1 ago.")
             .arg(evidenceAgeText(verdict.quietFor));
+    if (doubts && doubts->link == HolderLink::Connected && verdict.expectsNoRenewal) {
+        return AssessmentText::tr("The holder (client %1) is probably still connected.")
+            .arg(displayText(doubts->identity, widestClientName));
+    }
+    if (verdict.expectsNoRenewal)
+        return AssessmentText::tr("The holder's status is unknown: a working holder does not touch this kind of lock.");
     if (doubts && doubts->link == HolderLink::Connected) {
         return AssessmentText::tr("The holder (client %1) is probably still connected. No renewal was observed.")
             .arg(displayText(doubts->identity, widestClientName));
@@ -109,6 +115,8 @@ QString rulePhrase(const Assessment& verdict)
     case Rule::NoTtl:
         return withWaiters(AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(held));
     case Rule::LongerThanPeers:
+        if (verdict.expectsNoRenewal)
+            return AssessmentText::tr("held much longer than similar locks, for at least %1").arg(quiet);
         return AssessmentText::tr("held much longer than similar locks, no renewal for at least %1").arg(quiet);
     case Rule::NoHandover:
         return AssessmentText::tr("%1, same holder for at least %2").arg(waiterCountText(verdict), held);
@@ -238,6 +246,11 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
         if (verdict.haveRenewalsStopped && verdict.renewalInterval.count() > 0) {
             return AssessmentText::tr("The holder is silent: it renewed the lock every %1, but stopped %2 ago.")
                 .arg(durationText(verdict.renewalInterval), quiet);
+        }
+        if (verdict.expectsNoRenewal) {
+            return AssessmentText::tr("The holder is silent: no activity for at least %1. It may still be working, "
+                                      "because a working holder does not touch this kind of lock.")
+                .arg(quiet);
         }
         return AssessmentText::tr("The holder is silent: no renewal for at least %1. It may still be working.")
             .arg(quiet);

@@ -4,7 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
-#include "families/leasedefaults.h"
+#include "families/libraryhabits.h"
 #include "families/model/lockholders.h"
 
 #include <algorithm>
@@ -82,9 +82,10 @@ std::optional<LeaseDefaults> mandatoryRenewalOf(const LockRecord& record)
 {
     if (!record.hasDeadline())
         return {};
-    const std::optional<LeaseDefaults> defaults = leaseDefaultsOf(record.family);
-    const bool applies = defaults && !defaults->isRenewalOptional && Milliseconds(record.lease) <= defaults->ttl;
-    return applies ? defaults : std::nullopt;
+    const LibraryHabits& habits = habitsOf(record.family);
+    const bool applies
+        = habits.lease && habits.renewal == Renewal::Automatic && Milliseconds(record.lease) <= habits.lease->ttl;
+    return applies ? habits.lease : std::nullopt;
 }
 
 bool haveRenewalsStopped(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
@@ -274,6 +275,8 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
     findLastSign(facts, record, now);
     measureHold(facts, record, now);
     facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, now);
+    facts.expectsNoRenewal = facts.lastSign == unknownTime && record.renewals == 0
+        && (!record.hasDeadline() || certainHabitsOf(record).renewal == Renewal::Manual);
     facts.liveness = livenessOf(facts, record, now);
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();

@@ -24,6 +24,7 @@ struct HoldFacts {
     bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
     bool wasRenewed = false; ///< `lastSign` is a renewal
     bool haveRenewalsStopped = false;
+    bool expectsNoRenewal = false; ///< the lock has no TTL to renew, or its library does not renew locks by itself
     Milliseconds renewalInterval { 0 }; ///< 0: unknown
     /// Without a sign of the holder. A lower bound, unless `isLastSignEstimated` makes it an upper bound.
     Milliseconds quietFor { 0 };

@@ -6,6 +6,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
+#include "families/separatelocks.h"
 #include "locks/evidence/holdevidence.h"
 
 #include <algorithm>
@@ -152,7 +153,8 @@ TokenScope tokenScopeOf(QByteArrayView token, KeyType type, FamilyId family)
 HoldIdentity holdIdentityOf(const LockRecord& record, const QList<ServerIdentity>& servers)
 {
     HoldIdentity hold { servers, record.database, record.key, { traceTokenId(record.token) } };
-    const std::vector<LockHolder>* holders = record.extras->holders.get();
+    // The evidence about one field of a hash says nothing about the separate locks in its other fields.
+    const std::vector<LockHolder>* holders = hasSeparateLocks(record) ? nullptr : record.extras->holders.get();
     for (size_t i = 0; holders && i < holders->size(); ++i) {
         if ((*holders)[i].token != record.token)
             hold.tokenIds.append(traceTokenId((*holders)[i].token));

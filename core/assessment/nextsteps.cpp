@@ -3,7 +3,9 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/advice/fittingrole.h"
+#include "assessment/advice/librarysetting.h"
 #include "assessment/holdidentity.h"
+#include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
 #include "base/errortext.h"
@@ -11,8 +13,9 @@
 #include "base/text/plural.h"
 #include "families/familyfilewatcher.h"
 #include "families/heuristics/plainfamily.h"
-#include "families/leasedefaults.h"
+#include "families/libraryhabits.h"
 #include "families/model/valuekind.h"
+#include "families/separatelocks.h"
 #include "families/suggestedgroup.h"
 #include "locks/jobstate.h"
 #include "locks/names/keypattern.h"
@@ -36,7 +39,8 @@ constexpr size_t mostSuggestedBatches = 10;
 bool isReleasable(const SharedLock& lock)
 {
     return lock->hasToken && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
-        && !holdsApplicationData(*lock) && (!lock->extras->holders || lock->extras->holders->size() <= 1);
+        && !holdsApplicationData(*lock)
+        && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
 
 QString possibleDataAdvice()
@@ -60,7 +64,7 @@ bool expiresWithoutWatchdog(const LockRecord& lock, const Assessment& verdict)
     if (!lock.hasDeadline() || verdict.liveness == Liveness::Gone || evidenceIn(lock).isExtendedByOthers
         || lock.remaining(lock.verifiedAt) > threshold::quickestOperator)
         return false;
-    const std::optional<LeaseDefaults> defaults = leaseDefaultsOf(lock.family);
+    const std::optional<LeaseDefaults> defaults = habitsOf(lock.family).lease;
     return verdict.wasRenewed || (defaults && Milliseconds(lock.lease) <= defaults->ttl);
 }
 
@@ -274,9 +278,7 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
                 + StepText::tr("This is normal if the key is a rate limiter."),
             {} };
     case Rule::RepeatedRun:
-        return { StepText::tr("If the job must run only once, keep its lock for a minimum time, as ShedLock's "
-                              "lockAtLeastFor does."),
-            {} };
+        return { StepText::tr("If the job must run only once, keep its lock for a minimum time."), {} };
     case Rule::LeaderExpired:
         return { StepText::tr("Check why the leader stopped, and that it or a standby is running."), {} };
     case Rule::NeverReleased:
@@ -337,7 +339,40 @@ std::optional<NextStep> stepSparingRememberedHold(const Problem& problem, const 
     return {};
 }
 
-QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, int batchSize)
+QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& target, size_t size)
+{
+    if (rules::isExpiredPredecessor(problem)) {
+        return { { StepText::tr("Check whether that holder had died. If it was only stalled, it continued its work "
+                                "while the next holder had the lock."),
+            {} } };
+    }
+    if (!problem.isAboutCurrentHolds())
+        return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
+    if (problem.verdict.holdsData)
+        return { { dataCollisionFix(), commandForFirstKey("show", problem, target) } };
+    if (problem.finding && problem.finding->cycle.size() == 1) {
+        return { { StepText::tr("If a thread dump confirms the deadlock, restart the holder's process. To prevent it, "
+                                "release a read lock before requesting the write lock."),
+            {} } };
+    }
+    if (problem.kind == ProblemKind::Deadlock) {
+        const QString text = problem.certainty == TraceCertainty::Observed
+            ? StepText::tr("To break the cycle, restart one of these clients or release one of the locks.")
+            : StepText::tr("If thread dumps confirm the deadlock, restart one of these clients or release one of the "
+                           "locks to break the cycle.");
+        return releaseSteps(problem, text, target, size)
+            + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
+    }
+    if (problem.kind == ProblemKind::Blocking)
+        return blockingSteps(problem, target, size) + declarationSteps(problem);
+    return releaseSteps(problem,
+               StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
+                   pluralCount(problem.locks.size())),
+               target, size)
+        + declarationSteps(problem);
+}
+
+QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, size_t batchSize)
 {
     const bool hasHolds = problem.isAboutCurrentHolds();
     problem.remembered.reset();
@@ -351,7 +386,7 @@ QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, in
     // A wait cycle can end by a timeout while its holds continue, and an incident does not keep a refusing key's value.
     problem.certainty = TraceCertainty::Probable;
     problem.values.mayBeData = true;
-    QList<NextStep> steps = nextSteps(problem, target, batchSize);
+    QList<NextStep> steps = observedSteps(problem, target, batchSize);
     // This observation has not seen the waiters and renewals that decide which role could make the lock normal.
     steps.removeIf([](const NextStep& step) { return !step.declaration.isEmpty(); });
     return steps;
@@ -414,32 +449,13 @@ QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict
 QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
 {
     const auto size = size_t(std::max(batchSize, 1));
-    if (problem.remembered)
-        return rememberedSteps(problem, target, batchSize);
-    if (!problem.isAboutCurrentHolds())
-        return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
-    if (problem.verdict.holdsData)
-        return { { dataCollisionFix(), commandForFirstKey("show", problem, target) } };
-    if (problem.finding && problem.finding->cycle.size() == 1) {
-        return { { StepText::tr("If a thread dump confirms the deadlock, restart the holder's process. To prevent it, "
-                                "release a read lock before requesting the write lock."),
-            {} } };
-    }
-    if (problem.kind == ProblemKind::Deadlock) {
-        const QString text = problem.certainty == TraceCertainty::Observed
-            ? StepText::tr("To break the cycle, restart one of these clients or release one of the locks.")
-            : StepText::tr("If thread dumps confirm the deadlock, restart one of these clients or release one of the "
-                           "locks to break the cycle.");
-        return releaseSteps(problem, text, target, size)
-            + QList<NextStep> { { StepText::tr("To prevent deadlocks, always acquire locks in the same order."), {} } };
-    }
-    if (problem.kind == ProblemKind::Blocking)
-        return blockingSteps(problem, target, size) + declarationSteps(problem);
-    return releaseSteps(problem,
-               StepText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
-                   pluralCount(problem.locks.size())),
-               target, size)
-        + declarationSteps(problem);
+    QList<NextStep> steps
+        = problem.remembered ? rememberedSteps(problem, target, size) : observedSteps(problem, target, size);
+    // A declaration silences the problem, so it stays the last resort.
+    const bool endsWithDeclaration = !steps.isEmpty() && !steps.constLast().declaration.isEmpty();
+    if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty())
+        steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), { setting, {} });
+    return steps;
 }
 
 } // namespace lockscope

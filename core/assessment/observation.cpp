@@ -4,7 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
-#include "families/leasedefaults.h"
+#include "families/libraryhabits.h"
 #include "families/lockrole.h"
 
 #include <algorithm>
@@ -94,7 +94,7 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
     // The holder must either renew the lock or lose it.
     if (record.remaining(now) <= time.limit - time.elapsed)
         return true;
-    const bool isRenewalDue = verdict.isContended || verdict.renewalInterval > 0ms || leaseDefaultsOf(record.family);
+    const bool isRenewalDue = verdict.isContended || verdict.renewalInterval > 0ms || habitsOf(record.family).lease;
     return isRenewalDue && verdict.liveness == Liveness::Unknown
         && verdict.quietFor + record.remaining(now) <= longestAwaitedLease;
 }
@@ -103,7 +103,7 @@ bool needsMoreObservation(const TraceReport& report, Milliseconds limit)
 {
     const ObservationTime time { Milliseconds(report.durationMs), limit };
     const EvidenceMoment end { SteadyTime() + 24h, report.startedMs + report.durationMs };
-    // A subscribed waiter shows itself only when it retries, which Redisson does once per TTL. Until then, a cycle
+    // A subscribed waiter shows itself only when it retries, which it may do only once per TTL. Until then, a cycle
     // through two such locks cannot be seen. After the retry, the cycle must persist before the trace reports it.
     const auto hasHiddenWaiters = [&report](const TracedLock& lock) {
         const bool hasJustAppeared

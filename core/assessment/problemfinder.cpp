@@ -8,6 +8,7 @@
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
+#include "families/familyregistry.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
@@ -415,6 +416,28 @@ void addPeriodProblems(std::vector<Problem>& problems, const TraceReport* trace,
     addUnexplained(problems, rules::refusingKey(*trace));
 }
 
+/// Advice needs the library even if the lock is gone. `trace` and `memory` may be null.
+void addProblemFamilies(
+    std::vector<Problem>& problems, const LockAccount& account, const TraceReport* trace, const Recollection* memory)
+{
+    for (Problem& problem : problems) {
+        FamilyId& family = problem.values.family;
+        if (family != FamilyId::None || problem.keys.isEmpty())
+            continue;
+        const QByteArray& key = problem.keys.constFirst();
+        if (!problem.locks.empty()) {
+            family = problem.locks.front()->family;
+        } else if (const LockAccount::Totals* watched = account.totalsOf(problem.database, key)) {
+            family = watched->family;
+        } else if (const TracedLock* traced = trace ? trace->find(problem.database, key) : nullptr) {
+            family = FamilyRegistry::instance().byName(traced->family.toUtf8());
+        } else if (memory) {
+            const auto group = std::ranges::find(memory->groups, groupPatternOf(key), &RememberedGroup::pattern);
+            family = group == memory->groups.end() ? family : group->family;
+        }
+    }
+}
+
 bool isWorseProblem(const Problem& one, const Problem& other)
 {
     const auto rank = [](const Problem& problem) {
@@ -455,6 +478,28 @@ std::deque<Candidate> unlistedLocks(const TraceReport& trace, const QHash<quint3
     return unlisted;
 }
 
+/// Counts in `otherSuspects` the listed locks that are possibly stuck, but have no problem.
+std::vector<AssessedLock> assessCandidates(const std::deque<Candidate>& unlisted,
+    const QHash<quint32, Candidate>& listed, SteadyTime now, quint64& otherSuspects)
+{
+    std::vector<AssessedLock> locks;
+    QSet<std::pair<qint32, QByteArray>> traced;
+    for (const Candidate& candidate : unlisted) {
+        locks.push_back({ &candidate, assess(*candidate.lock, now) });
+        if (locks.back().verdict.problem)
+            traced.insert({ candidate.lock->database, candidate.lock->key });
+    }
+    for (const Candidate& candidate : listed) {
+        if (!traced.isEmpty() && traced.contains({ candidate.lock->database, candidate.lock->key }))
+            continue;
+        locks.push_back({ &candidate, assess(*candidate.lock, now) });
+        if (!locks.back().verdict.problem && isProbablyStuck(*candidate.lock)
+            && jobStateOf(*candidate.lock) != JobState::Found)
+            ++otherSuspects;
+    }
+    return locks;
+}
+
 void addExaminedServers(ProblemReport& diagnosis, const WatchStatus& status)
 {
     for (const NodeStatus& node : status.nodes)
@@ -484,8 +529,10 @@ void ProblemFinder::remember(std::shared_ptr<const Recollection> memory, std::ve
 void ProblemFinder::take(const LockDelta& delta)
 {
     m_remembered.take(delta);
-    for (const LockEvent& event : delta.events)
+    for (const LockEvent& event : delta.events) {
         m_account.take(event);
+        m_nested.take(event);
+    }
     m_errors.take(delta.status);
     if (m_ended)
         m_ended->take(delta);
@@ -559,21 +606,8 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
         ? unlistedLocks(*trace, m_candidates, m_account, { now.steadyOf(traceEndMs), traceEndMs })
         : std::deque<Candidate>();
     ProblemReport diagnosis;
-    std::vector<AssessedLock> locks;
-    QSet<std::pair<qint32, QByteArray>> traced;
-    for (const Candidate& candidate : unlisted) {
-        locks.push_back({ &candidate, assess(*candidate.lock, now.steady) });
-        if (locks.back().verdict.problem)
-            traced.insert({ candidate.lock->database, candidate.lock->key });
-    }
-    for (const Candidate& candidate : m_candidates) {
-        if (!traced.isEmpty() && traced.contains({ candidate.lock->database, candidate.lock->key }))
-            continue;
-        locks.push_back({ &candidate, assess(*candidate.lock, now.steady) });
-        if (!locks.back().verdict.problem && isProbablyStuck(*candidate.lock)
-            && jobStateOf(*candidate.lock) != JobState::Found)
-            ++diagnosis.otherSuspects;
-    }
+    const std::vector<AssessedLock> locks
+        = assessCandidates(unlisted, m_candidates, now.steady, diagnosis.otherSuspects);
     addFindingProblems(diagnosis.problems, locks, trace, now);
     joinLateReleases(diagnosis.problems);
     addHoldProblems(diagnosis.problems, locks, now.wallMs);
@@ -589,8 +623,11 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     addUnexplained(diagnosis.problems, rules::leaderExpired(m_account, now.wallMs));
     dropSlowHolders(diagnosis.problems);
     m_remembered.addTo(diagnosis.problems);
+    if (m_memory)
+        std::ranges::move(
+            rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));
+    addProblemFamilies(diagnosis.problems, m_account, trace, m_memory.get());
     std::ranges::sort(diagnosis.problems, isWorseProblem);
-
     diagnosis.coverage = coverageOf(m_status);
     diagnosis.coverage.merge(traceCoverageOf(trace));
     addOwnLimits(diagnosis.coverage);

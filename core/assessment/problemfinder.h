@@ -3,6 +3,7 @@
 
 #include "assessment/endedproblems.h"
 #include "assessment/errortrend.h"
+#include "assessment/results/nestedholds.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
@@ -31,6 +32,8 @@ public:
     [[nodiscard]] const LockAccount& account() const { return m_account; }
     [[nodiscard]] const ErrorTrend& errors() const { return m_errors; }
     [[nodiscard]] const QList<PossibleLock>& possibleLocks() const { return m_status.possibleSample; }
+    [[nodiscard]] const QList<StalledJob>& stalledJobs() const { return m_status.stalledJobs; }
+    [[nodiscard]] const NestedHolds& nestedHolds() const { return m_nested; }
     /// Whether expiries or errors have been seen that may yet turn out to be a problem.
     [[nodiscard]] bool isUndecided(bool isTraced) const;
     /// A copy that shares only immutable records with this object, so another thread may use it.
@@ -48,6 +51,7 @@ private:
 
     QHash<quint32, Candidate> m_candidates; // by slot
     LockAccount m_account;
+    NestedHolds m_nested;
     ErrorTrend m_errors;
     std::optional<EndedProblems> m_ended;
     std::shared_ptr<const Recollection> m_memory;

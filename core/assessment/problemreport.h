@@ -17,7 +17,7 @@ struct RecordedIncident;
 /// The measured values of a problem that is not about a current hold. Each rule sets only its own.
 struct PeriodValues {
     ExpiryStreak streak {}; ///< RepeatedExpiry
-    FamilyId family = FamilyId::None; ///< RepeatedExpiry
+    FamilyId family = FamilyId::None; ///< of the first key, for every rule; None if unknown
     LossCause loss = LossCause::None; ///< DroppedByServer
     std::optional<Error> trouble {}; ///< WritesRefused
     QByteArray errorCode {}; ///< CommandErrors

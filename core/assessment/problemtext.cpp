@@ -3,12 +3,14 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/results/rememberedproblems.h"
+#include "assessment/rules/periodrules.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
+#include "families/separatelocks.h"
 #include "locks/jobstate.h"
 
 #include <QCoreApplication>
@@ -32,6 +34,10 @@ QString phraseOfProblem(const Problem& problem)
 {
     if (problem.remembered)
         return rememberedPhrase(problem);
+    if (rules::isExpiredPredecessor(problem)) {
+        return ProblemText::tr("an earlier hold expired at %1 instead of being released")
+            .arg(wallTimeText(problem.endedAtMs).section(u'.', 0, -2));
+    }
     Assessment verdict = problem.verdict;
     verdict.problem = problem.kind;
     verdict.rule = problem.rule;
@@ -212,6 +218,9 @@ QString problemSubject(const Problem& problem)
     const QList<QByteArray>& keys = problem.keys;
     if (keys.isEmpty())
         return ProblemText::tr("Server");
+    if (const QString field = problem.locks.size() == 1 ? separateLockName(*problem.locks.front()) : QString();
+        !field.isEmpty() && keys.size() == 1)
+        return QStringLiteral("%1 (%2)").arg(displayText(keys.first(), widestProblemKey), field);
     const int count = pluralCount(std::max<qint64>(keys.size(), problem.keyCount));
     if (count <= mostSubjectKeys && problem.isKeyCountExact) {
         QStringList names;

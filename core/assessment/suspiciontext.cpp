@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "families/libraryhabits.h"
 
 #include <QCoreApplication>
 
@@ -51,6 +52,9 @@ QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
+    if (doubts.holdLength() == HoldLength::LongForItsTtl && certainHabitsOf(record).renewal == Renewal::Manual)
+        return SuspicionText::tr("The lock has been held for %1. It expires in %2.")
+            .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("The lock has been held for %1 without a renewal. It expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
@@ -102,6 +106,8 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
 
 QString rhythmText(const LockRecord& record, SteadyTime now)
 {
+    if (!record.extras->rhythm && certainHabitsOf(record).renewal == Renewal::Manual)
+        return SuspicionText::tr("the library does not renew this lock by itself");
     if (!record.extras->rhythm)
         return SuspicionText::tr("no renewal observed");
     const RenewalRhythm& rhythm = *record.extras->rhythm;

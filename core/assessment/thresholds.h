@@ -129,6 +129,10 @@ inline constexpr Milliseconds oldHold { 60'000 };
 inline constexpr Milliseconds oldQueuedJob { 3'600'000 };
 /// A group with more old holds probably keeps its keys on purpose.
 inline constexpr qint64 fewOpenHolds = 3;
+/// A library keeps the record of a stalled job indefinitely. After this time, it no longer explains a current symptom.
+inline constexpr Milliseconds stalledJobLifetime { 3'600'000 };
+/// A holder that acquires a lock again within this time continues its work, and has not begun another job.
+inline constexpr Milliseconds sameWork { 1000 };
 
 // Memory
 

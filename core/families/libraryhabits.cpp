@@ -2,8 +2,61 @@
 #include "families/libraryhabits.h"
 
 #include "families/familyregistry.h"
+#include "families/librarysection.h"
+
+#include <array>
 
 namespace lockscope {
+
+namespace {
+
+/// Below this, only a generic token suggests the library.
+constexpr float leastCertainLibrary = 0.7F;
+
+/// The sections by family. The IDs of built-in families never change.
+struct HabitTable {
+    std::array<LibraryHabits, FamilySet().size()> ofFamily {};
+    std::vector<std::pair<FamilySet, const LibrarySection*>> withKeys {};
+
+    HabitTable()
+    {
+        const FamilyRegistry& registry = FamilyRegistry::builtIn();
+        for (const QByteArrayList names = registry.names(); const QByteArray& name : names) {
+            const FamilyId id = registry.byName(name);
+            const QByteArray renewal = registry.family(id).facts().renewal;
+            if (renewal.contains("not renewed") || renewal.contains("renewed only"))
+                ofFamily[size_t(id)].renewal = Renewal::Manual;
+        }
+        for (const LibrarySection& section : shippedLibrarySections()) {
+            FamilySet families;
+            for (const QByteArray& name : section.families) {
+                const auto id = size_t(registry.byName(name));
+                families.set(id);
+                if (section.keys.empty())
+                    ofFamily[id] = section.habits;
+            }
+            if (!section.keys.empty())
+                withKeys.emplace_back(families.none() ? ~families : families, &section);
+        }
+    }
+};
+
+} // namespace
+
+const LibraryHabits& habitsOf(FamilyId family, QByteArrayView key)
+{
+    static const HabitTable table;
+    for (size_t i = 0; !key.isEmpty() && i < table.withKeys.size(); ++i) {
+        if (const auto& [families, section] = table.withKeys[i]; families[size_t(family)] && section->names(key))
+            return section->habits;
+    }
+    return table.ofFamily[size_t(family)];
+}
+
+const LibraryHabits& certainHabitsOf(const LockRecord& lock)
+{
+    return habitsOf(lock.confidence >= leastCertainLibrary ? lock.family : FamilyId::None, lock.key);
+}
 
 std::optional<QByteArray> jobStorePrefixOf(const LockRecord& record)
 {

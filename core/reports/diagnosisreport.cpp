@@ -71,6 +71,9 @@ QString expiryOutlook(const Problem& problem, SteadyTime now)
     }
     if (isCappedDeadline(last, now))
         return IncidentText::tr("The TTL exceeds 99 years, so the problem will not clear by itself. Check its unit.");
+    if (last != noDeadline && problem.verdict.expectsNoRenewal)
+        return IncidentText::tr("The TTL clears the problem in %1.")
+            .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));
     return last == noDeadline ? IncidentText::tr("Without a TTL, the problem will not clear by itself.")
                               : IncidentText::tr("Without a renewal, the TTL clears the problem in %1.")
                                     .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));

@@ -15,7 +15,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Sidekiq publishes its running jobs every 10 s, so a job that has just started is nowhere until then.
+/// A worker may publish its running jobs only every 10 s, so a job that has just started is nowhere until then.
 constexpr Milliseconds secondJobSearchDelay = 12s;
 constexpr Milliseconds jobSearchInterval = 5min;
 /// A refused command adds an entry to the server's ACL log, and a search that reaches its limit is expensive.
@@ -63,10 +63,13 @@ void JobWatch::collectLocks()
         store.prefetch(index + LockStore::prefetchDistance);
         const LockStore::Slot& slot = store.slot(index);
         const std::optional<QByteArray> prefix = m_tracker.owns(slot) ? jobStorePrefixOf(slot.record()) : std::nullopt;
-        if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl
-            || (m_pending.size() >= mostJobNamespaces && !m_pending.contains(*prefix)))
+        if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl)
             continue;
-        const SoughtJob& sought = m_pending[*prefix].emplace_back(SoughtJob { slot.record().id, slot.record().token });
+        const std::pair place(habitsOf(slot.record()).jobs, *prefix);
+        if (!place.first || !place.first->search
+            || (m_pending.size() >= mostJobNamespaces && !m_pending.contains(place)))
+            continue;
+        const SoughtJob& sought = m_pending[place].emplace_back(SoughtJob { slot.record().id, slot.record().token });
         if (jobStateOf(slot.record()) == JobState::Unknown)
             setJobState(store, sought.lock, sought.job, JobState::Sought);
     }
@@ -79,13 +82,17 @@ void JobWatch::searchNext()
                 : m_hasFailed                      ? jobSearchIntervalAfterFailure
                                                    : jobSearchInterval);
     }
-    readSidekiqJobs(m_connection, m_pending.begin()->first, [self = QPointer(this)](const SidekiqJobs& jobs) {
+    const auto& [place, locks] = *m_pending.begin();
+    JobSearch search { place.second };
+    for (const SoughtJob& sought : locks)
+        search.ids += sought.job;
+    place.first->search(m_connection, std::move(search), [self = QPointer(this)](const FoundJobs& jobs) {
         if (self)
             self->conclude(jobs);
     });
 }
 
-void JobWatch::conclude(const SidekiqJobs& jobs)
+void JobWatch::conclude(const FoundJobs& jobs)
 {
     m_budget.charge(jobs.commands);
     m_hasFailed = m_hasFailed || (!jobs.ids && m_connection.isReady());

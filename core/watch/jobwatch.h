@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/sidekiqjobs.h"
+#include "families/jobs/jobstore.h"
 #include "watch/load/loadbudget.h"
 #include "watch/state/locktracker.h"
 
@@ -31,12 +31,13 @@ private:
         LockId lock;
         QByteArray job;
     };
-    using SoughtJobs = std::map<QByteArray, std::vector<SoughtJob>>; ///< by the prefix of the library's keys
+    /// By the library and the prefix of its keys.
+    using SoughtJobs = std::map<std::pair<const JobStore*, QByteArray>, std::vector<SoughtJob>>;
 
     void beginRound();
     void collectLocks();
     void searchNext();
-    void conclude(const SidekiqJobs& jobs);
+    void conclude(const FoundJobs& jobs);
 
     Connection& m_connection;
     const Clock& m_clock;

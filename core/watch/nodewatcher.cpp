@@ -110,7 +110,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
             Q_EMIT statusChanged();
     });
     connect(&m_replica, &ScanReplica::changed, this, &NodeWatcher::statusChanged);
-    connect(&m_jobs, &JobWatch::changed, &m_verifier, &LockVerifier::changed);
+    connectJobs();
     connect(&m_passes, &PassRunner::completed, this, &NodeWatcher::handlePassCompleted);
     connect(&m_passes, &PassRunner::backfilled, this, &NodeWatcher::statusChanged);
     connect(&m_passes, &PassRunner::failed, this, &NodeWatcher::handlePassFailed);
@@ -185,6 +185,15 @@ void NodeWatcher::giveUp(const Error& error)
     m_linkError = error;
     Q_EMIT statusChanged();
     Q_EMIT failed(error);
+}
+
+void NodeWatcher::connectJobs()
+{
+    connect(&m_jobs, &JobWatch::changed, &m_verifier, &LockVerifier::changed);
+    connect(&m_jobRecords, &JobRecordWatch::changed, &m_verifier, &LockVerifier::changed);
+    connect(&m_jobRecords, &JobRecordWatch::changed, this, &NodeWatcher::statusChanged);
+    if (m_options.follow)
+        m_passes.observeKeys([this](QByteArrayView key) { m_jobRecords.noteKey(key); });
 }
 
 void NodeWatcher::handleReady()
@@ -488,10 +497,12 @@ void NodeWatcher::handlePassCompleted()
     }
     m_readError.reset();
     m_tracker.completePass();
-    if (!m_options.follow)
-        m_tracker.reviewAllHolds();
-    else
+    if (m_options.follow) {
         m_jobs.start();
+        m_jobRecords.start();
+    } else {
+        m_tracker.reviewAllHolds();
+    }
     m_isDeepWanted = false;
     const quint64 deferred = m_verifier.deferred();
     if (m_options.follow)
@@ -574,6 +585,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
     status.possibleSample = m_tracker.possibleSample();
+    status.stalledJobs = m_jobRecords.stalledJobs();
     status.unreadable = m_tracker.unreadable().count();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();

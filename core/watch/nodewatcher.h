@@ -2,6 +2,7 @@
 #pragma once
 
 #include "families/fingerprintprobe.h"
+#include "watch/jobrecordwatch.h"
 #include "watch/jobwatch.h"
 #include "watch/listening/changefeed.h"
 #include "watch/notificationbarrier.h"
@@ -53,6 +54,7 @@ Q_SIGNALS:
     void failed(const lockscope::Error& error); ///< permanent; has stopped
 
 private:
+    void connectJobs();
     void handleReady();
     void probe();
     void handleFacts(const Result<ServerFacts>& facts);
@@ -105,6 +107,7 @@ private:
     ChangeFeed m_feed;
     NotificationBarrier m_barrier { m_feed, m_clock, m_tracker };
     JobWatch m_jobs { m_connection, m_clock, m_tracker, m_verifier.budget() };
+    JobRecordWatch m_jobRecords { m_connection, m_clock, m_tracker, m_verifier.budget(), m_options.probesEagerly };
 
     QTimer m_probeTimer; ///< until the server is asked again what it is
     QTimer m_passTimer;

@@ -49,7 +49,7 @@ QStringList partsOf(const QString& module)
     static const QMap<QString, QString> parts {
         { u"core/base"_s, u"text platform . platform/desktop files config async"_s },
         { u"core/locks"_s, u"names . status changes evidence"_s },
-        { u"core/families"_s, u"model heuristics declared libraries ."_s },
+        { u"core/families"_s, u"model heuristics declared libraries jobs ."_s },
         { u"core/operations"_s, u"model inspect execute restore release lease ."_s },
         { u"core/lab"_s, u"model strategies faults servers adapters check clients report ."_s },
         { u"ui/common"_s, u"style widgets ."_s },
@@ -123,6 +123,25 @@ QStringList classesThatSpanFiles(const Sources& sources)
     return spanning;
 }
 
+/// `path: name` for each file of verdicts, advice or roles that names a lock library, even in a comment.
+QStringList libraryNamesInVerdicts(const Sources& sources)
+{
+    static const QRegularExpression library(
+        uR"((?<![a-z])(arq|asynq|bull|celery|distributedlock|gitlab|hangfire|huey|kombu|laravel|machinery|mediawiki|)"
+        uR"(nextcloud|pottery|redbeat|redis-py|redisson|redsync|resque|rq|rueidis|shedlock|sidekiq|spring|symfony))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QStringList places { u"core/assessment/"_s, u"core/alerts/"_s, u"core/families/lockrole"_s,
+        u"core/families/library"_s, u"core/families/separatelocks"_s, u"core/watch/holds/"_s, u"core/watch/job"_s };
+    QStringList found;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        if (std::ranges::none_of(places, [&file](const QString& place) { return file.key().startsWith(place); }))
+            continue;
+        if (const QRegularExpressionMatch match = library.match(file.value()); match.hasMatch())
+            found += file.key() + u": "_s + match.captured();
+    }
+    return found;
+}
+
 } // namespace
 
 class LayoutTest : public QObject {
@@ -132,6 +151,7 @@ private Q_SLOTS:
     void noClassSpansFiles();
     void noFolderIsCrowded();
     void partsIncludeOnlyEarlierParts();
+    void verdictsNameNoLibrary();
     void fileNamesAreValidOnWindows();
 
 private:
@@ -184,6 +204,16 @@ void LayoutTest::partsIncludeOnlyEarlierParts()
     const QStringList expected { u"app/cli/misc/c.cpp is in an unknown part"_s,
         u"app/cli/output/b.h includes app/cli/run.h"_s };
     QCOMPARE(includesAgainstTheOrder(sample), expected);
+}
+
+void LayoutTest::verdictsNameNoLibrary()
+{
+    // Add the knowledge to a [library] section of shipped.conf, and ask families/libraryhabits.h.
+    QCOMPARE(libraryNamesInVerdicts(m_sources).join(u", "_s), QString());
+
+    const Sources sample { { u"core/assessment/a.cpp"_s, u"key.startsWith(\"huey.results\")"_s },
+        { u"core/families/libraries/b.cpp"_s, u"huey"_s } };
+    QCOMPARE(libraryNamesInVerdicts(sample), QStringList { u"core/assessment/a.cpp: huey"_s });
 }
 
 void LayoutTest::fileNamesAreValidOnWindows()

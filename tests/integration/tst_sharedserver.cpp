@@ -97,7 +97,10 @@ void SharedServerTest::onlyTheLockOfALostJobIsAbandoned()
     cli.ask({ "HSET", "shop:web-1:7:3fa8:work", "thread",
         R"({"queue":"low","payload":")" + sidekiqPayload(4).replace('"', "\\\"") + "\"}" });
     cli.ask({ "HSET", "shop:web-1:7:3fa8:workers", "thread", R"({"payload":)" + sidekiqPayload(8) + '}' });
-    for (const int job : { 1, 2, 3, 4, 5, 8 })
+    // The private queues of killed processes.
+    cli.ask({ "LPUSH", "shop:queue:sq|web-2:7:9c1d|low", sidekiqPayload(9) });
+    cli.ask({ "LPUSH", "shop:uniquejobs:working:web-3:7:04be", sidekiqPayload(10) });
+    for (const int job : { 1, 2, 3, 4, 5, 8, 9, 10 })
         plantUniqueJobLock(cli, "shop:", job);
     const QByteArray lost = plantUniqueJobLock(cli, "shop:", 6);
     plantUniqueJobLock(cli, "elsewhere:", 7); // its Sidekiq is not here, so its job is unknown

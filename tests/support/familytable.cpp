@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/familytable.h"
+#include "families/librarysection.h"
 
 #include "families/familyregistry.h"
 
@@ -21,6 +22,29 @@ The [tests](../docs/testing.md#real-libraries) run Redisson 3.52.0 and 4.8.0 (ex
 /// A token may be declared by an expression with bars in it, which divide cells.
 QByteArray cell(QByteArray text) { return ' ' + text.replace('|', "\\|") + " |"; }
 
+constexpr const char* libraryHead = R"(
+## Library knowledge
+
+[Diagnoses](../docs/diagnosis.md#library-knowledge) also use the `[library]` sections of
+[`shipped.conf`](families/shipped.conf).
+
+| Section | Source code that was read | Job records | Setting for the TTL |
+|---|---|---|---|
+)";
+
+QByteArray libraryTable()
+{
+    QByteArray text = libraryHead;
+    for (const LibrarySection& section : shippedLibrarySections()) {
+        const LibraryHabits& habits = section.habits;
+        if (!section.source.isEmpty() || !habits.ttlSetting.isEmpty()) {
+            text += "|" + cell('`' + section.name + '`') + cell(section.source) + cell(habits.jobs ? "yes" : "no")
+                + cell(habits.ttlSetting.toUtf8().replace('$', "\\$")) + '\n';
+        }
+    }
+    return text;
+}
+
 } // namespace
 
 QByteArray familyTable()
@@ -33,7 +57,7 @@ QByteArray familyTable()
         text += "|" + cell('`' + name + '`') + cell(facts.libraries) + cell(facts.keys) + cell(facts.token)
             + cell(facts.renewal) + cell(facts.afterwards + danger) + '\n';
     }
-    return text;
+    return text + libraryTable();
 }
 
 } // namespace lockscope

@@ -2,18 +2,20 @@
 #include "assessment/results/groupdoubts.h"
 
 #include "assessment/results/groupresults.h"
-#include "assessment/rules/expiryevidence.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
+#include "base/text/bytetext.h"
 #include "families/heuristics/plainfamily.h"
-#include "families/leasedefaults.h"
+#include "families/libraryhabits.h"
 #include "families/model/lockholders.h"
+#include "families/separatelocks.h"
 #include "locks/jobstate.h"
 #include "locks/names/namewords.h"
 
 #include <QSet>
 
 #include <algorithm>
+#include <array>
 #include <span>
 
 namespace lockscope {
@@ -32,6 +34,11 @@ qint64 releasesOfCase(const GroupCase& group)
 bool isHeldAsMutex(const GroupCase& group)
 {
     return group.summary.role == LockRole::Mutex || group.summary.role == LockRole::Leader;
+}
+
+FamilyId familyOfCase(const GroupCase& group)
+{
+    return group.watched ? group.watched->family : group.remembered ? group.remembered->family : FamilyId::None;
 }
 
 /// Adds up one counter of the group's traced locks. `longestMs` may be null.
@@ -119,6 +126,7 @@ GroupDoubt expiriesOfCase(const GroupCase& group, qint64 nowMs)
         doubt.keys += earlier->expiredKeys;
     }
     lead.total = lead.count + releasesOfCase(group);
+    lead.setting = habitsOf(familyOfCase(group), doubt.keys.value(0)).ttlSetting;
     return doubt;
 }
 
@@ -135,13 +143,10 @@ bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
     const QByteArray key = expired.keys.value(0);
     if (isRoleKnown || nameSenseOf(key).ofOutcome)
         return false;
-    const FamilyId family = group.watched ? group.watched->family
-        : group.remembered                ? group.remembered->family
-                                          : FamilyId::None;
     // Nobody renews a throttle or sleeps until it ends.
     const auto wasAwaited
         = [](const TracedLock* lock) { return lock->contendedExpiries > 0 && !lock->isUsedAsThrottle; };
-    return rules::isMutexLibrary(family) || (group.watched && group.watched->lapses.wasRenewed)
+    return habitsOf(familyOfCase(group)).expectsRelease || (group.watched && group.watched->lapses.wasRenewed)
         || (seen.role != LockRole::Throttle && std::ranges::any_of(group.tracedLocks, wasAwaited))
         || expired.lead.count - remembered < threshold::conclusiveExpiries;
 }
@@ -161,6 +166,41 @@ MaybeDoubt unbalancedDoubt(const GroupCase& group, qint64 nowMs)
             { group.deletes->key } };
     return doubtOfTrace(
         wasHeld ? LeadCause::StrayReleases : LeadCause::NeverAcquired, group, &TracedLock::strayReleases);
+}
+
+MaybeDoubt earlyReleaseDoubt(const GroupCase& group)
+{
+    if (group.earlyReleases.isEmpty())
+        return {};
+    const NestedHolds::EarlyRelease& latest
+        = *std::ranges::max_element(group.earlyReleases, {}, &NestedHolds::EarlyRelease::atMs);
+    return GroupDoubt { { .cause = LeadCause::ReleasedEarly,
+                            .count = group.earlyReleases.size(),
+                            .durationMs = latest.outerHeldMs,
+                            .lastMs = latest.atMs,
+                            .name = displayText(latest.inner) },
+        { latest.outer } };
+}
+
+MaybeDoubt stalledJobDoubt(const GroupCase& group)
+{
+    if (group.stalledJobs.empty())
+        return {};
+    std::vector<const StalledJob*> jobs = group.stalledJobs;
+    std::ranges::sort(jobs, [](const StalledJob* one, const StalledJob* other) {
+        return std::tie(one->kind, other->atMs, one->key) < std::tie(other->kind, one->atMs, other->key);
+    });
+    constexpr std::array causes { LeadCause::JobFailed, LeadCause::JobUnlocked, LeadCause::JobRepeated,
+        LeadCause::JobUnclaimed };
+    const StalledJob& worst = *jobs.front();
+    GroupDoubt doubt { { .cause = causes[size_t(worst.kind)],
+        .count = std::ssize(jobs),
+        .lastMs = worst.atMs,
+        .name = worst.name,
+        .setting = worst.ttlSetting } };
+    for (const StalledJob* job : jobs)
+        doubt.keys += job->key;
+    return doubt;
 }
 
 MaybeDoubt stoppedDoubt(const GroupCase& group, const ProblemReport& report)
@@ -188,6 +228,8 @@ MaybeDoubt stoppedDoubt(const GroupCase& group, const ProblemReport& report)
 Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
 {
     const HoldEvidence& evidence = evidenceIn(lock);
+    if (habitsOf(lock).mixesJobs)
+        return evidence.longestHold;
     const Milliseconds earlier
         = std::max(evidence.longestHold, Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0));
     // Nothing ends a stuck hold without a TTL, so only holds that were seen from their start excuse one.
@@ -200,7 +242,7 @@ Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
 /// For a library that always renews its locks: whether the remaining TTL shows a recent renewal. Else nothing.
 std::optional<bool> isTtlFresh(const LockRecord& lock, SteadyTime now)
 {
-    const std::optional<LeaseDefaults> defaults = mustBeRenewed(lock) ? leaseDefaultsOf(lock.family) : std::nullopt;
+    const std::optional<LeaseDefaults> defaults = mustBeRenewed(lock) ? habitsOf(lock.family).lease : std::nullopt;
     if (!defaults)
         return {};
     return lock.remaining(now) + defaults->renewalInterval * 3 / 2 + threshold::slack >= defaults->ttl;
@@ -253,13 +295,18 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
     // The key of a semaphore is older than its permits, and may only count the free ones.
     if (lock.mode == LockMode::Semaphore && !facts.isContended)
         age = lock.extras->holders ? std::min(age, oldestHolderAge(lock, asOf)) : 0ms;
+    // The writes to a hash make the rules doubt the age of its fields, although each reading has shown this one.
+    const bool isPresent = hasSeparateLocks(lock) && !evidenceIn(lock).isStartKnown;
+    const Milliseconds present = isPresent ? lock.surelyHeldFor(asOf) : 0ms;
+    age = std::max(age, present);
     const Milliseconds usual = usualHoldOfCase(group, lock);
     Lead lead { .cause = LeadCause::JobMissing,
         .count = 1,
         .total = facts.refusals,
-        .durationMs = std::min(age, std::max(facts.heldFor, facts.quietFor)).count(),
+        .durationMs = std::min(age, std::max({ facts.heldFor, facts.quietFor, present })).count(),
         .usualMs = usual.count(),
-        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1 };
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
+        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
     if (jobStateOf(lock) == JobState::Missing)
         return lead;
     if (facts.mayStillRenew() || lock.state == LockState::Minority)
@@ -344,9 +391,10 @@ std::optional<GroupDoubt> doubtAbout(
     MaybeDoubt strongest;
     if (!group.remarkedKeys.isEmpty())
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
-    for (const MaybeDoubt& doubt : { failingDoubt(group, errors), unservedDoubt(group),
-             unbalancedDoubt(group, report.takenAtMs), stoppedDoubt(group, report),
-             openHoldDoubt(group, report.takenAt), possibleLockDoubt(group, report.takenAt) }) {
+    for (const MaybeDoubt& doubt :
+        { failingDoubt(group, errors), unservedDoubt(group), unbalancedDoubt(group, report.takenAtMs),
+            earlyReleaseDoubt(group), stalledJobDoubt(group), stoppedDoubt(group, report),
+            openHoldDoubt(group, report.takenAt), possibleLockDoubt(group, report.takenAt) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }

@@ -3,6 +3,8 @@
 
 #include "assessment/errortrend.h"
 #include "assessment/problemreport.h"
+#include "assessment/results/nestedholds.h"
+#include "locks/status/stalledjob.h"
 
 // The heuristics behind leads. A wrong guess here costs a line of text, and never raises an alert. Pure functions, for
 // any thread.
@@ -18,6 +20,8 @@ struct GroupCase {
     std::vector<const TracedLock*> tracedLocks {};
     std::vector<const PossibleLock*> possible {};
     const UnmatchedDeletes* deletes = nullptr;
+    std::vector<const StalledJob*> stalledJobs {};
+    QList<NestedHolds::EarlyRelease> earlyReleases {};
     QList<QByteArray> warnedKeys {}; ///< that a warning names
     QList<QByteArray> remarkedKeys {}; ///< that an `info` problem names, unless the group's role explains it
 };

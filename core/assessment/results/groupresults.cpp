@@ -4,6 +4,7 @@
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupdoubts.h"
 #include "assessment/thresholds.h"
+#include "families/separatelocks.h"
 #include "locks/names/leadername.h"
 
 #include <algorithm>
@@ -122,6 +123,17 @@ std::deque<SharedLock> addTraceToCases(
     return records;
 }
 
+void addJobsToCases(GroupCases& cases, const ProblemFinder& finder, qint64 nowMs)
+{
+    for (const StalledJob& job : finder.stalledJobs()) {
+        const bool hasEnded = job.kind == StalledJob::Kind::Failed || job.kind == StalledJob::Kind::Repeated;
+        if (!hasEnded || job.atMs == 0 || job.atMs >= nowMs - threshold::stalledJobLifetime.count())
+            cases.ofKey(job.database, job.key).stalledJobs.push_back(&job);
+    }
+    for (const QList<NestedHolds::EarlyRelease> all = finder.nestedHolds().earlyReleases(nowMs); const auto& one : all)
+        cases.ofKey(one.database, one.outer).earlyReleases += one;
+}
+
 /// A trace follows a key that the operator named, even if that key never exists.
 bool wasGroupSeen(const GroupCase& group)
 {
@@ -172,7 +184,9 @@ void addGroupResults(
 {
     GroupCases cases(report.groups, finder.account());
     addProblemsToCases(cases, report);
-    for (const SharedLock& lock : held)
+    addJobsToCases(cases, finder, report.takenAtMs);
+    const std::vector<SharedLock> holds = withSeparateLocks(held);
+    for (const SharedLock& lock : holds)
         cases.ofKey(lock->database, lock->key).holds.push_back(&*lock);
     const std::deque<SharedLock> unlisted
         = trace ? addTraceToCases(cases, *trace, held, report) : std::deque<SharedLock>();

@@ -18,7 +18,7 @@ QLatin1StringView leadReasonName(LeadCause cause)
     return QLatin1StringView(cause <= ErrorReplies ? "failing"
             : cause <= GaveUp                      ? "unserved"
             : cause <= NeverAcquired               ? "unbalanced"
-            : cause == JobMissing                  ? "job_record"
+            : cause <= JobMissing                  ? "job_record"
             : cause == Overdue                     ? "stopped"
             : cause == Remark                      ? "remark"
                                                    : "open_hold");

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <QByteArray>
-#include <QLatin1StringView>
+#include <QString>
 
 // The result of a lock group, and the evidence of a lead. Values without text, for any thread.
 
@@ -27,7 +27,12 @@ enum class LeadCause : quint8 {
     GaveUp,
     Expiries,
     StrayReleases,
+    ReleasedEarly,
     NeverAcquired,
+    JobFailed,
+    JobUnlocked,
+    JobRepeated,
+    JobUnclaimed,
     JobMissing,
     Overdue,
     RenewalOverdue,
@@ -55,6 +60,8 @@ struct Lead {
     qint64 ttlMs = -1; ///< what remains for the first hold; -1: no TTL
     qint64 lastMs = 0; ///< the latest occurrence, by the wall clock; 0: unknown
     QByteArray errorCode {}; ///< ErrorReplies
+    QString name {}; ///< of the job, of the hash field, or of the inner lock; ready for display; may be empty
+    QString setting {}; ///< the library's own setting that concerns the cause; may be empty
 };
 
 } // namespace lockscope

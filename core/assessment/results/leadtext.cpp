@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/leadtext.h"
 
+#include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
 #include "base/durationtext.h"
@@ -79,6 +80,14 @@ LeadText unbalancedLeadText(const Lead& lead)
             LeadWords::tr("Some applications release a lock twice to be safe."),
             LeadWords::tr("Check whether the lock is released before its work has ended.") };
     }
+    if (lead.cause == LeadCause::ReleasedEarly) {
+        return { {},
+            LeadWords::tr("At %1, a holder released this lock after %2, and at once acquired %3 again, which it had "
+                          "held inside this lock. It then continued without this lock.")
+                .arg(leadTime(lead.lastMs), leadWait(lead.durationMs), lead.name),
+            LeadWords::tr("The remaining work may need only the inner lock."),
+            LeadWords::tr("Check whether a retry or an error handler releases the lock before its work has ended.") };
+    }
     if (lead.cause == LeadCause::NeverAcquired) {
         return { {},
             LeadWords::tr("Clients sent %n releases, but no client was seen to acquire such a lock.", nullptr,
@@ -99,6 +108,34 @@ LeadText unbalancedLeadText(const Lead& lead)
                       "returns to its expired lock.") };
 }
 
+QString stalledJobFact(const Lead& lead)
+{
+    if (lead.cause == LeadCause::JobFailed)
+        return LeadWords::tr("A job lost its lock or lease while it ran, and failed at %1.").arg(leadTime(lead.lastMs));
+    if (lead.cause == LeadCause::JobUnlocked)
+        return LeadWords::tr("A job is listed as running, but its lock or lease has expired.");
+    if (lead.cause == LeadCause::JobUnclaimed) {
+        return LeadWords::tr("A job has held this lock since %1, but a worker has since reported that it runs no job.")
+            .arg(leadTime(lead.lastMs));
+    }
+    return LeadWords::tr("A job lost its lock or lease while it ran, and was queued again.");
+}
+
+LeadText stalledJobLeadText(const Lead& lead)
+{
+    QStringList facts { stalledJobFact(lead) };
+    if (!lead.name.isEmpty())
+        facts += LeadWords::tr("Name: %1.").arg(lead.name);
+    if (lead.count > 1)
+        facts += LeadWords::tr("Stalled jobs: at least %1.").arg(lead.count);
+    if (lead.cause == LeadCause::JobUnclaimed) {
+        return { {}, facts.join(u' '), LeadWords::tr("Another worker may be running the job."),
+            LeadWords::tr("Check whether that job is running.") };
+    }
+    return { {}, facts.join(u' '), LeadWords::tr("The job's worker may have been restarted."),
+        LeadWords::tr("Check whether the worker was killed, or whether the job blocks it for longer than the TTL.") };
+}
+
 QString openHoldFacts(const Lead& lead, const QByteArray& key)
 {
     const QString age = leadSpan(lead.durationMs);
@@ -115,6 +152,8 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
                  .arg(age);
+    if (!lead.name.isEmpty())
+        facts += LeadWords::tr("Name: %1.").arg(lead.name);
     if (lead.total > 0)
         facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
     if (lead.usualMs > 0)
@@ -164,7 +203,7 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
     const LeadCause cause = group.lead.cause;
     if (group.keys.isEmpty())
         return {};
-    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing)
+    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing || cause == LeadCause::JobUnclaimed)
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     if (cause != LeadCause::Expiries && cause != LeadCause::StrayReleases)
         return {};
@@ -185,9 +224,12 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
         : cause <= GaveUp                 ? unservedLeadText(lead.lead)
         : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
+        : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
                                           : openHoldLeadText(lead.lead, lead.keys.value(0));
+    if (!lead.lead.setting.isEmpty())
+        text.decision += u' ' + ttlSettingAdvice(lead.lead.setting);
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());
     text.subject = displayText(isOneKey ? lead.keys.first() : lead.pattern);
     if (lead.database != 0)

@@ -3,8 +3,8 @@
 
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
-#include "families/familyregistry.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namewords.h"
@@ -37,14 +37,6 @@ bool isIncrement(const LockEvent& event)
     return isNumber && event.token.size() <= mostCounterDigits && event.token.toUInt() > before;
 }
 
-bool isMutexLibrary(FamilyId family)
-{
-    static const QByteArrayList mutexes { "distributedlock", "pottery", "python-redis-lock", "redis-py", "redisson",
-        "redsync", "spring-integration" };
-    const QLatin1StringView library = FamilyRegistry::instance().name(family);
-    return mutexes.contains(QByteArray(library.data(), library.size()));
-}
-
 bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold)
 {
     const LockRole role = knownRoleOf(expiry.key, expiry.family).role;
@@ -60,7 +52,7 @@ std::optional<ExpiryEvidence> evidenceOfExpiry(
     if (100 * counts.releases >= threshold::fewestReleasesPer100Expiries * counts.expiries)
         return ExpiryEvidence::UsuallyReleased;
     // Nearly all holds expire, so the TTL is shorter than the work. A renewed lock has lost its holder instead.
-    if (!hold.wasRenewed && isMutexLibrary(expiry.family) && hasLockLikeName(expiry.key))
+    if (!hold.wasRenewed && habitsOf(expiry.family).expectsRelease && hasLockLikeName(expiry.key))
         return ExpiryEvidence::MutexLibrary;
     return {};
 }

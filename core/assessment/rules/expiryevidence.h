@@ -46,9 +46,6 @@ namespace rules {
 
 /// Whether the change of holder is only the increase of a number, as in the counter of a rate limiter.
 [[nodiscard]] bool isIncrement(const LockEvent& event);
-/// Whether this is a general-purpose mutex library, whose holders release their locks. Schedulers and unique-job
-/// libraries let keys expire by design, and a token as common as 32 hex digits identifies no library.
-[[nodiscard]] bool isMutexLibrary(FamilyId family);
 [[nodiscard]] bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold);
 /// `counts` includes this expiry.
 [[nodiscard]] std::optional<ExpiryEvidence> evidenceOfExpiry(

@@ -2,7 +2,7 @@
 #include "assessment/rules/multilocks.h"
 
 #include "assessment/thresholds.h"
-#include "families/familyregistry.h"
+#include "families/libraryhabits.h"
 
 #include <QHash>
 #include <QSet>
@@ -13,8 +13,8 @@ namespace {
 
 bool mayBeMultiLockPart(const LockRecord& lock)
 {
-    return lock.hasToken && lock.hasDeadline() && lock.state != LockState::Stale && lock.family != FamilyId::None
-        && FamilyRegistry::instance().family(lock.family).formsMultiLocks();
+    return lock.hasToken && lock.hasDeadline() && lock.state != LockState::Stale
+        && habitsOf(lock.family).formsMultiLocks;
 }
 
 bool suggestsReleaseOfAllLocks(const Problem& problem)

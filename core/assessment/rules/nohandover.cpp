@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "locks/jobstate.h"
 #include "locks/names/leadername.h"
@@ -24,8 +25,9 @@ bool isUsualHold(const Hold& hold)
 {
     const HoldEvidence& evidence = hold.evidence();
     // Refused clients lose nothing by a hold as long as others that ended normally. Waiting clients would.
-    const Milliseconds longest = std::max(evidence.longestHold,
-        hold.facts.isOnlyRefused() || isTakenInTurns(hold) ? evidence.longestHoldOfGroup : Milliseconds(0));
+    const bool hasPeers = (hold.facts.isOnlyRefused() || isTakenInTurns(hold)) && !habitsOf(hold.record).mixesJobs;
+    const Milliseconds longest
+        = std::max(evidence.longestHold, hasPeers ? evidence.longestHoldOfGroup : Milliseconds(0));
     return (hold.length() == HoldLength::LikePeers && !hold.outlastsExpiringPeers())
         || std::max(hold.facts.heldFor, hold.facts.estimatedAge) < threshold::unusualHoldFactor * longest;
 }

@@ -24,9 +24,16 @@ namespace lockscope::rules {
     return problem;
 }
 
+/// Whether expiredPredecessor() has made this problem. Every other lost lock is remembered, or a finding of a trace.
+[[nodiscard]] inline bool isExpiredPredecessor(const Problem& problem)
+{
+    return problem.rule == Rule::LostLock && !problem.finding && !problem.remembered && problem.values.count > 0;
+}
+
 /// `trace` may be null. `nowMs`: wall clock.
 [[nodiscard]] std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceReport* trace, qint64 nowMs);
 [[nodiscard]] std::vector<Problem> leaderExpired(const LockAccount& account, qint64 nowMs);
+[[nodiscard]] std::vector<Problem> expiredPredecessor(const std::vector<Problem>& known, const Recollection& memory);
 [[nodiscard]] std::vector<Problem> failingCommands(const WatchStatus& status, const ErrorTrend& errors);
 [[nodiscard]] std::vector<Problem> failingScripts(const TraceReport& trace, const ErrorTrend& errors);
 [[nodiscard]] std::vector<Problem> deniedReleases(const LockAccount& account, const ErrorTrend& errors);

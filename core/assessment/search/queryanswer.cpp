@@ -3,9 +3,12 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/model/jobname.h"
+#include "families/separatelocks.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -31,6 +34,11 @@ void addReportedMatches(
     for (const GroupSummary& group : report.groups) {
         for (const QByteArray& key : group.keys)
             matcher.add(matchOfKey(group.database, key, group.lead.cause != LeadCause::PossibleLock));
+    }
+    for (const StalledJob& job : finder.stalledJobs()) {
+        LockMatch match = matchOf(matcher.query(), job.database, job.key, withJobName({}, job.name));
+        match.isLock = true;
+        matcher.add(match);
     }
     for (const PossibleLock& possible : finder.possibleLocks()) {
         LockMatch match = matchOfKey(possible.database, possible.key, false);
@@ -75,11 +83,17 @@ void addUndiagnosedDatabase(ProblemReport& report, const QueryAnswer& answer)
 bool needsAttention(const GroupSummary& group) { return group.result <= GroupResult::Unverified; }
 
 /// A group can have matching and other keys, so its result is computed again from the matching ones alone.
+/// `otherFields` are the separate locks that do not match, although their key may.
 void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, const ProblemFinder& finder,
-    const std::vector<SharedLock>& held, const TraceReport* trace)
+    const std::vector<SharedLock>& held, const std::vector<SharedLock>& otherFields, const TraceReport* trace)
 {
     TraceReport matching = trace ? *trace : TraceReport();
-    matching.locks.removeIf([&](const TracedLock& lock) { return !matcher.concerns(lock.database, lock.key); });
+    matching.locks.removeIf([&](const TracedLock& lock) {
+        const auto isTraced = [&lock](const SharedLock& field) {
+            return field->key == lock.key && lock.tokenIds.contains(traceTokenId(field->token));
+        };
+        return !matcher.concerns(lock.database, lock.key) || std::ranges::any_of(otherFields, isTraced);
+    });
     for (GroupSummary& group : report.groups) {
         group.keys.clear();
         group.lead = {};
@@ -113,6 +127,9 @@ void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const 
 
 bool isRelatedProblem(const Problem& problem, const QueryMatcher& matcher)
 {
+    // Such a problem is about the oldest field alone.
+    if (problem.locks.size() == 1 && hasSeparateLocks(*problem.locks.front()))
+        return matcher.concerns(*withSeparateLocks(problem.locks).front());
     return problem.keys.isEmpty() || std::ranges::any_of(problem.keys, [&](const QByteArray& key) {
         return matcher.concerns(problem.database, key);
     }) || std::ranges::any_of(problem.locks, [&](const SharedLock& lock) { return matcher.concerns(*lock); });
@@ -143,8 +160,12 @@ QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const Probl
         return answer;
     }
     std::erase_if(answer.unrelated.problems, isRelated);
+    held = withSeparateLocks(std::move(held));
+    std::vector<SharedLock> otherFields;
+    std::ranges::copy_if(held, std::back_inserter(otherFields),
+        [&matcher](const SharedLock& lock) { return hasSeparateLocks(*lock) && !matcher.concerns(*lock); });
     std::erase_if(held, [&matcher](const SharedLock& lock) { return !matcher.concerns(*lock); });
-    limitGroupsToMatches(report, matcher, finder, held, trace);
+    limitGroupsToMatches(report, matcher, finder, held, otherFields, trace);
     countMatchingLocks(report, answer, held);
     addUndiagnosedDatabase(report, answer);
     answer.unrelated.groups.removeIf([&report](const GroupSummary& other) {

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
+#include "families/separatelocks.h"
 
 #include <QDateTime>
 
@@ -161,7 +162,8 @@ bool QueryMatcher::concerns(const LockRecord& lock) const
 {
     LockMatch match = matchOf(m_query, lock);
     match.isLock = true;
-    return isWanted(match) || concerns(lock.database, lock.key);
+    // The key may have matched through the name of another field.
+    return isWanted(match) || (!hasSeparateLocks(lock) && concerns(lock.database, lock.key));
 }
 
 bool QueryMatcher::concernsGroup(qint32 database, const QByteArray& pattern) const

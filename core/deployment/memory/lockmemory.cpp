@@ -12,6 +12,7 @@
 #include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
 #include "families/familyregistry.h"
+#include "families/separatelocks.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "watch/holds/holdhistory.h"
 
@@ -183,7 +184,8 @@ LockSnapshot LockMemory::snapshot()
         // Without a TTL, this doubt would tell the rules that a new write was seen.
         if (aged.ageDoubt == AgeDoubt::Rewritten && !aged.hasDeadline() && all.locks[i]->ageDoubt != aged.ageDoubt)
             aged.ageDoubt = AgeDoubt::Unchecked;
-        if (m_presumesAges)
+        // The rules already ignore the age of a field whose hash has been written, but a lead states it.
+        if (m_presumesAges || (hasSeparateLocks(aged) && all.locks[i]->ageDoubt == AgeDoubt::Rewritten))
             all.locks[i] = std::move(aged);
         else if (!m_needsProvenAges)
             all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince());

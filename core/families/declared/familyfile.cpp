@@ -110,6 +110,9 @@ void Parser::beginSection(QByteArrayView line)
     const qsizetype blank = inside.indexOf(' ');
     const QByteArrayView kind = inside.first(std::max<qsizetype>(blank, 0));
     const QByteArray name = inside.sliced(blank + 1).trimmed().toByteArray();
+    // parseLibrarySections() reads these.
+    if (m_isShipped && kind == QByteArrayView("library"))
+        return;
     const bool isGroup = kind == QByteArrayView("group");
     if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner") && !isGroup)
         || !isSectionName(name))

@@ -123,7 +123,9 @@ public:
                 fields.add(field.name);
         }
         const NameSense name = nameSenseOf(sample.key);
-        if (fields.namesOtherData || name.ofMeasure || name.ofDescription || name.ofOtherLock)
+        // `lock:config` may store settings, but not if it has only a unique owner and the details of a hold.
+        const bool locksResource = name.measureIsResource && !m_hasData && value.isUnique();
+        if (fields.namesOtherData || (name.ofMeasure && !locksResource) || name.ofDescription || name.ofOtherLock)
             return {};
         const bool isHolder = value.isUnique() || value.kind == ValueKind::Holder
             || ((value.kind == ValueKind::Word || value.kind == ValueKind::Number)

@@ -21,8 +21,7 @@ constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters are notified through client-side caching, and Redis does not report which key each waiter tracks.");
 constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the "
-    "holder's Go context is canceled immediately. In a cluster, the sibling keys are in other slots and must be "
-    "released individually.");
+    "holder's Go context is canceled immediately. In a cluster, each key is released by a script of its own.");
 
 constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
 

@@ -6,6 +6,7 @@
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
 #include "locks/status/serveridentity.h"
+#include "locks/status/stalledjob.h"
 
 #include <QList>
 #include <QMap>
@@ -160,6 +161,7 @@ struct WatchStatus : ServerStatus {
     quint64 locks = 0;
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
     QList<PossibleLock> possibleSample; ///< a few of each group
+    QList<StalledJob> stalledJobs; ///< a few of each job queue, as of its latest reading
     QList<QByteArray> unreadableKeys; ///< the first few that this user may not read
     std::optional<Error> refusal; ///< what the server said of the first
     QList<DatabaseKeys> elsewhere; ///< databases that have keys and are not watched

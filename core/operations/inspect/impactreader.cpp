@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/impactreader.h"
 
+#include "families/libraryhabits.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/inspect/holdersnapshot.h"
 #include "operations/inspect/lockinspector.h"
@@ -18,6 +19,14 @@
 namespace lockscope {
 
 namespace {
+
+/// A watchdog gives all locks of a thread the same expiry time, so only a longer, fixed lease shows that they belong
+/// together. The parts of a renewed multi-lock expire by themselves soon after their holder has died.
+bool mayBePartOfMultiLock(const LockInspection& lock)
+{
+    const LibraryHabits& habits = habitsOf(lock.family);
+    return habits.formsMultiLocks && (!habits.lease || lock.ttlMs > habits.lease->ttl.count());
+}
 
 class ImpactReader : public std::enable_shared_from_this<ImpactReader> {
 public:
@@ -72,14 +81,16 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
         self->answered();
     });
     const FamilyId id = m_impact.seen.family;
+    const bool isMultiLock = mayBePartOfMultiLock(m_impact.seen);
     // Libraries that lock several keys at once always set a TTL.
     if (findsOtherKeys && m_impact.seen.hasToken && m_impact.seen.ttlMs >= 0 && id != FamilyId::None
-        && m_registry.family(id).spansKeys(m_impact.seen.token)) {
+        && (isMultiLock || m_registry.family(id).spansKeys(m_impact.seen.token))) {
         ++m_awaited;
-        findSameToken(m_connection, m_impact.seen.key, m_impact.seen.token, [self](QByteArrayList keys) {
-            self->takeOtherKeys(std::move(keys));
-            self->answered();
-        });
+        findSameToken(m_connection, m_impact.seen.key, isMultiLock ? KeyType::Hash : KeyType::String,
+            m_impact.seen.token, [self](QByteArrayList keys) {
+                self->takeOtherKeys(std::move(keys));
+                self->answered();
+            });
     }
     m_connection.send({ "CLIENT", "LIST" }, [self](const Result<ReplyView>& reply) {
         const LockInspection& lock = self->m_impact.seen;
@@ -113,7 +124,7 @@ void ImpactReader::takeOtherKeys(QByteArrayList keys)
         const FamilyMatch match = m_registry.recognise({ key, lock.token, lock.ttlMs });
         return match.id != FamilyId::None && match.own == Verdict::Lock;
     };
-    if (isLock(lock.key))
+    if (!mayBePartOfMultiLock(lock) && isLock(lock.key))
         keys.removeIf(std::not_fn(isLock));
     lock.together = std::move(keys);
 }

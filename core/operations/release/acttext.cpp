@@ -260,13 +260,16 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     if (const QString danger = dangerText(seen.family); !danger.isEmpty())
         lines.danger = { ImpactText::tr("Danger"),
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
-    if (!seen.together.isEmpty()) {
+    // The copies of one lock in other slots are then released one by one.
+    const bool releasesCopies = impact.releasesTogether && seen.together.isEmpty();
+    if (!seen.together.isEmpty() || releasesCopies) {
         const QString text = impact.releasesTogether
             ? ImpactText::tr("These keys have the same token and expiry time, and are released with this lock: %1.")
             : ImpactText::tr("These keys have the same token and expiry time, but are not selected: %1.");
-        lines.together = { ImpactText::tr("Together"), text.arg(listed(seen.together)), impact.releasesTogether };
+        lines.together = { ImpactText::tr("Together"),
+            text.arg(listed(releasesCopies ? impact.otherSlots : seen.together)), impact.releasesTogether };
     }
-    if (!impact.otherSlots.isEmpty())
+    if (!impact.otherSlots.isEmpty() && !releasesCopies)
         lines.cluster = { ImpactText::tr("Cluster"),
             ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
                            "lock: %1. The keys will be left unchanged, and waiters will not be notified.")

@@ -104,6 +104,16 @@ QList<ForceReleaseTarget> otherKeyTargets(
     return targets;
 }
 
+/// The copies of a lock that one script cannot reach in a cluster. A release ends each with a script of its own.
+QByteArrayList copiesInOtherSlots(const ReleaseCandidate& candidate, const ReleaseAct& act, const ReleaseImpact* facts)
+{
+    if (!facts || !facts->isCluster || act.act != LockAct::Release || act.partly
+        || candidate.family() == FamilyId::None)
+        return {};
+    const LockFamily& family = FamilyRegistry::instance().family(candidate.family());
+    return family.parts(candidate.seen.key).isEmpty() ? QByteArrayList() : keysOfOtherSlots(family, candidate.seen.key);
+}
+
 /// Refines the outcome of a lock that is sent for one of its targets.
 void predictOutcome(ForceReleaseResult& result, const LockInspection& found, const ReleaseAct& act)
 {
@@ -253,7 +263,8 @@ ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) cons
         return { ReleaseOutcome::NotSent };
     if (!candidate.skipReason.isEmpty())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, candidate.skipReason) };
-    if (const qsizetype keys = otherKeysOf(candidate).size() + 1; keys > 1 && keys > m_keyLimit)
+    if (const qsizetype keys = otherKeysOf(candidate).size() + 1;
+        keys > 1 && keys > m_keyLimit && copiesInOtherSlots(candidate, m_act, serverFacts(candidate)).isEmpty())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, tooManyKeysText(keys, m_keyLimit)) };
     if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
         return { ReleaseOutcome::Refused, std::move(obstacle) };
@@ -300,7 +311,7 @@ ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidat
     ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token };
     target.act = m_act.act;
     target.ttlMs = m_act.ttlMs;
-    target.partly = m_act.partly;
+    target.partly = m_act.partly || !copiesInOtherSlots(candidate, m_act, serverFacts(candidate)).isEmpty();
     target.place.database = candidate.seen.database;
     target.isOneOfSeveral = candidate.found.holders.size() > 1;
     // In a quorum, only one master was asked. The others decide when the script arrives.
@@ -351,6 +362,8 @@ QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& cand
 
 QByteArrayList ReleasePlanner::otherKeysOf(const ReleaseCandidate& candidate) const
 {
+    if (QByteArrayList copies = copiesInOtherSlots(candidate, m_act, serverFacts(candidate)); !copies.isEmpty())
+        return copies;
     const bool isIncluded
         = m_keyLimit > 0 && m_act.act == LockAct::Release && candidate.found.token == candidate.seen.token;
     return isIncluded ? candidate.found.together : QByteArrayList();

@@ -407,7 +407,12 @@ void ReleaseReview::setResults(const QList<ForceReleaseResult>& results)
         const qsizetype targets = m_planner.targetsOf(candidate).size();
         if (next + targets > results.size())
             return;
-        candidate.setResults(results.mid(next, targets));
+        // A copy in another cluster slot has a result of its own, so it was not left behind.
+        QList<ForceReleaseResult> own = results.mid(next, targets);
+        const QByteArrayList sent = m_planner.otherKeysOf(candidate) + QByteArrayList { candidate.seen.key };
+        for (ForceReleaseResult& result : own)
+            result.left.removeIf([&sent](const QByteArray& key) { return sent.contains(key); });
+        candidate.setResults(own);
         next += targets;
     }
 }

@@ -3,6 +3,7 @@
 
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
+#include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "locks/names/leadername.h"
 
@@ -82,8 +83,9 @@ std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
 }
 
 LockDoubts reviewedDoubts(
-    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now)
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, quint32 heldPeers, SteadyTime now)
 {
+    const std::optional<HoldHistory::Usual> usual = habitsOf(record).mixesJobs ? std::nullopt : ofGroup;
     const LockDoubts before = record.extras->doubts ? *record.extras->doubts : LockDoubts();
     LockDoubts doubts = before;
     doubts.usualHoldMs = doubts.usualHolds = 0;

@@ -17,6 +17,6 @@ inline constexpr Milliseconds shortestSuspectHold { 10'000 };
 /// `usual`, the earlier holds of similar keys, or because it has used most of a long TTL without a renewal.
 /// `heldPeers`: how many similar keys are held now, this one included.
 [[nodiscard]] LockDoubts reviewedDoubts(
-    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now);
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, quint32 heldPeers, SteadyTime now);
 
 } // namespace lockscope

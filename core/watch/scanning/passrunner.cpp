@@ -93,6 +93,8 @@ size_t PassRunner::backlog() const { return m_queue.passBacklog() + (m_link ? m_
 
 void PassRunner::receiveKey(QByteArrayView key)
 {
+    if (m_observer)
+        m_observer(key);
     // The selector sees settled keys too, so that every pass draws much the same sample.
     if (!m_selector.selects(key, m_scanner.types().excludedType(key)))
         m_tracker.confirmCounted(key);

@@ -29,6 +29,8 @@ public:
 
     /// `replica` outlives it.
     void useReplica(ScanReplica& replica);
+    /// `observer` gets every key that a scan returns, whether or not it is read.
+    void observeKeys(UniqueFunction<void(QByteArrayView)> observer) { m_observer = std::move(observer); }
     /// `thorough`: every key is read, and somebody waits for it. Otherwise not those known locks that were read just
     /// before, nor, where every change is heard, what is settled; that is enough where nothing can have happened
     /// unheard since the last thorough one.
@@ -84,6 +86,7 @@ private:
     Scanner m_scanner;
     KeySelector m_selector;
     Backfill m_backfill;
+    UniqueFunction<void(QByteArrayView)> m_observer;
     ScanReplica* m_replica = nullptr;
     ReplicaLink* m_link = nullptr; ///< where the running pass looks; null: on the master
     Phase m_phase = Phase::Idle;

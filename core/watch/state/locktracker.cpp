@@ -5,6 +5,7 @@
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
 #include "families/model/valuekind.h"
+#include "families/separatelocks.h"
 #include "watch/state/lockannotations.h"
 
 #include <algorithm>
@@ -317,15 +318,17 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     m_deadlines.set(slot, look.deadline);
 }
 
-/// Of the keys that store copies of one lock, the first one read represents the lock. In a cluster, each key needs a
-/// release of its own and therefore stays in the table.
+/// Of the keys that store copies of one lock, the first one read represents the lock. In a cluster, the copies are on
+/// several masters. In a quorum, each master has copies of its own.
 bool LockTracker::isListedByOtherPart(const LockLook& look)
 {
     const KeySample& sample = look.reading.sample;
-    if (m_options.keysMove || sample.type != KeyType::String || look.match.id == FamilyId::None)
+    if (sample.type != KeyType::String || look.match.id == FamilyId::None)
         return false;
     return std::ranges::any_of(registry().family(look.match.id).parts(sample.key), [&](const QByteArray& part) {
-        const LockStore::Slot* other = part == sample.key ? nullptr : find(part);
+        const LockStore::Slot* other = part == sample.key ? nullptr
+            : m_options.keysMove                          ? m_store.find(m_place.database, part)
+                                                          : find(part);
         return other && other->record().hasToken && other->record().token == sample.value;
     });
 }
@@ -405,9 +408,15 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     const KeyReading& reading = look.reading;
     // Of a string that says the same nothing was looked at.
     const bool wasExamined = look.match.id != FamilyId::None;
-    const HolderChange change = wasExamined ? compareHolders(slot.record(), look.lock) : HolderChange::None;
+    const bool areSeparate = hasSeparateLocks(slot.record());
+    const HolderChange change = !wasExamined ? HolderChange::None
+        : areSeparate                        ? compareSeparateLocks(slot.record(), look.lock)
+                                             : compareHolders(slot.record(), look.lock);
     if (change == HolderChange::Replaced) {
+        const std::optional<LockRecord> before = areSeparate ? std::optional(slot.record()) : std::nullopt;
         changeHolder(slot, look);
+        if (LockStore::Slot* next = before ? find(before->key) : nullptr)
+            keepAgesOfFields(m_store.edit(*next), *before);
         return;
     }
     if (wasExamined)
@@ -457,8 +466,10 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
     const bool typeChanged = record.type != look.reading.sample.type;
     record.type = look.reading.sample.type;
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - slot.verifiedAt);
-    const bool changed
-        = setHolders(record, look.lock, elapsed, { look.reading.receivedAt, look.reading.sample.serverMs });
+    const HolderReadTime time { look.reading.receivedAt, look.reading.sample.serverMs };
+    const bool changed = hasSeparateLocks(record)
+        ? setHolders(record, oldestFieldFirst(record, look.lock), elapsed, time)
+        : setHolders(record, look.lock, elapsed, time);
     if (record.token != tokenBefore)
         record.extras.set(&LockExtras::owner, ownerOf(record));
     if (changed || typeChanged || familyBefore != record.family)

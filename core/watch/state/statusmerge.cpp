@@ -111,6 +111,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
     total.possibleSample += part.possibleSample;
+    total.stalledJobs += part.stalledJobs;
     total.unreadable += part.unreadable;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;

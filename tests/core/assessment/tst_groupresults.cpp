@@ -3,6 +3,7 @@
 #include "assessment/results/heldgroups.h"
 #include "assessment/results/leadtext.h"
 #include "base/text/cellwidth.h"
+#include "families/model/lockholders.h"
 #include "monitor/problemtally.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/diagnosisreport.h"
@@ -79,6 +80,10 @@ private Q_SLOTS:
     void memoryKnowsTheUsualHold();
     void aMissingJobIsNeverExcused();
     void theTraceKnowsAnOldFieldOfABusyHash();
+    void eachFieldIsALockOfItsOwn();
+    void aStalledJobIsALeadForAnHour();
+    void anOuterLockThatEndsEarlyIsALead();
+    void aRenewingHolderHidesNoEarlierExpiry();
     void anAllClearNeedsAGroup();
     void theReportBeginsWithItsAnswerAndHasThreeLeads();
     void keysAndCommandsStayWhole();
@@ -163,6 +168,89 @@ void GroupResultsTest::theTraceKnowsAnOldFieldOfABusyHash()
         report.groups = locks.finder.account().groups(held, &trace, report.takenAt);
         addGroupResults(report, locks.finder, held, &trace);
         QCOMPARE(resultWords(report), heldMs > 1000 ? u"open_hold" : u"expected");
+    }
+}
+
+void GroupResultsTest::eachFieldIsALockOfItsOwn()
+{
+    AssessedLocks locks;
+    const QByteArray key = "huey.results.shop";
+    LockRecord& hash = locks.put(key, "shop.lock.sync-invoices", -1);
+    hash.type = KeyType::Hash;
+    hash.family = FamilyRegistry::instance().byName("huey");
+    hash.ageDoubt = AgeDoubt::Rewritten;
+    locks.clock.advance(70s);
+    setHolders(hash, { .holders = { { hash.token }, { "shop.lock.refresh-prices" } } }, 0ms, { locks.clock.now() });
+
+    // The long holds of other fields do not excuse this one.
+    const RememberedGroup others { .pattern = key, .keys = { key }, .releases = 5, .longestReleasedMs = 59'000 };
+    const ProblemReport report = resultsOf(locks, { key }, { others });
+    QCOMPARE(resultWords(report), u"open_hold");
+    QCOMPARE(report.groups.first().lead.count, 1);
+    QVERIFY(leadText(report.groups.first(), report).facts.contains(u"sync-invoices"));
+
+    for (const char* name : { "sync-invoices", "refresh-prices" }) {
+        ProblemReport own = report;
+        const QueryAnswer answer
+            = answerQuery(own, QueryMatcher(LockQuery::ofArgument(name)), locks.finder, { locks.shown(key) }, nullptr);
+        const bool isStuck = QByteArray(name) == "sync-invoices";
+        QCOMPARE(resultWords(own), isStuck ? u"open_hold" : u"working");
+        QCOMPARE(resultWords(answer.unrelated), isStuck ? u"" : u"open_hold");
+    }
+}
+
+void GroupResultsTest::aStalledJobIsALeadForAnHour()
+{
+    for (const qint64 agoMs : { 600'000, 7'200'000 }) {
+        AssessedLocks locks;
+        locks.status.stalledJobs = { { .key = "bull:audit:1:lock", .atMs = locks.now().wallMs - agoMs } };
+        locks.publish();
+        QCOMPARE(resultWords(resultsOf(locks, {})), agoMs == 600'000 ? u"job_record" : u"");
+    }
+}
+
+void GroupResultsTest::anOuterLockThatEndsEarlyIsALead()
+{
+    // `pause`: until the inner lock is acquired again. `isNested`: the outer lock is acquired again first.
+    const auto outerResult = [](const QByteArray& token, Milliseconds pause, bool isNested) {
+        AssessedLocks locks;
+        locks.acquire("lock:flow", token, -1);
+        locks.acquire("lock:task", token, -1);
+        locks.clock.advance(1s);
+        locks.end("lock:task", LockEventKind::Released);
+        locks.end("lock:flow", LockEventKind::Released);
+        locks.clock.advance(pause);
+        if (isNested)
+            locks.acquire("lock:flow", token, -1);
+        locks.acquire("lock:task", token, -1);
+        locks.clock.advance(4s);
+        locks.end("lock:task", LockEventKind::Released);
+        locks.publish();
+        const QList<GroupSummary> leads = leadsOf(resultsOf(locks, {}));
+        return leads.isEmpty() ? QByteArray() : leads.first().keys.first();
+    };
+    QCOMPARE(outerResult("web-1:18653:main", 20ms, false), "lock:flow");
+    QCOMPARE(outerResult("web-1:18653:main", 20ms, true), "");
+    QCOMPARE(outerResult("web-1:18653:main", 10s, false), "");
+    QCOMPARE(outerResult("1", 20ms, false), "");
+}
+
+void GroupResultsTest::aRenewingHolderHidesNoEarlierExpiry()
+{
+    for (const bool hasExpired : { true, false }) {
+        AssessedLocks locks;
+        const QByteArray key = "lock:export";
+        RememberedGroup earlier { .pattern = key, .keys = { key }, .lastExpiredMs = locks.now().wallMs };
+        earlier.expiredKeys = hasExpired ? earlier.keys : QByteArrayList();
+        locks.finder.remember(std::make_shared<const Recollection>(Recollection { .groups = { earlier } }), {});
+        locks.acquire(key, resultToken, 300'000);
+        locks.clock.advance(40s);
+        locks.ledger.add(locks.report({ locks.renewedBy(locks.traced(key, 40'000, 1), "worker-b", 1000) }));
+        locks.publish();
+        const std::vector<Problem> problems = locks.finder.diagnose(nullptr, locks.now()).problems;
+        QCOMPARE(problems.size(), size_t(hasExpired ? 2 : 1));
+        QCOMPARE(problems.back().kind, hasExpired ? ProblemKind::Lost : ProblemKind::Blocking);
+        QCOMPARE(problems.back().severity, hasExpired ? TraceSeverity::Info : TraceSeverity::Warning);
     }
 }
 

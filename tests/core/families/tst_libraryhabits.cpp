@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/rules/multilocks.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/jobs/jobstore.h"
 #include "families/libraryhabits.h"
+#include "families/librarysection.h"
 #include "families/lockrole.h"
+#include "families/separatelocks.h"
 #include "support/steppedclock.h"
 
+#include <QFile>
 #include <QTest>
 
 using namespace lockscope;
@@ -19,6 +25,12 @@ private Q_SLOTS:
     void noReleaseIsSuggestedWhileTheJobExists();
     void aMultiLockIsReportedWhole();
     void rolesFollowFromWhatTheLibraryWrites();
+    void theShippedSectionsAreValid();
+    void aFaultyEntryIsReported();
+    void noRenewalIsMissedWhereNoneIsExpected();
+    void adviceNamesTheLibrarysSetting();
+    void eachFieldKeepsItsOwnAge();
+    void oneFieldCanBeReleased();
 
 private:
     [[nodiscard]] LockRecord lock(const QByteArray& key, const char* family, const QByteArray& token, qint64 ttlMs);
@@ -120,6 +132,111 @@ void LibraryHabitsTest::rolesFollowFromWhatTheLibraryWrites()
     QCOMPARE(roleOfKey("lock:process_cleanup", "1"), LockRole::Mutex);
     for (const char* scheduler : { "4711", "3f2b8c1e7a4d4e6f9b0a1c2d3e4f5a6b", "scheduler-1" })
         QCOMPARE(roleOfKey("rq:scheduler-lock:default", scheduler), LockRole::Leader);
+}
+
+void LibraryHabitsTest::theShippedSectionsAreValid()
+{
+    QFile file(QStringLiteral(":/families/shipped.conf"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QList<int> faultyLines;
+    const std::vector<LibrarySection> sections = parseLibrarySections(file.readAll(), faultyLines);
+    QCOMPARE(faultyLines, QList<int>());
+    QByteArrayList described;
+    for (const LibrarySection& section : sections) {
+        QVERIFY2(!section.families.isEmpty() || !section.keys.empty(), section.name.constData());
+        for (const QByteArray& family : section.families) {
+            QVERIFY2(FamilyRegistry::instance().byName(family) != FamilyId::None, family.constData());
+            QVERIFY2(!section.keys.empty() || !described.contains(family), family.constData());
+        }
+        described += section.keys.empty() ? section.families : QByteArrayList();
+    }
+    for (const JobStore& store : jobStores()) {
+        const auto usesStore = [&store](const LibrarySection& section) { return section.habits.jobs == &store; };
+        QVERIFY2(std::ranges::any_of(sections, usesStore), store.name);
+    }
+}
+
+void LibraryHabitsTest::aFaultyEntryIsReported()
+{
+    QList<int> faultyLines;
+    const std::vector<LibrarySection> sections = parseLibrarySections(
+        "[family a]\ntoken = any\n[library b]\nkey = *\n"
+        "renewal = often\nlease = 30s\njobs = cron\nrole = boss\nmixes-jobs = no\ncolor = red\nkey = [\nwords\n",
+        faultyLines);
+    QCOMPARE(sections.size(), size_t(1));
+    QCOMPARE(faultyLines, QList<int>({ 5, 6, 7, 8, 9, 10, 11, 12 }));
+}
+
+void LibraryHabitsTest::noRenewalIsMissedWhereNoneIsExpected()
+{
+    const auto mentionsRenewal = [this](const QByteArray& key, const char* family, qint64 ttlMs) {
+        LockRecord record = lock(key, family, "1", ttlMs);
+        record.setIdleSeconds(600);
+        record.lease = Milliseconds(std::max<qint64>(ttlMs, 0));
+        return livenessText(record, assess(record, m_clock.now()), m_clock.now()).contains(u"renewal");
+    };
+    QVERIFY(!mentionsRenewal("arq:in-progress:7", "arq", 600'000));
+    QVERIFY(!mentionsRenewal("app:laravel-queue-overlap:Sync", "plain", 600'000));
+    QVERIFY(!mentionsRenewal("qo_import", "celery-once", 600'000)); // by the family's own description
+    QVERIFY(!mentionsRenewal("lock:import", "plain", -1));
+    QVERIFY(mentionsRenewal("lock:import", "plain", 600'000));
+    QVERIFY(mentionsRenewal("import", "redisson", 600'000));
+}
+
+void LibraryHabitsTest::adviceNamesTheLibrarysSetting()
+{
+    const auto lastStep = [](const Problem& problem) { return nextSteps(problem, {}, 10).constLast().text; };
+    const QByteArray token = "x7Kq2mZp9Lw4Rt8B";
+    QVERIFY(lastStep(blocking(lock("app:laravel-queue-overlap:Sync", "laravel", token, -1))).contains(u"expireAfter"));
+    QVERIFY(lastStep(blocking(lock("products~lock", "plain", "", -1))).contains(u"lockTtlFunction"));
+    QVERIFY(lastStep(blocking(lock("import", "redisson", token, -1))).contains(u"always sets a TTL"));
+    LockRecord guessed = lock("import", "laravel", token, -1);
+    guessed.confidence = 0.5F;
+    QVERIFY(!lastStep(blocking(guessed)).contains(u"Laravel"));
+
+    // These problems have no current hold.
+    for (const Rule rule : { Rule::RepeatedExpiry, Rule::RepeatedRun }) {
+        Problem problem = Problem::of(rule, TraceSeverity::Warning, TraceCertainty::Observed);
+        problem.keys = { "job-lock:default:mail" };
+        problem.values.family = FamilyRegistry::instance().byName("shedlock");
+        QVERIFY(lastStep(problem).contains(rule == Rule::RepeatedRun ? u"lockAtLeastFor" : u"lockAtMostFor"));
+    }
+}
+
+void LibraryHabitsTest::eachFieldKeepsItsOwnAge()
+{
+    LockRecord hash = lock("huey.results.shop", "huey", "shop.lock.sync", -1);
+    hash.acquiredAt = unknownTime;
+    const LockReading three { .holders = { { "shop.lock.a" }, { "shop.lock.b" }, { "shop.lock.sync" } } };
+    const LockReading two { .holders = { { "shop.lock.b" }, { "shop.lock.sync" } } };
+    for (const LockReading& reading : { two, three }) {
+        m_clock.advance(1min);
+        QCOMPARE(compareSeparateLocks(hash, reading), HolderChange::Others);
+        setHolders(hash, oldestFieldFirst(hash, reading), 1min, { m_clock.now() });
+    }
+    const auto ages = [this](const LockRecord& record) {
+        QStringList texts;
+        for (const std::vector<SharedLock> all = withSeparateLocks({ record }); const SharedLock& one : all)
+            texts += separateLockName(*one) + u'=' + QString::number(one->heldFor(m_clock.now()) / 1min);
+        return texts.join(u' ');
+    };
+    QCOMPARE(ages(hash), u"sync=2 b=1 a=0");
+
+    const LockReading younger { .holders = { { "shop.lock.a" }, { "shop.lock.b" } } };
+    QCOMPARE(compareSeparateLocks(hash, younger), HolderChange::Replaced);
+    LockRecord next = lock(hash.key, "huey", {}, -1);
+    setHolders(next, younger, 0ms, { m_clock.now(), 0, true });
+    keepAgesOfFields(next, hash);
+    QCOMPARE(ages(next), u"b=1 a=0");
+}
+
+void LibraryHabitsTest::oneFieldCanBeReleased()
+{
+    LockRecord hash = lock("huey.results.shop", "huey", "shop.lock.sync", -1);
+    setHolders(hash, { .holders = { { "shop.lock.sync" }, { "shop.lock.a" } } }, 0ms);
+    const QString command = nextSteps(blocking(hash), {}, 10).value(1).command;
+    QVERIFY2(command.contains(u"force-release") && command.contains(tokenFingerprint("shop.lock.sync")),
+        qPrintable(command));
 }
 
 QTEST_GUILESS_MAIN(LibraryHabitsTest)

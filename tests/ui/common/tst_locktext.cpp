@@ -48,7 +48,7 @@ void TestLockText::saysWhy_data()
     QTest::newRow("no TTL") << LockState::NoTtl << LinkState::Ready
                             << QStringList { QStringLiteral("has no TTL"), QStringLiteral("3.0 s ago"),
                                    QStringLiteral("Held for 1 m 05 s"),
-                                   QStringLiteral("no renewal for at least 1 m 05 s") };
+                                   QStringLiteral("no activity for at least 1 m 05 s") };
     QTest::newRow("due") << LockState::Due << LinkState::Ready
                          << QStringList { QStringLiteral("expired 1.2 s ago"),
                                 QStringLiteral("Waiting for the server to confirm") };

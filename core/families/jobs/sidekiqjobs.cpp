@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "families/sidekiqjobs.h"
-
+#include "families/jobs/jobstore.h"
 #include "redis/link/connection.h"
 
 #include <algorithm>
 #include <deque>
 #include <memory>
 
-// If a sidekiq-unique-jobs lock has no TTL and is a minute old, its job is looked up every five minutes among Sidekiq's
-// scheduled, retrying, queued and running jobs. The lock is abandoned if two searches, 12 s apart, miss the job.
+// Sidekiq has no record for each job, so all scheduled, retrying, queued and running jobs have to be searched.
 
 namespace lockscope {
 
@@ -17,6 +15,14 @@ namespace {
 constexpr qint64 jobsPerPage = 100;
 constexpr int mostJobCommands = 500;
 constexpr qsizetype mostJobBytes = 8'000'000;
+/// The search for private queues covers about this many thousand keys.
+constexpr int mostPrivateQueuePages = 200;
+
+/// A reliable fetcher keeps the jobs of a killed process in that process's own list, and requeues them later.
+bool isPrivateSidekiqQueue(QByteArrayView name)
+{
+    return name.startsWith("queue:sq|") || name.startsWith("working:queue:") || name.startsWith("uniquejobs:working:");
+}
 
 /// Adds the value of every member `jid`, also where the JSON is nested in a string. A `jid` among a job's arguments
 /// only makes a lock look legitimate.
@@ -34,18 +40,23 @@ void addJobIds(QSet<QByteArray>& ids, QByteArrayView payload)
 
 class SidekiqSearch final : public std::enable_shared_from_this<SidekiqSearch> {
 public:
-    SidekiqSearch(Connection& connection, QByteArray prefix, UniqueFunction<void(SidekiqJobs)> handler)
+    SidekiqSearch(Connection& connection, JobSearch search, UniqueFunction<void(FoundJobs)> handler)
         : m_connection(connection)
-        , m_prefix(std::move(prefix))
+        , m_prefix(std::move(search.prefix))
+        , m_sought(std::move(search.ids))
         , m_handler(std::move(handler))
     {
     }
 
     void readNext()
     {
+        // Only a scan finds the private queues, so they are the last resort.
+        if (!m_sources.empty() && m_sources.front().kind == Kind::PrivateQueueNames
+            && (!m_hasSeenSidekiq || m_ids.contains(m_sought) || m_scannedPages++ >= mostPrivateQueuePages))
+            m_sources.pop_front();
         if (m_sources.empty())
             return m_handler({ m_hasSeenSidekiq ? std::optional(m_ids) : std::nullopt, m_commands });
-        if (m_commands >= mostJobCommands || m_bytes > mostJobBytes)
+        if (m_commands - m_scannedPages >= mostJobCommands || m_bytes > mostJobBytes)
             return m_handler({ std::nullopt, m_commands });
         ++m_commands;
         m_connection.send(commandFor(m_sources.front()), [self = shared_from_this()](const Result<ReplyView>& reply) {
@@ -57,7 +68,7 @@ public:
     }
 
 private:
-    enum class Kind : quint8 { TimedJobs, QueueNames, Queue, ProcessNames, RunningJobs };
+    enum class Kind : quint8 { TimedJobs, QueueNames, Queue, ProcessNames, RunningJobs, PrivateQueueNames };
     struct Source {
         Kind kind = Kind::TimedJobs;
         QByteArray name {};
@@ -74,6 +85,9 @@ private:
             return { "ZRANGE", key, QByteArray::number(-last - 1), QByteArray::number(-source.offset - 1) };
         if (source.kind == Kind::Queue)
             return { "LRANGE", key, QByteArray::number(source.offset), QByteArray::number(last) };
+        // The glob matches both `queue:sq` and `working:`.
+        if (source.kind == Kind::PrivateQueueNames)
+            return { "SCAN", source.cursor, "MATCH", "*[qw][uo][er][uk][ei][:n][sg][q:]*", "COUNT", "1000" };
         return { source.kind == Kind::RunningJobs ? "HSCAN" : "SSCAN", key, source.cursor, "COUNT",
             QByteArray::number(jobsPerPage) };
     }
@@ -110,6 +124,9 @@ private:
             // Older versions of Sidekiq use the second name.
             for (const char* suffix : { ":work", ":workers" })
                 m_sources.push_front({ Kind::RunningJobs, bytes.toByteArray() + suffix });
+        } else if (kind == Kind::PrivateQueueNames) {
+            if (bytes.startsWith(m_prefix) && isPrivateSidekiqQueue(bytes.sliced(m_prefix.size())))
+                m_sources.push_back({ Kind::Queue, bytes.sliced(m_prefix.size()).toByteArray() });
         } else {
             addJobIds(m_ids, bytes);
         }
@@ -117,21 +134,25 @@ private:
 
     Connection& m_connection;
     const QByteArray m_prefix;
-    UniqueFunction<void(SidekiqJobs)> m_handler;
+    const QSet<QByteArray> m_sought;
+    UniqueFunction<void(FoundJobs)> m_handler;
     // In the order in which a job passes through them.
     std::deque<Source> m_sources { { Kind::TimedJobs, "schedule" }, { Kind::TimedJobs, "retry" },
-        { Kind::QueueNames, "queues" }, { Kind::ProcessNames, "processes" } };
+        { Kind::QueueNames, "queues" }, { Kind::ProcessNames, "processes" }, { Kind::PrivateQueueNames } };
     QSet<QByteArray> m_ids;
     qsizetype m_bytes = 0;
     int m_commands = 0;
+    int m_scannedPages = 0;
     bool m_hasSeenSidekiq = false;
 };
 
+void searchSidekiqJobs(Connection& connection, JobSearch search, UniqueFunction<void(FoundJobs)> handler)
+{
+    std::make_shared<SidekiqSearch>(connection, std::move(search), std::move(handler))->readNext();
+}
+
 } // namespace
 
-void readSidekiqJobs(Connection& connection, const QByteArray& prefix, UniqueFunction<void(SidekiqJobs)> handler)
-{
-    std::make_shared<SidekiqSearch>(connection, prefix, std::move(handler))->readNext();
-}
+JobStore sidekiqJobStore() { return { .name = "sidekiq", .search = searchSidekiqJobs }; }
 
 } // namespace lockscope

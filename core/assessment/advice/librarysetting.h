@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+
+// Names the library's own setting that prevents a problem. Texts are translated; any thread.
+
+namespace lockscope {
+
+/// A sentence; empty if no such setting is known.
+[[nodiscard]] QString librarySettingAdvice(const Problem& problem);
+/// The sentence that names LibraryHabits::ttlSetting.
+[[nodiscard]] QString ttlSettingAdvice(const QString& setting);
+
+} // namespace lockscope

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/jobrecordwatch.h"
+
+#include "families/familyregistry.h"
+#include "families/libraryhabits.h"
+#include "families/model/jobname.h"
+#include "families/model/ownerhints.h"
+#include "locks/lockage.h"
+#include "redis/link/connection.h"
+#include "watch/state/lockannotations.h"
+
+#include <QPointer>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Milliseconds eagerRecordInterval = 15s;
+constexpr Milliseconds recordInterval = 1min;
+/// A refused command adds an entry to the server's ACL log.
+constexpr Milliseconds recordIntervalAfterDenial = 30min;
+/// Most jobs end before anybody could ask about them.
+constexpr Milliseconds shortestExaminedHold = 5s;
+constexpr size_t mostKnownQueues = 1000;
+
+} // namespace
+
+struct JobRecordWatch::Round {
+    std::vector<std::pair<Queue, QList<StalledJob>>> queues;
+    std::vector<std::pair<LockRecord, JobFacts>> locks;
+
+    void read(JobReads& reads)
+    {
+        for (auto& [lock, job] : locks)
+            job = habitsOf(lock).jobs->readJob(reads, lock);
+        for (auto& [queue, stalled] : queues)
+            stalled = queue.first->readQueue(reads, queue.second);
+    }
+};
+
+JobRecordWatch::JobRecordWatch(
+    Connection& connection, const Clock& clock, LockTracker& tracker, LoadBudget& budget, bool isEager)
+    : m_connection(connection)
+    , m_clock(clock)
+    , m_tracker(tracker)
+    , m_budget(budget)
+    , m_isEager(isEager)
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &JobRecordWatch::beginRound);
+}
+
+void JobRecordWatch::noteKey(QByteArrayView key)
+{
+    for (const JobStore& store : jobStores()) {
+        const QByteArrayView queue = store.queueOf ? store.queueOf(key) : QByteArrayView();
+        if (!queue.isEmpty() && m_scanned.size() < mostKnownQueues)
+            m_scanned.emplace(&store, queue.toByteArray());
+    }
+}
+
+void JobRecordWatch::start()
+{
+    // The key that reveals a queue can be absent for a while, so a queue with stalled jobs stays.
+    std::erase_if(m_queues, [](const auto& queue) { return queue.second.isEmpty(); });
+    for (const Queue& queue : std::exchange(m_scanned, {})) {
+        if (m_queues.size() < mostKnownQueues)
+            m_queues.try_emplace(queue);
+    }
+    if (!m_timer.isActive() && !m_isReading)
+        beginRound();
+}
+
+QList<StalledJob> JobRecordWatch::stalledJobs() const
+{
+    QList<StalledJob> all;
+    for (auto job = m_unclaimed.cbegin(); job != m_unclaimed.cend(); ++job) {
+        if (m_tracker.store().find(job.key()))
+            all += *job;
+    }
+    for (const auto& queue : m_queues)
+        all += queue.second;
+    for (StalledJob& job : all)
+        job.database = m_connection.spec().database;
+    return all;
+}
+
+void JobRecordWatch::beginRound()
+{
+    if (!m_connection.isReady())
+        return;
+    const auto round = std::make_shared<Round>();
+    chooseQueues(*round);
+    chooseLocks(*round);
+    m_isReading = true;
+    readRepeatedly(
+        m_connection, [round](JobReads& reads) { round->read(reads); },
+        [self = QPointer(this), round](const JobReads& reads) {
+            if (self)
+                self->conclude(*round, reads);
+        });
+}
+
+void JobRecordWatch::chooseQueues(Round& round)
+{
+    while (round.queues.size() < std::min(mostQueues, m_queues.size())) {
+        const auto next = m_queues.upper_bound(m_lastQueue);
+        m_lastQueue = (next == m_queues.end() ? m_queues.begin() : next)->first;
+        round.queues.emplace_back(m_lastQueue, QList<StalledJob>());
+    }
+}
+
+void JobRecordWatch::chooseLocks(Round& round)
+{
+    // Looking at all of a million locks would stall the engine.
+    constexpr quint32 mostSlots = 50'000;
+    LockStore& store = m_tracker.store();
+    const SteadyTime now = m_clock.now();
+    for (quint32 left = std::min(store.slotCount(), mostSlots); left > 0 && round.locks.size() < mostLocks; --left) {
+        m_nextSlot %= store.slotCount();
+        const LockStore::Slot& slot = store.slot(m_nextSlot++);
+        if (!m_tracker.owns(slot))
+            continue;
+        const LockRecord& lock = slot.record();
+        const bool mayBeOld = lock.heldFor(now) >= shortestExaminedHold || (m_isEager && lock.mayBeHeldLonger(now));
+        const JobStore* jobs = mayBeOld && lock.hasToken ? habitsOf(lock).jobs : nullptr;
+        if (jobs && jobs->readJob)
+            round.locks.emplace_back(lock, JobFacts());
+    }
+}
+
+void JobRecordWatch::conclude(const Round& round, const JobReads& reads)
+{
+    m_isReading = false;
+    m_budget.charge(reads.commands());
+    m_timer.start(reads.wasDenied() ? recordIntervalAfterDenial : m_isEager ? eagerRecordInterval : recordInterval);
+    m_unclaimed.removeIf([this](const auto& job) { return !m_tracker.store().find(job.key()); });
+    if (reads.commands() == 0 || !m_connection.isReady())
+        return;
+    for (const auto& [queue, stalled] : round.queues)
+        m_queues[queue] = stalled;
+    for (const auto& [lock, job] : round.locks)
+        annotate(lock, job);
+    Q_EMIT changed();
+}
+
+void JobRecordWatch::annotate(const LockRecord& read, const JobFacts& job)
+{
+    LockStore& store = m_tracker.store();
+    LockStore::Slot* slot = store.find(read.id);
+    m_unclaimed.remove(read.id);
+    if (!slot || slot->record().token != read.token)
+        return;
+    setJobState(store, read.id, read.token, job.state);
+    if (job.isUnclaimed) {
+        const qint64 startedMs = m_clock.wallNow().toMSecsSinceEpoch() - job.runningMs;
+        m_unclaimed.insert(read.id, { StalledJob::Kind::Unclaimed, read.key, job.name, startedMs });
+    }
+    const qint64 storedMs = job.runningMs - std::chrono::ceil<Milliseconds>(m_clock.now() - slot->record().firstSeen).count();
+    const bool tellsAge = storedMs > 0 && slot->record().acquiredAt == unknownTime;
+    if (!tellsAge && (job.name.isEmpty() || job.name == read.extras->job))
+        return;
+    LockRecord& lock = store.edit(*slot);
+    if (tellsAge)
+        setAge(lock, { .storedMs = storedMs, .idleSeconds = lock.idleSeconds(), .idleDoubt = lock.ageDoubt });
+    lock.extras.set(&LockExtras::job, job.name);
+    lock.extras.set(
+        &LockExtras::owner, ownerText(withJobName(m_tracker.registry().ownerHints(lock.family, lock.token), job.name)));
+    store.touch(*slot);
+}
+
+} // namespace lockscope
+
+#include "moc_jobrecordwatch.cpp"

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/jobs/jobstore.h"
+#include "support/clifixture.h"
+#include "support/clusterfixture.h"
+#include "support/commandcalls.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QTest>
+
+using namespace lockscope;
+using JobCommands = QList<QByteArrayList>;
+
+namespace {
+
+QByteArray epochMsAgo(qint64 seconds)
+{
+    return QByteArray::number(QDateTime::currentMSecsSinceEpoch() - seconds * 1000);
+}
+QByteArray epochSecondsAgo(qint64 seconds) { return QByteArray::number(QDateTime::currentSecsSinceEpoch() - seconds); }
+
+/// `REASON KEY` for each lead, in the order of the keys.
+QStringList leadWords(const CliResult& diagnosis)
+{
+    QStringList leads;
+    for (const QJsonArray groups = diagnosis.json().value(u"groups").toArray(); const QJsonValue& group : groups) {
+        if (group[u"result"].toString() == u"unverified")
+            leads += group[u"reason"].toString() + u' ' + group[u"keys"][0].toString();
+    }
+    leads.sort();
+    return leads;
+}
+
+/// The keys that arq leaves for a job that was started ten minutes ago.
+JobCommands arqJob(const QByteArray& id, const QByteArray& record)
+{
+    return { { "SET", "arq:in-progress:" + id, "1", "EX", "13800" }, { "SET", "arq:job:" + id, record, "EX", "80000" },
+        { "SET", "arq:retry:" + id, "1", "EX", "87800" }, { "ZADD", "arq:queue", epochMsAgo(600), id } };
+}
+
+QByteArray pickledArqJob()
+{
+    return QByteArray::fromHex("80047d94288c0174944e8c0166948c0e") + "import_catalog" + QByteArray::fromHex("948c0161");
+}
+
+} // namespace
+
+/// A diagnosis reads what job libraries record, and an action treats one lock as one lock.
+class JobRecordsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { leave({ { "FLUSHALL" }, { "CONFIG", "RESETSTAT" } }); }
+    void stalledJobsOutlastTheirLocks();
+    void healthyQueuesGiveNoLead();
+    void aLockIsFoundByItsJobsName_data();
+    void aLockIsFoundByItsJobsName();
+    void aListReadsNoJobRecord();
+    void theReadsAreCapped();
+    void aMultiLockIsReleasedWhole();
+    void copiesInAClusterAreOneLock();
+
+private:
+    void leave(const JobCommands& commands)
+    {
+        for (const QByteArrayList& command : commands)
+            m_cli->ask(command);
+    }
+    CliResult run(const QByteArray& line) { return m_cli->run(QString::fromUtf8(line).split(u' ')); }
+    CliResult diagnose(const QByteArray& more) { return run("diagnose --no-trace --duration 2s " + more); }
+    int calls(const QByteArray& command) { return commandCallsIn(m_cli->ask({ "INFO", "commandstats" }), command); }
+    void leaveStalledJobs();
+
+    std::unique_ptr<CliFixture> m_cli;
+};
+
+void JobRecordsTest::leaveStalledJobs()
+{
+    leave({ { "SET", "bull:audit:id", "1" }, { "ZADD", "bull:audit:failed", epochMsAgo(60), "1" },
+        { "HSET", "bull:audit:1", "name", "weekly-scan", "stalledCounter", "2", "data", "hunter2" },
+        { "SET", "shop:mail:stalled-check", epochMsAgo(0), "EX", "30" },
+        { "ZADD", "shop:mail:completed", epochMsAgo(60), "7" }, { "HSET", "shop:mail:7", "name", "send", "stc", "1" },
+        { "SET", "bull:video:id", "3" }, { "LPUSH", "bull:video:active", "3" },
+        { "HSET", "bull:video:3", "name", "encode", "processedOn", epochMsAgo(90) },
+        { "ZADD", "rq:wip:default", epochSecondsAgo(30), "a1:e1" },
+        { "HSET", "rq:job:a1", "description", "shop.export('hunter2')" },
+        { "ZADD", "asynq:{low}:lease", epochSecondsAgo(30), "t1" },
+        { "HSET", "asynq:{low}:t:t1", "msg", "\x0a\x05purge\x12\x07hunter2", "state", "active" },
+        { "ZADD", "asynq:{mail}:retry", epochSecondsAgo(-30), "t2" },
+        { "HSET", "asynq:{mail}:t:t2", "msg",
+            "\x0a\x04send:\x19"
+            "asynq: task lease expired",
+            "state", "retry" },
+        { "SET", "asynq:{default}:unique:remind:c6d19f0d", "deleted-task", "EX", "86400" },
+        { "SET", "arq:queue:health-check", "Dec-30 00:21:46 j_complete=0 j_ongoing=0 queued=1", "EX", "3500" } });
+    leave(arqJob("1b6c", pickledArqJob()));
+}
+
+void JobRecordsTest::stalledJobsOutlastTheirLocks()
+{
+    leaveStalledJobs();
+    const QStringList expected = QStringLiteral("arq:in-progress:1b6c asynq:{default}:unique:remind:c6d19f0d "
+                                                "asynq:{low}:t:t1 asynq:{mail}:t:t2 bull:audit:1:lock "
+                                                "bull:video:3:lock rq:job:a1 shop:mail:7:lock")
+                                     .split(u' ');
+    QCOMPARE(leadWords(diagnose("--json")).join(u' '), u"job_record " + expected.join(u" job_record "));
+    const QByteArray text = diagnose("--verbose").out;
+    for (const char* word : { "weekly-scan", "lockDuration", "shop.export", "purge", "import_catalog" })
+        QVERIFY2(text.contains(word), word);
+    QVERIFY2(!text.contains("hunter2"), text.constData());
+    QCOMPARE(leadWords(diagnose("--json weeklyScan")).count(u"job_record bull:audit:1:lock"), 1);
+}
+
+void JobRecordsTest::healthyQueuesGiveNoLead()
+{
+    leave(
+        { { "SET", "bull:audit:id", "3" }, { "ZADD", "bull:audit:failed", epochMsAgo(60), "1", epochMsAgo(9000), "2" },
+            { "HSET", "bull:audit:1", "name", "scan", "stacktrace", "7" }, { "HSET", "bull:audit:2", "stc", "2" },
+            { "LPUSH", "bull:audit:active", "3" }, { "HSET", "bull:audit:3", "processedOn", epochMsAgo(3) },
+            { "SET", "bull:audit:3:lock", "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:1", "EX", "30" },
+            { "SET", "stat:stalled-check", "1" }, { "SET", "stat:failed", "12" },
+            { "ZADD", "rq:wip:default", epochSecondsAgo(-60), "a1:e1", "+inf", "a2:e2" },
+            { "ZADD", "asynq:{low}:lease", epochSecondsAgo(-30), "t1" },
+            { "SET", "asynq:{low}:unique:remind:c6d19f0d", "t1", "EX", "86400" },
+            { "HSET", "asynq:{low}:t:t1", "state", "active" } });
+    const CliResult diagnosis = diagnose("--json");
+    QCOMPARE(diagnosis.json().value(u"lock_count").toInt(), 2);
+    QCOMPARE(leadWords(diagnosis), QStringList());
+    QVERIFY(calls("zrange") > 0);
+}
+
+void JobRecordsTest::aLockIsFoundByItsJobsName_data()
+{
+    QTest::addColumn<QByteArray>("record");
+    QTest::newRow("pickle") << pickledArqJob();
+    QTest::newRow("MessagePack") << QByteArray(QByteArray::fromHex("85a174c0a166ae") + "import_catalog\xa1\x61");
+    QTest::newRow("JSON") << QByteArray(R"({"t": null, "f": "import_catalog", "a": [12]})");
+}
+
+void JobRecordsTest::aLockIsFoundByItsJobsName()
+{
+    QFETCH(QByteArray, record);
+    leave(arqJob("539f", record));
+    leave({ { "SET", "arq:queue:health-check", "Dec-30 00:21:46 j_complete=0 j_ongoing=1 queued=1", "EX", "3500" } });
+    const CliResult diagnosis = diagnose("--json import-catalog");
+    const QJsonValue group = diagnosis.json().value(u"groups")[0];
+    QVERIFY2(group[u"related"].toBool(), diagnosis.out.constData());
+    QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("open_hold arq:in-progress:539f") });
+    QVERIFY(std::abs(group[u"oldest_hold_ms"].toInteger() - 600'000) < 60'000);
+}
+
+void JobRecordsTest::aListReadsNoJobRecord()
+{
+    leaveStalledJobs();
+    const auto reads = [this] { return calls("zrange") + calls("lrange") + calls("hscan") + calls("getrange"); };
+    QCOMPARE(run("list").status, 0);
+    const int withQueues = reads();
+    // The same keys under names that no reader knows.
+    for (const char* key : { "rq:wip:default", "asynq:{low}:lease", "asynq:{mail}:retry", "bull:audit:id" })
+        m_cli->ask({ "RENAME", key, QByteArray("x") + key });
+    m_cli->ask({ "CONFIG", "RESETSTAT" });
+    QCOMPARE(run("list").status, 0);
+    QCOMPARE(reads(), withQueues);
+}
+
+void JobRecordsTest::theReadsAreCapped()
+{
+    m_cli->ask({ "EVAL",
+        "for q = 1, 100 do local p = 'bull:q' .. q .. ':' redis.call('SET', p .. 'id', 40) for j = 1, 10 do "
+        "redis.call('ZADD', p .. 'failed', ARGV[1], j) redis.call('ZADD', p .. 'completed', ARGV[1], 10 + j) "
+        "redis.call('LPUSH', p .. 'active', 20 + j) redis.call('LPUSH', p .. 'wait', 30 + j) end end",
+        "0", epochMsAgo(1) });
+    // Without the jobs' hashes, only the reader of the queues sends this command.
+    QCOMPARE(diagnose("--json").status, 0);
+    QVERIFY(calls("hscan") > 0);
+    QVERIFY2(calls("hscan") <= JobReads::mostCommands, QByteArray::number(calls("hscan")).constData());
+}
+
+void JobRecordsTest::aMultiLockIsReleasedWhole()
+{
+    const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
+    const auto hold = [this](const QByteArray& key, const QByteArray& holder, const char* ttlMs) {
+        leave({ { "HSET", key, holder, "1" }, { "PEXPIRE", key, ttlMs } });
+    };
+    const auto leftAfter = [&](const char* ttlMs, const QByteArray& option) {
+        hold("account:17", thread, ttlMs);
+        hold("account:42", thread, ttlMs);
+        hold("account:1", thread + '2', ttlMs);
+        hold("account:2", thread, "90000");
+        run("force-release account:17 --any-token --yes --reason dead --watch-after 0" + option);
+        QByteArrayList keys = m_cli->ask({ "KEYS", "*" }).split(' ');
+        std::ranges::sort(keys);
+        return keys.join(' ');
+    };
+    QCOMPARE(leftAfter("600000", {}), "account:1 account:2");
+    QCOMPARE(leftAfter("600000", " --only-named"), "account:1 account:2 account:42");
+    // A watchdog renews unrelated locks of one thread together.
+    QCOMPARE(leftAfter("30000", {}), "account:1 account:2 account:42");
+}
+
+void JobRecordsTest::copiesInAClusterAreOneLock()
+{
+    ClusterFixture cluster(3, false);
+    QVERIFY(cluster.waitUntilOk());
+    const QByteArray uri = " --uri redis-cluster://" + cluster.nameOf(0).toUtf8();
+    const QByteArrayList copies { "rueidislock:0:run", "rueidislock:1:run", "rueidislock:2:run" };
+    for (const char* selection : { "rueidislock:1:run", "--match rueidislock:*" }) {
+        for (const QByteArray& key : copies)
+            cluster.set(cluster.ownerOf(key), key, QByteArray(24, '\x81'));
+        QCOMPARE(run("list --json" + uri).json().value(u"locks").toArray().size(), 1);
+        const CliResult released = run(
+            QByteArray("force-release --any-token --yes --reason dead --watch-after 0 --json ") + selection + uri);
+        QVERIFY2(released.status == 0, QByteArray(released.out + released.err).constData());
+        for (const QJsonArray all = released.json().value(u"results").toArray(); const QJsonValue& result : all)
+            QVERIFY2(result[u"left"].toArray().isEmpty(), released.out.constData());
+        for (const QByteArray& key : copies)
+            QCOMPARE(cluster.servers().run(cluster.ownerOf(key), { "TYPE", key }).text, "none");
+    }
+}
+
+QTEST_GUILESS_MAIN(JobRecordsTest)
+#include "tst_jobrecords.moc"
