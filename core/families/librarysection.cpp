@@ -50,8 +50,10 @@ bool readLibraryLease(LibraryHabits& habits, const QByteArray& value)
 bool readLibraryHabit(LibraryHabits& habits, QByteArrayView key, const QByteArray& value)
 {
     for (const auto& [name, flag] : libraryFlags) {
-        if (name == key)
-            return habits.*flag = value == "yes";
+        if (name == key && value == "yes") {
+            habits.*flag = true;
+            return true;
+        }
     }
     if (key == "role") {
         for (int i = 0; i < int(LockRole::None); ++i) {

@@ -17,6 +17,8 @@ constexpr const char* nameAndHolderField = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "the key name indicates a lock, and one of the hash fields identifies the holder");
 
 constexpr size_t mostRecordFields = 24;
+/// In digits. A random 64-bit number is rarely shorter, and the ID of a user or a row is rarely as long.
+constexpr qsizetype shortestRandomOwner = 15;
 
 // Field names in lower case and without punctuation, each with a space on both sides.
 /// In order of preference.
@@ -124,7 +126,8 @@ public:
         }
         const NameSense name = nameSenseOf(sample.key);
         // `lock:config` may store settings, but not if it has only a unique owner and the details of a hold.
-        const bool locksResource = name.measureIsResource && !m_hasData && value.isUnique();
+        const bool isRandomNumber = value.kind == ValueKind::Number && holder->value.size() >= shortestRandomOwner;
+        const bool locksResource = name.measureIsResource && !m_hasData && (value.isUnique() || isRandomNumber);
         if (fields.namesOtherData || (name.ofMeasure && !locksResource) || name.ofDescription || name.ofOtherLock)
             return {};
         const bool isHolder = value.isUnique() || value.kind == ValueKind::Holder

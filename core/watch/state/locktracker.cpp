@@ -413,10 +413,10 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
         : areSeparate                        ? compareSeparateLocks(slot.record(), look.lock)
                                              : compareHolders(slot.record(), look.lock);
     if (change == HolderChange::Replaced) {
-        const std::optional<LockRecord> before = areSeparate ? std::optional(slot.record()) : std::nullopt;
+        const LockRecord before = areSeparate ? slot.record() : LockRecord();
         changeHolder(slot, look);
-        if (LockStore::Slot* next = before ? find(before->key) : nullptr)
-            keepAgesOfFields(m_store.edit(*next), *before);
+        if (LockStore::Slot* next = areSeparate ? find(before.key) : nullptr)
+            keepAgesOfFields(m_store.edit(*next), before);
         return;
     }
     if (wasExamined)
