@@ -185,21 +185,26 @@ void LibraryHabitsTest::noRenewalIsMissedWhereNoneIsExpected()
 
 void LibraryHabitsTest::adviceNamesTheLibrarysSetting()
 {
-    const auto lastStep = [](const Problem& problem) { return nextSteps(problem, {}, 10).constLast().text; };
+    const auto advice = [](const Problem& problem) {
+        QString text;
+        for (const QList<NextStep> steps = nextSteps(problem, {}, 10); const NextStep& step : steps)
+            text += step.text;
+        return text;
+    };
     const QByteArray token = "x7Kq2mZp9Lw4Rt8B";
-    QVERIFY(lastStep(blocking(lock("app:laravel-queue-overlap:Sync", "laravel", token, -1))).contains(u"expireAfter"));
-    QVERIFY(lastStep(blocking(lock("products~lock", "plain", "", -1))).contains(u"lockTtlFunction"));
-    QVERIFY(lastStep(blocking(lock("import", "redisson", token, -1))).contains(u"always sets a TTL"));
+    QVERIFY(advice(blocking(lock("app:laravel-queue-overlap:Sync", "laravel", token, -1))).contains(u"expireAfter"));
+    QVERIFY(advice(blocking(lock("products~lock", "plain", "", -1))).contains(u"lockTtlFunction"));
+    QVERIFY(advice(blocking(lock("import", "redisson", token, -1))).contains(u"always sets a TTL"));
     LockRecord guessed = lock("import", "laravel", token, -1);
     guessed.confidence = 0.5F;
-    QVERIFY(!lastStep(blocking(guessed)).contains(u"Laravel"));
+    QVERIFY(!advice(blocking(guessed)).contains(u"Laravel"));
 
     // These problems have no current hold.
     for (const Rule rule : { Rule::RepeatedExpiry, Rule::RepeatedRun }) {
         Problem problem = Problem::of(rule, TraceSeverity::Warning, TraceCertainty::Observed);
         problem.keys = { "job-lock:default:mail" };
         problem.values.family = FamilyRegistry::instance().byName("shedlock");
-        QVERIFY(lastStep(problem).contains(rule == Rule::RepeatedRun ? u"lockAtLeastFor" : u"lockAtMostFor"));
+        QVERIFY(advice(problem).contains(rule == Rule::RepeatedRun ? u"lockAtLeastFor" : u"lockAtMostFor"));
     }
 }
 
