@@ -21,7 +21,8 @@ struct HabitTable {
     HabitTable()
     {
         const FamilyRegistry& registry = FamilyRegistry::builtIn();
-        for (const QByteArrayList names = registry.names(); const QByteArray& name : names) {
+        const QByteArrayList names = registry.names();
+        for (const QByteArray& name : names) {
             const FamilyId id = registry.byName(name);
             const QByteArray renewal = registry.family(id).facts().renewal;
             if (renewal.contains("not renewed") || renewal.contains("renewed only"))
@@ -37,6 +38,11 @@ struct HabitTable {
             }
             if (!section.keys.empty())
                 withKeys.emplace_back(families.none() ? ~families : families, &section);
+        }
+        // This follows from the layout of the keys, which the family's code knows.
+        for (const QByteArray& name : names) {
+            const FamilyId id = registry.byName(name);
+            ofFamily[size_t(id)].formsMultiLocks = registry.family(id).formsMultiLocks();
         }
     }
 };

@@ -20,7 +20,6 @@ constexpr std::pair<QByteArrayView, bool LibraryHabits::*> libraryFlags[] = {
     { "always-ttl", &LibraryHabits::alwaysSetsTtl },
     { "stores-deadline", &LibraryHabits::storesDeadline },
     { "separate-fields", &LibraryHabits::hasSeparateFields },
-    { "multi-locks", &LibraryHabits::formsMultiLocks },
 };
 
 bool addLibraryKey(std::vector<LibrarySection::Key>& keys, const QByteArray& text)
