@@ -158,7 +158,8 @@ void JobRecordWatch::annotate(const LockRecord& read, const JobFacts& job)
         const qint64 startedMs = m_clock.wallNow().toMSecsSinceEpoch() - job.runningMs;
         m_unclaimed.insert(read.id, { StalledJob::Kind::Unclaimed, read.key, job.name, startedMs });
     }
-    const qint64 storedMs = job.runningMs - std::chrono::ceil<Milliseconds>(m_clock.now() - slot->record().firstSeen).count();
+    const qint64 storedMs
+        = job.runningMs - std::chrono::ceil<Milliseconds>(m_clock.now() - slot->record().firstSeen).count();
     const bool tellsAge = storedMs > 0 && slot->record().acquiredAt == unknownTime;
     if (!tellsAge && (job.name.isEmpty() || job.name == read.extras->job))
         return;

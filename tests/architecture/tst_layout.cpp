@@ -134,7 +134,8 @@ QStringList libraryNamesInVerdicts(const Sources& sources)
         u"core/families/library"_s, u"core/families/separatelocks"_s, u"core/watch/holds/"_s, u"core/watch/job"_s };
     QStringList found;
     for (auto file = sources.begin(); file != sources.end(); ++file) {
-        if (file.key().endsWith(u".txt") || std::ranges::none_of(places, [&file](const QString& place) { return file.key().startsWith(place); }))
+        if (file.key().endsWith(u".txt")
+            || std::ranges::none_of(places, [&file](const QString& place) { return file.key().startsWith(place); }))
             continue;
         if (const QRegularExpressionMatch match = library.match(file.value()); match.hasMatch())
             found += file.key() + u": "_s + match.captured();

@@ -118,7 +118,7 @@ QString exampleMetrics()
     const replay::Scenario scenario = exampleScenario(u"deadlock"_s);
     replay::ModelWorkload workload(scenario, scenario.originMs);
     workload.runUntil(scenario.originMs, [](const QByteArray&) {});
-    replay::ModelWatch watch(workload.server());
+    replay::ModelWatch watch(workload.server(), nullptr);
     watch.review();
     LockMeter meter(workload.server());
     meter.take(watch.takeDelta());

@@ -87,9 +87,7 @@ void JobRecordsTest::leaveStalledJobs()
         { "ZADD", "asynq:{low}:lease", epochSecondsAgo(30), "t1" },
         { "HSET", "asynq:{low}:t:t1", "msg", "\x0a\x05purge\x12\x07hunter2", "state", "active" },
         { "ZADD", "asynq:{mail}:retry", epochSecondsAgo(-30), "t2" },
-        { "HSET", "asynq:{mail}:t:t2", "msg",
-            "\012\004send:\031asynq: task lease expired",
-            "state", "retry" },
+        { "HSET", "asynq:{mail}:t:t2", "msg", "\012\004send:\031asynq: task lease expired", "state", "retry" },
         { "SET", "asynq:{default}:unique:remind:c6d19f0d", "deleted-task", "EX", "86400" },
         { "SET", "arq:queue:health-check", "Dec-30 00:21:46 j_complete=0 j_ongoing=0 queued=1", "EX", "3500" } });
     leave(arqJob("1b6c", pickledArqJob()));
