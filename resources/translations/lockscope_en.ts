@@ -19,6 +19,26 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AlertBar</name>
+    <message numerus="yes">
+        <source>%Ln alerts</source>
+        <translation>
+            <numerusform>%Ln alert</numerusform>
+            <numerusform>%Ln alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::AlertDetails</name>
+    <message numerus="yes">
+        <source>%Ln waiting</source>
+        <translation>
+            <numerusform>%Ln waiting</numerusform>
+            <numerusform>%Ln waiting</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::AlertRulesDialog</name>
     <message numerus="yes">
         <source>%Ln alerts would fire if these conditions persist:</source>
@@ -35,23 +55,6 @@
         <translation>
             <numerusform>%1; %n more lock is affected</numerusform>
             <numerusform>%1; %n more locks are affected</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AlertsPanel</name>
-    <message numerus="yes">
-        <source>%Ln waiting</source>
-        <translation>
-            <numerusform>%Ln waiting</numerusform>
-            <numerusform>%Ln waiting</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln alerts</source>
-        <translation>
-            <numerusform>%Ln alert</numerusform>
-            <numerusform>%Ln alerts</numerusform>
         </translation>
     </message>
 </context>
@@ -908,37 +911,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::GroupsPanel</name>
-    <message numerus="yes">
-        <source>%Ln other groups</source>
-        <translation>
-            <numerusform>%Ln other group</numerusform>
-            <numerusform>%Ln other groups</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln lock</numerusform>
-            <numerusform>%Ln locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln with an unknown holder</source>
-        <translation>
-            <numerusform>%Ln with an unknown holder</numerusform>
-            <numerusform>%Ln with an unknown holder</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln without a key prefix</source>
-        <translation>
-            <numerusform>%Ln without a key prefix</numerusform>
-            <numerusform>%Ln without a key prefix</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::HeldLocksQuestion</name>
     <message numerus="yes">
         <source>and %Ln more</source>
@@ -973,7 +945,7 @@
     </message>
 </context>
 <context>
-    <name>lockscope::HistoryPage</name>
+    <name>lockscope::HoldsPanel</name>
     <message numerus="yes">
         <source>%Ln rows</source>
         <translation>
@@ -1404,16 +1376,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::Timeline</name>
-    <message numerus="yes">
-        <source>up to %Ln waiters</source>
-        <translation>
-            <numerusform>up to %Ln waiter</numerusform>
-            <numerusform>up to %Ln waiters</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::Trace</name>
     <message numerus="yes">
         <source>%n lines were skipped because they are not MONITOR output</source>
@@ -1424,7 +1386,7 @@
     </message>
 </context>
 <context>
-    <name>lockscope::TracePage</name>
+    <name>lockscope::TracePanel</name>
     <message numerus="yes">
         <source>The Locks page lists %n more problems that this trace does not show.</source>
         <translation>
@@ -1484,23 +1446,6 @@
         <translation>
             <numerusform>%1 of %2 element</numerusform>
             <numerusform>%1 of %2 elements</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::WaitDiagram</name>
-    <message numerus="yes">
-        <source>%Ln clients</source>
-        <translation>
-            <numerusform>%Ln client</numerusform>
-            <numerusform>%Ln clients</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln clients</source>
-        <translation>
-            <numerusform>At least %Ln client</numerusform>
-            <numerusform>At least %Ln clients</numerusform>
         </translation>
     </message>
 </context>

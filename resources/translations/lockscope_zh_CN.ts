@@ -587,10 +587,6 @@
         <translation>已获取的锁</translation>
     </message>
     <message>
-        <source>Runs SET key token NX PX ttl with a new random token. The lock is acquired only if it is free, and expires after the TTL.</source>
-        <translation>使用新的随机令牌运行 SET key token NX PX ttl。只有锁空闲时才能获取，锁会在 TTL 结束后过期。</translation>
-    </message>
-    <message>
         <source>&amp;Maximum wait:</source>
         <translation>最长等待时间(&amp;M)：</translation>
     </message>
@@ -625,6 +621,22 @@
     <message>
         <source>Renews the lock at intervals of one third of its TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
         <translation>在此窗口打开期间，每经过三分之一的 TTL 就为锁续期一次。如果不续期，锁会在 TTL 到期后过期。</translation>
+    </message>
+    <message>
+        <source>Acquires the lock with a new random token if it is free. A plain lock is written with SET key token NX PX ttl. The lock expires after the TTL.</source>
+        <translation>如果锁空闲，则用新的随机令牌获取锁。plain 格式的锁通过 SET key token NX PX ttl 写入。锁在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>Most libraries wait for a plain string. Redisson waits only for a lock in its own format.</source>
+        <translation>大多数锁组件会等待普通字符串锁。Redisson 只会等待采用其自身格式的锁。</translation>
+    </message>
+    <message>
+        <source>plain, unless Redisson uses this server</source>
+        <translation>plain（除非 Redisson 在使用此服务器）</translation>
+    </message>
+    <message>
+        <source>F&amp;ormat:</source>
+        <translation>格式(&amp;O)：</translation>
     </message>
 </context>
 <context>
@@ -753,22 +765,6 @@
         <translation>显示或隐藏所选锁的详细信息</translation>
     </message>
     <message>
-        <source>&amp;Activity</source>
-        <translation>活动(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Show or hide the stream of recent events</source>
-        <translation>显示或隐藏最近的事件流</translation>
-    </message>
-    <message>
-        <source>Pa&amp;use activity</source>
-        <translation>暂停活动(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Only the selected lock</source>
-        <translation>仅限选中的锁(&amp;O)</translation>
-    </message>
-    <message>
         <source>Theme: &amp;system</source>
         <translation>主题：跟随系统(&amp;S)</translation>
     </message>
@@ -815,10 +811,6 @@
     <message>
         <source>&amp;Save this view…</source>
         <translation>保存当前视图(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>&amp;Groups</source>
-        <translation>分组(&amp;G)</translation>
     </message>
     <message>
         <source>&amp;Ended locks</source>
@@ -933,10 +925,6 @@
         <translation>复制 Markdown 摘要（包含锁、持有者、依据和操作）</translation>
     </message>
     <message>
-        <source>Move the focus to the filter</source>
-        <translation>将焦点移到筛选框</translation>
-    </message>
-    <message>
         <source>Gr&amp;oup short-lived locks</source>
         <translation>合并短时锁(&amp;O)</translation>
     </message>
@@ -961,10 +949,6 @@
         <translation>显示或隐藏您持有的锁</translation>
     </message>
     <message>
-        <source>Pause the event stream; new events are buffered</source>
-        <translation>暂停事件流；新事件会被缓存</translation>
-    </message>
-    <message>
         <source>Highlight changes without animation</source>
         <translation>高亮显示变更，但不使用动画</translation>
     </message>
@@ -979,10 +963,6 @@
     <message>
         <source>Switch to full screen</source>
         <translation>切换到全屏</translation>
-    </message>
-    <message>
-        <source>&amp;Timeline</source>
-        <translation>时间线(&amp;T)</translation>
     </message>
     <message>
         <source>Go to the previous acquisition or release of the selected lock</source>
@@ -1027,10 +1007,6 @@
     <message>
         <source>Help</source>
         <translation>帮助</translation>
-    </message>
-    <message>
-        <source>Show or hide the panel that groups locks by holder or key prefix</source>
-        <translation>显示或隐藏分组面板（按持有者或键前缀分组）</translation>
     </message>
     <message>
         <source>Saved c&amp;onnections…</source>
@@ -1161,10 +1137,6 @@
         <translation>显示此持有者的锁(&amp;H)</translation>
     </message>
     <message>
-        <source>Show only events for the selected lock</source>
-        <translation>只显示所选锁的事件</translation>
-    </message>
-    <message>
         <source>&amp;Diagnose…</source>
         <translation>诊断(&amp;D)…</translation>
     </message>
@@ -1205,20 +1177,12 @@
         <translation>在服务器上启用键空间通知（需确认）</translation>
     </message>
     <message>
-        <source>Trace all locks for up to 45 seconds and list any problems found</source>
-        <translation>追踪所有锁（最长 45 秒）并列出发现的问题</translation>
-    </message>
-    <message>
         <source>Reload the selected lock from the server</source>
         <translation>从服务器重新读取所选的锁</translation>
     </message>
     <message>
         <source>Show only this holder&apos;s locks in the table</source>
         <translation>表格中仅显示此持有者的锁</translation>
-    </message>
-    <message>
-        <source>List the holders of the selected lock over time</source>
-        <translation>列出所选锁的历次持有者</translation>
     </message>
     <message>
         <source>Copy the lock as JSON, in lockscope-cli format</source>
@@ -1241,10 +1205,6 @@
         <translation>跟随系统的浅色或深色主题</translation>
     </message>
     <message>
-        <source>Show the holders of each lock over time; drag the timeline to go back in time</source>
-        <translation>显示每个锁的历次持有者；拖动时间线可查看历史状态</translation>
-    </message>
-    <message>
         <source>Show the locks as they were at an earlier time</source>
         <translation>查看过去某一时刻的锁</translation>
     </message>
@@ -1261,14 +1221,6 @@
         <translation>将问题、持有者、时间线和审计日志条目保存到一个文件</translation>
     </message>
     <message>
-        <source>Show &amp;evidence</source>
-        <translation>显示证据(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Show the wait graph, holders and waiters that a diagnosis found for the selected lock</source>
-        <translation>显示诊断为所选锁找到的等待图、持有者和等待者</translation>
-    </message>
-    <message>
         <source>Group t&amp;rends</source>
         <translation>锁组趋势(&amp;R)</translation>
     </message>
@@ -1281,28 +1233,32 @@
         <translation>事故(&amp;I)</translation>
     </message>
     <message>
-        <source>Show current and past incidents, with their alerts and actions</source>
-        <translation>显示当前和过去的事故及其告警和操作</translation>
+        <source>Trac&amp;e this lock</source>
+        <translation>追踪此锁(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Show what a trace found for the selected lock, or start a trace</source>
+        <translation>显示所选锁的追踪结果，或开始追踪</translation>
+    </message>
+    <message>
+        <source>Trace all locks for up to 70 seconds and list any problems found</source>
+        <translation>追踪所有锁最多 70 秒，并列出发现的问题</translation>
+    </message>
+    <message>
+        <source>Show what happened to the selected lock, with one lane for each client</source>
+        <translation>显示所选锁的经过，每个客户端一条泳道</translation>
+    </message>
+    <message>
+        <source>Search for a job, key or holder, or filter the table</source>
+        <translation>搜索任务、键或持有者，或筛选表格</translation>
+    </message>
+    <message>
+        <source>Show current problems, leads and past incidents, with their alerts and actions</source>
+        <translation>显示当前问题、线索和过去的事故，及其告警和操作</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ActivityModel</name>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Holder token</source>
-        <translation>持有者令牌</translation>
-    </message>
-    <message>
-        <source>TTL</source>
-        <translation>TTL</translation>
-    </message>
     <message>
         <source>Reported by a keyspace notification</source>
         <translation>来自键空间通知</translation>
@@ -1320,20 +1276,12 @@
         <translation>根据服务器状态推断：锁在 TTL 到期前消失</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>Force-released by %1</source>
         <translation>由 %1 强制释放</translation>
     </message>
     <message>
         <source>%1, previously %2</source>
         <translation>%1，之前为 %2</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
     </message>
     <message>
         <source>Detected by a scan; the change occurred before the time shown</source>
@@ -1358,33 +1306,6 @@
     <message>
         <source>events that occurred after %1 may be missing; all locks were rescanned</source>
         <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ActivityPanel</name>
-    <message>
-        <source>Recent events</source>
-        <translation>最近事件</translation>
-    </message>
-    <message>
-        <source>Only %1</source>
-        <translation>仅 %1</translation>
-    </message>
-    <message>
-        <source>Select a lock to see only its events</source>
-        <translation>选择一个锁以仅查看其事件</translation>
-    </message>
-    <message>
-        <source>Newest first: %1</source>
-        <translation>最新的在前：%1</translation>
-    </message>
-    <message>
-        <source>Paused; new events are buffered</source>
-        <translation>已暂停；新事件会被缓存</translation>
-    </message>
-    <message>
-        <source>See the timeline for earlier events</source>
-        <translation>更早的事件请查看时间线</translation>
     </message>
 </context>
 <context>
@@ -1736,6 +1657,120 @@
     <message>
         <source>the next client that lists Sidekiq&apos;s processes repeats the cleanup, which is harmless</source>
         <translation>下一个列出 Sidekiq 进程的客户端会再次执行清理，这没有危害</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::AlertBar</name>
+    <message numerus="yes">
+        <source>%Ln alerts</source>
+        <translation>
+            <numerusform>%Ln 条告警</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Alerting is paused until the locks can be read</source>
+        <translation>告警已暂停，能够读取锁后将恢复</translation>
+    </message>
+    <message>
+        <source>Alerts are pending</source>
+        <translation>有待触发的告警</translation>
+    </message>
+    <message>
+        <source>All firing alerts are silenced</source>
+        <translation>所有触发的告警均已静默</translation>
+    </message>
+    <message>
+        <source>No alerts</source>
+        <translation>没有告警</translation>
+    </message>
+    <message>
+        <source>No alerts are firing</source>
+        <translation>没有正在触发的告警</translation>
+    </message>
+    <message>
+        <source>S&amp;ilences…</source>
+        <translation>各项静默(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Rules…</source>
+        <translation>规则(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Desktop notifications are unavailable because this build has no D-Bus support.</source>
+        <translation>此版本在构建时未包含 D-Bus 支持，因此桌面通知不可用。</translation>
+    </message>
+    <message>
+        <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
+        <translation>告警规则或静默规则有误。将继续使用最近一次有效的配置。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::AlertDetails</name>
+    <message>
+        <source>Silenced until %1 (reason: %2)</source>
+        <translation>静默至 %1（原因：%2）</translation>
+    </message>
+    <message>
+        <source>held %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln waiting</source>
+        <translation>
+            <numerusform>%Ln 个等待者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>resolved</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>已静默</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>待定</translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>info</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>&amp;Silence this…</source>
+        <translation>静默此项(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Command to inspect</source>
+        <translation>查看命令</translation>
+    </message>
+    <message>
+        <source>Command to diagnose</source>
+        <translation>诊断命令</translation>
+    </message>
+    <message>
+        <source>Command to trace</source>
+        <translation>追踪命令</translation>
+    </message>
+    <message>
+        <source>Command to fix</source>
+        <translation>修复命令</translation>
     </message>
 </context>
 <context>
@@ -2317,137 +2352,6 @@
     <message>
         <source>Use the release command only if the holder&apos;s work has stopped.</source>
         <translation>仅在持有者的任务已停止时才使用释放命令。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AlertsPanel</name>
-    <message>
-        <source>resolved</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>silenced</source>
-        <translation>已静默</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>待定</translation>
-    </message>
-    <message>
-        <source>critical</source>
-        <translation>严重</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>info</source>
-        <translation>提示</translation>
-    </message>
-    <message>
-        <source>held %1</source>
-        <translation>已持有 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln waiting</source>
-        <translation>
-            <numerusform>%Ln 个等待者</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>始于</translation>
-    </message>
-    <message>
-        <source>S&amp;ilences…</source>
-        <translation>各项静默(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Rules…</source>
-        <translation>规则(&amp;R)…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln alerts</source>
-        <translation>
-            <numerusform>%Ln 个告警</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Silence this…</source>
-        <translation>静默此项(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Alerting is paused until the locks can be read</source>
-        <translation>告警已暂停，能够读取锁后将恢复</translation>
-    </message>
-    <message>
-        <source>Alerts are pending</source>
-        <translation>有待触发的告警</translation>
-    </message>
-    <message>
-        <source>All firing alerts are silenced</source>
-        <translation>所有触发的告警均已静默</translation>
-    </message>
-    <message>
-        <source>No alerts</source>
-        <translation>没有告警</translation>
-    </message>
-    <message>
-        <source>Alert</source>
-        <translation>告警</translation>
-    </message>
-    <message>
-        <source>No alerts are firing</source>
-        <translation>没有正在触发的告警</translation>
-    </message>
-    <message>
-        <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
-        <translation>告警规则或静默规则有误。将继续使用最近一次有效的配置。</translation>
-    </message>
-    <message>
-        <source>Alert &amp;on this filter…</source>
-        <translation>按此筛选条件告警(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Command to inspect</source>
-        <translation>查看命令</translation>
-    </message>
-    <message>
-        <source>Command to trace</source>
-        <translation>追踪命令</translation>
-    </message>
-    <message>
-        <source>Command to fix</source>
-        <translation>修复命令</translation>
-    </message>
-    <message>
-        <source>Desktop notifications are unavailable because this build has no D-Bus support.</source>
-        <translation>此版本在构建时未包含 D-Bus 支持，因此桌面通知不可用。</translation>
-    </message>
-    <message>
-        <source>Silenced until %1 (reason: %2)</source>
-        <translation>静默至 %1（原因：%2）</translation>
-    </message>
-    <message>
-        <source>Command to diagnose</source>
-        <translation>诊断命令</translation>
     </message>
 </context>
 <context>
@@ -3233,14 +3137,6 @@
         <translation>当前没有客户端在等待。被拒绝的获取次数：至少 %1。</translation>
     </message>
     <message>
-        <source>If this is a leader with standbys, add these lines to families.conf:</source>
-        <translation>如果这是带有备用进程的领导者，请将以下几行添加到 families.conf：</translation>
-    </message>
-    <message>
-        <source>If this key is meant to expire, add these lines to families.conf:</source>
-        <translation>如果该键本应自行过期，请将以下几行添加到 families.conf：</translation>
-    </message>
-    <message>
         <source>Without a TTL, the problem will not clear by itself.</source>
         <translation>没有 TTL，此问题不会自行消除。</translation>
     </message>
@@ -3285,10 +3181,6 @@
         <translation>持有者及其等待者都从 %1 连接。如果这是代理或边车，它会隐藏持有者的主机，重新连接的多个等待者也可能被计为一个。</translation>
     </message>
     <message>
-        <source>If a queued job releases this lock later, add these lines to families.conf:</source>
-        <translation>如果该锁稍后由排队的作业释放，请将以下几行添加到 families.conf：</translation>
-    </message>
-    <message>
         <source>%1. %2 (reported by the recorder)</source>
         <translation>%1. %2（由录制器报告）</translation>
     </message>
@@ -3315,10 +3207,6 @@
     <message>
         <source>If a client locks several keys in one command, give those keys the same hash tag.</source>
         <translation>如果客户端在一条命令中锁定多个键，请为这些键使用相同的哈希标签。</translation>
-    </message>
-    <message>
-        <source>If the job must run only once, keep its lock for a minimum time, as ShedLock&apos;s lockAtLeastFor does.</source>
-        <translation>如果任务只能运行一次，请像 ShedLock 的 lockAtLeastFor 那样，将锁至少保持一段时间。</translation>
     </message>
     <message>
         <source>these locks are never released, and commands keep failing with %1</source>
@@ -3872,6 +3760,122 @@
         <translation>
             <numerusform>另有 %n 个未验证的分组未显示。使用 --verbose 显示全部。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>This library always sets a TTL, so find out which client has removed it.</source>
+        <translation>此锁组件总是设置 TTL，请查明是哪个客户端移除了它。</translation>
+    </message>
+    <message>
+        <source>To prevent this, give the lock a TTL with %1.</source>
+        <translation>为避免此问题，请通过 %1 为锁设置 TTL。</translation>
+    </message>
+    <message>
+        <source>A holder that dies keeps this lock for its whole TTL, which is set with %1.</source>
+        <translation>持有者终止后，此锁会保留至 TTL 结束；TTL 通过 %1 设置。</translation>
+    </message>
+    <message>
+        <source>The minimum time is set with %1.</source>
+        <translation>最短持有时间通过 %1 设置。</translation>
+    </message>
+    <message>
+        <source>The TTL is set with %1.</source>
+        <translation>TTL 通过 %1 设置。</translation>
+    </message>
+    <message>
+        <source>The holder (client %1) is probably still connected.</source>
+        <translation>持有者（客户端 %1）很可能仍保持连接。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s status is unknown: a working holder does not touch this kind of lock.</source>
+        <translation>持有者状态未知：正在工作的持有者不会访问这类锁。</translation>
+    </message>
+    <message>
+        <source>held much longer than similar locks, for at least %1</source>
+        <translation>持有时间远长于同类锁，已至少 %1</translation>
+    </message>
+    <message>
+        <source>The holder is silent: no activity for at least %1. It may still be working, because a working holder does not touch this kind of lock.</source>
+        <translation>持有者没有动静：至少 %1 没有活动。它可能仍在工作，因为正在工作的持有者不会访问这类锁。</translation>
+    </message>
+    <message>
+        <source>If this is a leader with standbys, add these lines to %1:</source>
+        <translation>如果这是带有备用进程的领导者，请将以下几行添加到 %1：</translation>
+    </message>
+    <message>
+        <source>If this key is meant to expire, add these lines to %1:</source>
+        <translation>如果该键本应自行过期，请将以下几行添加到 %1：</translation>
+    </message>
+    <message>
+        <source>If a queued job releases this lock later, add these lines to %1:</source>
+        <translation>如果该锁稍后由排队的作业释放，请将以下几行添加到 %1：</translation>
+    </message>
+    <message>
+        <source>If the job must run only once, keep its lock for a minimum time.</source>
+        <translation>如果任务只能运行一次，请为其锁设置最短持有时间。</translation>
+    </message>
+    <message>
+        <source>Check whether that holder had died. If it was only stalled, it continued its work while the next holder had the lock.</source>
+        <translation>请检查该持有者当时是否已终止。如果它只是停顿，那么在下一个持有者持有锁期间，它仍继续了工作。</translation>
+    </message>
+    <message>
+        <source>%1 has stopped counting errors (ERRORSTATS_DISABLED), so failing lock commands may be missed. CONFIG RESETSTAT enables the counters again</source>
+        <translation>%1 已停止统计错误（ERRORSTATS_DISABLED），因此可能漏掉失败的锁命令。CONFIG RESETSTAT 可重新启用计数器</translation>
+    </message>
+    <message>
+        <source>an earlier hold expired at %1 instead of being released</source>
+        <translation>此前的一次持有于 %1 过期，而未被释放</translation>
+    </message>
+    <message>
+        <source>At %1, a holder released this lock after %2, and at once acquired %3 again, which it had held inside this lock. It then continued without this lock.</source>
+        <translation>在 %1，某持有者在持有 %2 后释放了此锁，并立即重新获取了此前嵌套在此锁内持有的 %3，随后在没有此锁的情况下继续工作。</translation>
+    </message>
+    <message>
+        <source>The remaining work may need only the inner lock.</source>
+        <translation>剩余的工作可能只需要内层锁。</translation>
+    </message>
+    <message>
+        <source>Check whether a retry or an error handler releases the lock before its work has ended.</source>
+        <translation>请检查是否有重试或错误处理代码在工作结束前释放了锁。</translation>
+    </message>
+    <message>
+        <source>A job lost its lock or lease while it ran, and failed at %1.</source>
+        <translation>某任务在运行期间失去了锁或租约，并于 %1 失败。</translation>
+    </message>
+    <message>
+        <source>A job is listed as running, but its lock or lease has expired.</source>
+        <translation>某任务被记录为正在运行，但其锁或租约已过期。</translation>
+    </message>
+    <message>
+        <source>A job has held this lock since %1, but a worker has since reported that it runs no job.</source>
+        <translation>某任务自 %1 起持有此锁，但此后有工作进程报告其没有正在运行的任务。</translation>
+    </message>
+    <message>
+        <source>A job lost its lock or lease while it ran, and was queued again.</source>
+        <translation>某任务在运行期间失去了锁或租约，并已重新入队。</translation>
+    </message>
+    <message>
+        <source>Name: %1.</source>
+        <translation>名称：%1。</translation>
+    </message>
+    <message>
+        <source>Stalled jobs: at least %1.</source>
+        <translation>停滞的任务：至少 %1 个。</translation>
+    </message>
+    <message>
+        <source>Another worker may be running the job.</source>
+        <translation>该任务可能正由另一个工作进程运行。</translation>
+    </message>
+    <message>
+        <source>The job&apos;s worker may have been restarted.</source>
+        <translation>该任务的工作进程可能已重启。</translation>
+    </message>
+    <message>
+        <source>Check whether the worker was killed, or whether the job blocks it for longer than the TTL.</source>
+        <translation>请检查工作进程是否被终止，或任务阻塞工作进程的时间是否超过了 TTL。</translation>
+    </message>
+    <message>
+        <source>The TTL clears the problem in %1.</source>
+        <translation>TTL 将在 %1 后消除此问题。</translation>
     </message>
 </context>
 <context>
@@ -4499,121 +4503,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>This production connection is read-only. Enable writes first.</source>
         <translation>此生产连接为只读。请先启用写入。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::BlockingTreeView</name>
-    <message>
-        <source>no activity seen</source>
-        <translation>未观察到活动</translation>
-    </message>
-    <message>
-        <source>renewed %1 ago</source>
-        <translation>%1 前续期</translation>
-    </message>
-    <message>
-        <source>last active %1 ago</source>
-        <translation>最后活动于 %1 前</translation>
-    </message>
-    <message>
-        <source>%1, connection closed</source>
-        <translation>%1，连接已关闭</translation>
-    </message>
-    <message>
-        <source>Blocking tree</source>
-        <translation>阻塞树</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Client name</source>
-        <translation>客户端名称</translation>
-    </message>
-    <message>
-        <source>Library</source>
-        <translation>锁组件</translation>
-    </message>
-    <message>
-        <source>Activity</source>
-        <translation>活动</translation>
-    </message>
-    <message>
-        <source>Certainty</source>
-        <translation>确定程度</translation>
-    </message>
-    <message>
-        <source>Times are relative to the end of the trace.</source>
-        <translation>所示时间以追踪结束时刻为基准。</translation>
-    </message>
-    <message>
-        <source>Holder of %1</source>
-        <translation>%1 的持有者</translation>
-    </message>
-    <message>
-        <source>not held</source>
-        <translation>未被持有</translation>
-    </message>
-    <message>
-        <source>state unknown</source>
-        <translation>状态未知</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>acquisitions: %1</source>
-        <translation>获取次数：%1</translation>
-    </message>
-    <message>
-        <source>observed</source>
-        <translation>已观察到</translation>
-    </message>
-    <message>
-        <source>probable</source>
-        <translation>可能</translation>
-    </message>
-    <message>
-        <source>Waiter</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>attempts: %1</source>
-        <translation>尝试次数：%1</translation>
-    </message>
-    <message>
-        <source>blocked</source>
-        <translation>阻塞中</translation>
-    </message>
-    <message>
-        <source>subscribed</source>
-        <translation>已订阅</translation>
-    </message>
-    <message>
-        <source>Some rows are omitted. Save the report as JSON to see all rows.</source>
-        <translation>部分行已省略。将报告保存为 JSON 可查看所有行。</translation>
-    </message>
-    <message>
-        <source>The trace found no locks.</source>
-        <translation>追踪未发现锁。</translation>
-    </message>
-    <message>
-        <source>Total waiters: %1</source>
-        <translation>等待者总数：%1</translation>
-    </message>
-    <message>
-        <source>Holder of %1 (completes the deadlock cycle)</source>
-        <translation>%1 的持有者（构成死锁环路）</translation>
-    </message>
-    <message>
-        <source>waiting ≥ %1 (%2)</source>
-        <translation>已等待 ≥ %1，%2</translation>
-    </message>
-    <message>
-        <source>refused (%1)</source>
-        <translation>被拒绝（%1）</translation>
     </message>
 </context>
 <context>
@@ -5731,10 +5620,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>hook %1: the %2 test alert was delivered</source>
         <translation>钩子 %1：%2 测试告警已送达</translation>
-    </message>
-    <message>
-        <source>the rules file has no hooks</source>
-        <translation>规则文件中没有钩子</translation>
     </message>
     <message>
         <source>Possible locks:</source>
@@ -7602,16 +7487,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>仅包含符合筛选条件的锁，例如 &apos;holder:web-3 held&gt;10m&apos;（参见 help filter）</translation>
     </message>
     <message>
-        <source>--family plain requires a single --uri, because multiple masters are treated as a Redlock</source>
-        <translation>--family plain 只能指定一个 --uri，因为多个主节点会按 Redlock 处理</translation>
-    </message>
-    <message>
         <source>--family redlock requires several independent masters: specify --uri once per master</source>
         <translation>--family redlock 需要多个独立的主节点：请为每个主节点指定一次 --uri</translation>
-    </message>
-    <message>
-        <source>to acquire a lock, set --family to plain or redlock, not &apos;%1&apos;</source>
-        <translation>获取锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
     </message>
     <message>
         <source>command that prints the password; it is rerun if the password is rejected</source>
@@ -8021,12 +7898,6 @@ are recorded here before any command is sent to the server.</source>
         <source>fairness index %1, longest wait %2 ms, seed %3
 </source>
         <translation>公平性指数 %1，最长等待 %2 毫秒，种子 %3
-</translation>
-    </message>
-    <message>
-        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 other violations (%6 in total)
-</source>
-        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，%5 次其他违规，共 %6 次
 </translation>
     </message>
     <message>
@@ -8493,6 +8364,118 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Unverified</source>
         <translation>未验证</translation>
+    </message>
+    <message>
+        <source>
+To send alerts to a webhook, add these lines to
+%1:
+</source>
+        <translation>
+要将告警发送到 Webhook，请将以下几行添加到
+%1：
+</translation>
+    </message>
+    <message>
+        <source>Then test the hook, and start the recorder, which evaluates the rules:
+</source>
+        <translation>然后测试该钩子，并启动负责评估规则的录制器：
+</translation>
+    </message>
+    <message>
+        <source>
+The bundled hooks are webhook, slack, pagerduty, alertmanager and mail. Each has
+--help. If a program in PATH has the same name, give the hook&apos;s full path in
+%1
+</source>
+        <translation>
+自带的钩子有 webhook、slack、pagerduty、alertmanager 和 mail，均支持 --help。
+如果 PATH 中有同名程序，请写出钩子的完整路径。钩子位于
+%1
+</translation>
+    </message>
+    <message>
+        <source>no hooks are defined in %1</source>
+        <translation>%1 中未定义任何钩子</translation>
+    </message>
+    <message>
+        <source>
+The connections are saved in
+%1
+</source>
+        <translation>
+连接保存在
+%1
+</translation>
+    </message>
+    <message>
+        <source>
+To declare what is normal for some keys, add lines like these to
+%1:
+</source>
+        <translation>
+要声明某些键的正常行为，请将类似下面的几行添加到
+%1：
+</translation>
+    </message>
+    <message>
+        <source>The roles are mutex, leader, schedule, queued_job, throttle and none.
+</source>
+        <translation>可用的角色有 mutex、leader、schedule、queued_job、throttle 和 none。
+</translation>
+    </message>
+    <message>
+        <source>%1: no such file. Lockscope reads %2</source>
+        <translation>%1：文件不存在。Lockscope 读取的是 %2</translation>
+    </message>
+    <message>
+        <source>Lockscope reads %1, not this file. Copy the file there, or pass --families-file.</source>
+        <translation>Lockscope 读取的是 %1，而不是此文件。请将文件复制到该位置，或使用 --families-file。</translation>
+    </message>
+    <message>
+        <source>run a private server with demo locks, and print its URI</source>
+        <translation>运行带演示锁的私有服务器，并输出其 URI</translation>
+    </message>
+    <message>
+        <source>practice for half an hour; run other commands in a second terminal</source>
+        <translation>练习半小时；在另一个终端中运行其他命令</translation>
+    </message>
+    <message>
+        <source>save the URI for a script</source>
+        <translation>保存 URI 供脚本使用</translation>
+    </message>
+    <message>
+        <source>stop after this duration (default: run until Ctrl+C)</source>
+        <translation>经过此时长后停止（默认：运行到按下 Ctrl+C）</translation>
+    </message>
+    <message>
+        <source>sandbox starts its own server, and takes no --uri, --connection or --kube</source>
+        <translation>sandbox 会启动自己的服务器，不接受 --uri、--connection 或 --kube</translation>
+    </message>
+    <message>
+        <source>The sandbox is running. Ctrl+C stops it and deletes its data. In another terminal, run:</source>
+        <translation>沙箱正在运行。按 Ctrl+C 可停止并删除其数据。请在另一个终端中运行：</translation>
+    </message>
+    <message>
+        <source>%1 deletions of another client&apos;s lock, </source>
+        <translation>%1 次删除其他客户端的锁，</translation>
+    </message>
+    <message>
+        <source>VIOLATED: %1 overlaps, %2 lost updates, %3%4 orphans, %5 other violations (%6 in total)
+</source>
+        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3%4 个孤儿锁，%5 次其他违规，共 %6 次
+</translation>
+    </message>
+    <message>
+        <source>keep a demo server running to practice on</source>
+        <translation>保持演示服务器运行，以供练习</translation>
+    </message>
+    <message>
+        <source>--family %1 requires a single --uri, because multiple masters are treated as a Redlock</source>
+        <translation>--family %1 只能与一个 --uri 一起使用，因为多个主节点会被视为 Redlock</translation>
+    </message>
+    <message>
+        <source>to acquire a lock, set --family to %1 or redlock, not &apos;%2&apos;</source>
+        <translation>获取锁时，--family 应设为 %1 或 redlock，而不是“%2”</translation>
     </message>
 </context>
 <context>
@@ -9981,10 +9964,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Quiet</source>
         <translation>无活动</translation>
-    </message>
-    <message>
-        <source>%1, quiet</source>
-        <translation>%1，无活动</translation>
     </message>
 </context>
 <context>
@@ -12130,10 +12109,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>适配器协议见 docs/test-your-own-lock.md</translation>
     </message>
     <message>
-        <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in connections.json</source>
-        <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 connections.json 中设置 &quot;read_only&quot;: false</translation>
-    </message>
-    <message>
         <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
         <translation>某个函数正在阻塞服务器；如果该函数尚未写入数据，可以使用 FUNCTION KILL 将其停止</translation>
     </message>
@@ -12196,6 +12171,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the command may have run, so it was not retried; check the lock before you continue</source>
         <translation>命令可能已经执行，因此未重试；请先检查锁的状态再继续</translation>
+    </message>
+    <message>
+        <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in %2</source>
+        <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 %2 中设置 &quot;read_only&quot;: false</translation>
     </message>
 </context>
 <context>
@@ -12819,10 +12798,6 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>Filter: a word, orders:*, holder:worker-7, held&gt;1m</source>
-        <translation>筛选：单词、orders:*、holder:worker-7、held&gt;1m</translation>
-    </message>
-    <message>
         <source>%1 so far</source>
         <comment>a number of locks</comment>
         <translation>目前 %1</translation>
@@ -12853,6 +12828,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Saved views: save and reuse a filter, sort order and columns (Ctrl+Shift+V)</source>
         <translation>已保存的视图：保存并复用筛选条件、排序方式和列设置（Ctrl+Shift+V）</translation>
+    </message>
+    <message>
+        <source>Find a job, key or holder, or filter: orders:*, held&gt;1m</source>
+        <translation>查找任务、键或持有者，或筛选：orders:*、held&gt;1m</translation>
     </message>
 </context>
 <context>
@@ -13512,6 +13491,10 @@ are recorded here before any command is sent to the server.</source>
         <source>Waiting</source>
         <translation>等待</translation>
     </message>
+    <message>
+        <source>semaphore</source>
+        <translation>信号量</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GroupTrendView</name>
@@ -13527,84 +13510,9 @@ are recorded here before any command is sent to the server.</source>
         <source>This is normal…</source>
         <translation>这是正常的…</translation>
     </message>
-</context>
-<context>
-    <name>lockscope::GroupsPanel</name>
     <message>
-        <source>By holder</source>
-        <translation>按持有者</translation>
-    </message>
-    <message>
-        <source>By key prefix</source>
-        <translation>按键前缀</translation>
-    </message>
-    <message>
-        <source>Group by</source>
-        <translation>分组方式</translation>
-    </message>
-    <message>
-        <source>Groups of locks</source>
-        <translation>锁的分组</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>组</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>No TTL</source>
-        <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>&lt; 5 s</source>
-        <translation>&lt; 5 秒</translation>
-    </message>
-    <message>
-        <source>Holders</source>
-        <translation>持有者</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln other groups</source>
-        <translation>
-            <numerusform>其他 %Ln 组</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln 个锁</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Group locks by holder, or by colon-separated key prefix</source>
-        <translation>对锁分组：按持有者或按键前缀（以冒号分隔）</translation>
-    </message>
-    <message>
-        <source>Locks that expire within five seconds</source>
-        <translation>将在 5 秒内过期的锁</translation>
-    </message>
-    <message>
-        <source>Number of distinct holders</source>
-        <translation>持有者数量（去重）</translation>
-    </message>
-    <message>
-        <source>Click or press Enter to filter the table: %1</source>
-        <translation>点击或按 Enter 筛选表格：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln with an unknown holder</source>
-        <translation>
-            <numerusform>%Ln 个锁的持有者未知</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln without a key prefix</source>
-        <translation>
-            <numerusform>%Ln 个没有键前缀</numerusform>
-        </translation>
+        <source>History</source>
+        <translation>历史</translation>
     </message>
 </context>
 <context>
@@ -14034,159 +13942,6 @@ are recorded here before any command is sent to the server.</source>
     </message>
 </context>
 <context>
-    <name>lockscope::HistoryPage</name>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>最近一小时</translation>
-    </message>
-    <message>
-        <source>Last 24 hours</source>
-        <translation>最近 24 小时</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>最近 7 天</translation>
-    </message>
-    <message>
-        <source>Holds</source>
-        <translation>次数</translation>
-    </message>
-    <message>
-        <source>Only %1</source>
-        <translation>仅 %1</translation>
-    </message>
-    <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln rows</source>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Anonymize</source>
-        <translation>匿名化(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Export…</source>
-        <translation>导出(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Key: text, or a pattern such as orders:*</source>
-        <translation>键：文本或 orders:* 这样的模式</translation>
-    </message>
-    <message>
-        <source>Entire recording</source>
-        <translation>全部录制内容</translation>
-    </message>
-    <message>
-        <source>Layout</source>
-        <translation>布局</translation>
-    </message>
-    <message>
-        <source>Individual holds</source>
-        <translation>单次持有</translation>
-    </message>
-    <message>
-        <source>Totals by lock</source>
-        <translation>按锁汇总</translation>
-    </message>
-    <message>
-        <source>Totals by prefix</source>
-        <translation>按前缀汇总</translation>
-    </message>
-    <message>
-        <source>Totals by holder</source>
-        <translation>按持有者汇总</translation>
-    </message>
-    <message>
-        <source>Replaces keys, holders and servers with consistent pseudonyms</source>
-        <translation>将键、持有者和服务器替换为化名（同一名称始终使用同一化名）</translation>
-    </message>
-    <message>
-        <source>Connect to a server or open a recording to see its history.</source>
-        <translation>连接到服务器或打开录制文件即可查看历史。</translation>
-    </message>
-    <message>
-        <source>Export part of the recording</source>
-        <translation>导出部分录制内容</translation>
-    </message>
-    <message>
-        <source>Lockscope recordings (*.lockrec)</source>
-        <translation>Lockscope 录制 (*.lockrec)</translation>
-    </message>
-    <message>
-        <source>Exported. You can open the file in Lockscope on any machine.</source>
-        <translation>已导出。您可以在任何机器上用 Lockscope 打开该文件。</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Holder: a token, a host or #fingerprint</source>
-        <translation>持有者：令牌、主机或 #指纹</translation>
-    </message>
-    <message>
-        <source>&amp;Go to time…</source>
-        <translation>跳转到时间(&amp;G)…</translation>
-    </message>
-    <message>
-        <source>&amp;Reload</source>
-        <translation>重新加载(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Exports the history of these locks for the selected period, including all holders. Tokens are replaced with fingerprints.</source>
-        <translation>导出这些锁在所选时段内的历史，包括所有持有者。令牌会替换为指纹。</translation>
-    </message>
-    <message>
-        <source>Nothing was recorded at that time. Lockscope records only while this window is open. For continuous recording, use lockscope-cli record.</source>
-        <translation>当时没有录制任何内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
-    </message>
-    <message>
-        <source>Record token &amp;prefixes…</source>
-        <translation>录制令牌前缀(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Selected lock only</source>
-        <translation>仅限选中的锁</translation>
-    </message>
-    <message>
-        <source>No matching lock activity was recorded, but the recording is incomplete (see below).</source>
-        <translation>没有匹配的持有记录，但录制不完整（见下文）。</translation>
-    </message>
-    <message>
-        <source>No matching lock activity was recorded. Try a longer period or a different filter.</source>
-        <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
-    </message>
-    <message>
-        <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above.</source>
-        <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请在上方粘贴其完整令牌。</translation>
-    </message>
-    <message>
-        <source>Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets you find the token in application logs</source>
-        <translation>打开首选项以启用令牌前缀录制，之后即可根据前缀在应用日志中查找令牌</translation>
-    </message>
-    <message>
-        <source>The recording shows no held locks at that time.</source>
-        <translation>录制内容显示当时没有锁被持有。</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::HoldEnd</name>
     <message>
         <source>evicted</source>
@@ -14292,6 +14047,115 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Clear inac&amp;tive</source>
         <translation>清除非活动项(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::HoldsPanel</name>
+    <message>
+        <source>&amp;Anonymize</source>
+        <translation>匿名化(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Save recording…</source>
+        <translation>保存录制(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Holder: a token, a host or #fingerprint</source>
+        <translation>持有者：令牌、主机或 #指纹</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>布局</translation>
+    </message>
+    <message>
+        <source>Individual holds</source>
+        <translation>单次持有</translation>
+    </message>
+    <message>
+        <source>Totals by lock</source>
+        <translation>按锁汇总</translation>
+    </message>
+    <message>
+        <source>Totals by prefix</source>
+        <translation>按前缀汇总</translation>
+    </message>
+    <message>
+        <source>Totals by holder</source>
+        <translation>按持有者汇总</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>重新加载(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Exports the history of these locks for the selected period, including all holders. Tokens are replaced with fingerprints.</source>
+        <translation>导出这些锁在所选时段内的历史，包括所有持有者。令牌会替换为指纹。</translation>
+    </message>
+    <message>
+        <source>Replaces keys, holders and servers with consistent pseudonyms</source>
+        <translation>将键、持有者和服务器替换为化名（同一名称始终使用同一化名）</translation>
+    </message>
+    <message>
+        <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above.</source>
+        <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请在上方粘贴其完整令牌。</translation>
+    </message>
+    <message>
+        <source>Record token &amp;prefixes…</source>
+        <translation>录制令牌前缀(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets you find the token in application logs</source>
+        <translation>打开首选项以启用令牌前缀录制，之后即可根据前缀在应用日志中查找令牌</translation>
+    </message>
+    <message>
+        <source>Holds</source>
+        <translation>持有记录</translation>
+    </message>
+    <message>
+        <source>Connect to a server or open a recording to see its history.</source>
+        <translation>连接到服务器或打开录制文件即可查看历史。</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded at that time. Lockscope records only while this window is open. For continuous recording, use lockscope-cli record.</source>
+        <translation>当时没有录制任何内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
+    </message>
+    <message>
+        <source>No matching lock activity was recorded, but the recording is incomplete (see below).</source>
+        <translation>没有匹配的持有记录，但录制不完整（见下文）。</translation>
+    </message>
+    <message>
+        <source>No matching lock activity was recorded. Try a longer period or a different filter.</source>
+        <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
+    </message>
+    <message>
+        <source>The recording shows no held locks at that time.</source>
+        <translation>录制内容显示当时没有锁被持有。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln rows</source>
+        <translation>
+            <numerusform>%Ln 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Export part of the recording</source>
+        <translation>导出部分录制内容</translation>
+    </message>
+    <message>
+        <source>Lockscope recordings (*.lockrec)</source>
+        <translation>Lockscope 录制 (*.lockrec)</translation>
+    </message>
+    <message>
+        <source>Exported. You can open the file in Lockscope on any machine.</source>
+        <translation>已导出。您可以在任何机器上用 Lockscope 打开该文件。</translation>
     </message>
 </context>
 <context>
@@ -14824,8 +14688,40 @@ are recorded here before any command is sent to the server.</source>
         <translation>告警已触发，其最新规则为 %1。</translation>
     </message>
     <message>
-        <source>The holder was still alive and kept the lock.</source>
-        <translation>持有者仍然存活并继续持有锁。</translation>
+        <source>unknown client</source>
+        <translation>未知客户端</translation>
+    </message>
+    <message>
+        <source>unknown client #%1</source>
+        <translation>未知客户端 #%1</translation>
+    </message>
+    <message>
+        <source>The condition of the alert %1 began.</source>
+        <translation>告警 %1 的条件开始满足。</translation>
+    </message>
+    <message>
+        <source>%1 was still alive and kept %2.</source>
+        <translation>%1 仍存活，并继续持有 %2。</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>May be normal</source>
+        <translation>可能正常</translation>
+    </message>
+    <message>
+        <source>To decide</source>
+        <translation>如何判定</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结论</translation>
     </message>
 </context>
 <context>
@@ -14914,16 +14810,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>开始时间</translation>
     </message>
     <message>
-        <source>Incident</source>
-        <translation>事故</translation>
-    </message>
-    <message>
         <source>Duration</source>
         <translation>持续时间</translation>
-    </message>
-    <message>
-        <source>Ending</source>
-        <translation>结束方式</translation>
     </message>
     <message>
         <source>Alerts</source>
@@ -14960,6 +14848,26 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>No incidents have been recorded.</source>
         <translation>尚无事故记录。</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>unverified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>已结束</translation>
     </message>
 </context>
 <context>
@@ -15594,6 +15502,21 @@ are recorded here before any command is sent to the server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::LeadRow</name>
+    <message>
+        <source>Unverified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Unverified: %1. %2</source>
+        <translation>未验证：%1。%2</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LeaseBar</name>
     <message>
         <source>Remaining TTL</source>
@@ -15729,12 +15652,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Evidence</source>
-        <translation>证据</translation>
+        <source>History</source>
+        <translation>历史</translation>
     </message>
     <message>
-        <source>Show the wait graph, the holder and the waiters (F6)</source>
-        <translation>显示等待图、持有者和等待者 (F6)</translation>
+        <source>Show what happened, with the holders and waiters (F6)</source>
+        <translation>显示经过，以及持有者和等待者 (F6)</translation>
     </message>
 </context>
 <context>
@@ -16328,14 +16251,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>报告此持有者的主节点不足，因此该锁未被持有。</translation>
     </message>
     <message>
-        <source>This lock may be stuck. Use Trace to check the holder before you force-release the lock.</source>
-        <translation>此锁可能已卡住。强制释放前，请先用“追踪”检查持有者。</translation>
-    </message>
-    <message>
-        <source>Use Trace to see whether the holder is active and who is waiting.</source>
-        <translation>用“追踪”查看持有者是否活跃以及谁在等待。</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
     </message>
@@ -16367,6 +16282,14 @@ are recorded here before any command is sent to the server.</source>
         <source>%1: %2</source>
         <comment>kind of problem and its evidence</comment>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>This lock may be stuck. Press F6 to trace the holder before you force-release the lock.</source>
+        <translation>此锁可能卡住。强制释放前，请按 F6 追踪持有者。</translation>
+    </message>
+    <message>
+        <source>Press F6 to see whether the holder is active and who is waiting.</source>
+        <translation>按 F6 查看持有者是否活跃，以及谁在等待。</translation>
     </message>
 </context>
 <context>
@@ -16781,6 +16704,22 @@ are recorded here before any command is sent to the server.</source>
         <source>Recommendation: restart the holder only if hung.</source>
         <translation>建议：仅在持有者挂起时才重启它。</translation>
     </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>held ≥ %1; usually %2</source>
+        <translation>已持有 ≥ %1；通常 %2</translation>
+    </message>
+    <message>
+        <source>held ≥ %1; usually at most %2</source>
+        <translation>已持有 ≥ %1；通常不超过 %2</translation>
+    </message>
+    <message>
+        <source>This group behaves like a mutex: clients have released its locks %L1 times, usually after %2. This role can hide a stuck lock.</source>
+        <translation>此锁组的行为类似互斥锁：客户端已释放其锁 %L1 次，通常持有 %2。此角色可能掩盖卡住的锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::MonitorControl</name>
@@ -16789,8 +16728,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>清除时间段</translation>
     </message>
     <message>
-        <source>Group rates, the timeline, Activity and the Incidents page show %1.</source>
-        <translation>锁组速率、时间线、活动和事故页显示的时段为 %1。</translation>
+        <source>Group rates, the history and the Incidents page show %1.</source>
+        <translation>锁组速率、历史和“事故”页面显示 %1。</translation>
     </message>
 </context>
 <context>
@@ -16877,6 +16816,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Lockscope adds these lines to %1. They apply to verdicts and alerts on every server that you watch from this computer.</source>
         <translation>Lockscope 会将以下几行添加到 %1。它们适用于在此计算机上监视的所有服务器的判定和告警。</translation>
+    </message>
+    <message>
+        <source>Choose a role</source>
+        <translation>选择角色</translation>
     </message>
 </context>
 <context>
@@ -17193,8 +17136,20 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1:%2：announce-actions 必须为 yes 或 no。此操作未通告。</translation>
     </message>
     <message>
-        <source>the holder&apos;s library stores this lock as a %1, but acquire writes a string, so that library&apos;s clients would fail with WRONGTYPE instead of waiting. To keep them out, take the lock over from its holder</source>
-        <translation>持有者的锁组件将此锁存储为 %1，而 acquire 写入的是字符串，因此该锁组件的客户端会因 WRONGTYPE 而失败，而不是等待。要阻止这些客户端，请从持有者手中接管该锁</translation>
+        <source>%1. To write a string anyway, choose the format plain (--family)</source>
+        <translation>%1。如果仍要写入字符串，请选择 plain 格式（--family）</translation>
+    </message>
+    <message>
+        <source>%1. Choose the format of the lock (--family): %2</source>
+        <translation>%1。请选择锁的格式（--family）：%2</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s library stores this lock as a %1, but acquire writes a string, so that library&apos;s clients would fail with WRONGTYPE instead of waiting. To keep them out, take the lock over from its holder, or choose its format (--family) if it is one of these: %2</source>
+        <translation>持有者的锁组件以 %1 类型存储此锁，而 acquire 写入的是字符串，因此该锁组件的客户端会因 WRONGTYPE 而失败，而不是等待。要阻止这些客户端，请从持有者处接管此锁；如果锁的格式是以下之一，也可以选择该格式（--family）：%2</translation>
+    </message>
+    <message>
+        <source>a %1 lock needs a single master, and cannot have a fencing token or a token of your choice</source>
+        <translation>%1 锁只能用于单个主节点，且不能使用防护令牌或自定义令牌</translation>
     </message>
 </context>
 <context>
@@ -17316,18 +17271,29 @@ are recorded here before any command is sent to the server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::OwnLocks</name>
+    <message>
+        <source>Huey keeps its locks and task results in a hash of this name, so a string would make its tasks fail with WRONGTYPE</source>
+        <translation>Huey 将锁和任务结果保存在同名的哈希中，因此写入字符串会使其任务因 WRONGTYPE 而失败</translation>
+    </message>
+    <message>
+        <source>Bull and BullMQ overwrite a job&apos;s lock when they start the job, so this lock would not keep a worker out. Pause the queue instead</source>
+        <translation>Bull 和 BullMQ 在启动任务时会覆盖该任务的锁，因此此锁无法阻止工作进程。请改为暂停队列</translation>
+    </message>
+    <message>
+        <source>Redisson keeps a semaphore&apos;s permits in a sorted set of this name, so a string would make its clients fail with WRONGTYPE</source>
+        <translation>Redisson 将信号量的许可保存在同名的有序集合中，因此写入字符串会使其客户端因 WRONGTYPE 而失败</translation>
+    </message>
+    <message>
+        <source>Redisson uses this server. If this is one of its locks, a string makes its clients fail with WRONGTYPE instead of waiting</source>
+        <translation>Redisson 正在使用此服务器。如果这是 Redisson 的锁，字符串会使其客户端因 WRONGTYPE 而失败，而不是等待</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::PageBar</name>
     <message>
         <source>Locks</source>
         <translation>锁</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
     </message>
     <message>
         <source>Audit</source>
@@ -17359,10 +17325,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>%Ln 条告警</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Alerts (%L1)</source>
-        <translation>告警（%L1）</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::PageServer</name>
@@ -17393,24 +17355,12 @@ are recorded here before any command is sent to the server.</source>
 <context>
     <name>lockscope::PastControl</name>
     <message>
-        <source>Connect to a server, or open a recording.</source>
-        <translation>请连接服务器，或打开录制文件。</translation>
-    </message>
-    <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
         <source>Violated: %1</source>
         <translation>违例：%1</translation>
     </message>
     <message>
         <source>Previous vi&amp;olation</source>
         <translation>上一处违例(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Nothing has been recorded yet.</source>
-        <translation>尚未录制任何内容。</translation>
     </message>
     <message>
         <source>This is a recording, so locks cannot be changed.</source>
@@ -17427,14 +17377,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>History is read-only. Lockscope keeps watching the server in the background.</source>
         <translation>历史为只读。Lockscope 仍在后台监视服务器。</translation>
-    </message>
-    <message>
-        <source>This recording contains no held locks.</source>
-        <translation>此录制中没有任何持锁记录。</translation>
-    </message>
-    <message>
-        <source>This connection is not being recorded. To start recording, click the recording indicator in the status bar.</source>
-        <translation>当前未录制此连接。点击状态栏中的录制指示器即可开始录制。</translation>
     </message>
     <message>
         <source>History: viewing %1 (%2 ago).</source>
@@ -17649,6 +17591,10 @@ are recorded here before any command is sent to the server.</source>
         <source>The saved file does not include the history of manual actions: %1</source>
         <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
+    <message>
+        <source>This is a demo with simulated clients: click History beside a problem, or search for monthly-report.</source>
+        <translation>这是使用模拟客户端的演示：可点击问题旁的“历史”，或搜索 monthly-report。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ProblemPanel</name>
@@ -17675,10 +17621,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Click Diagnose to identify holders and waiters.</source>
         <translation>点击“诊断”可识别持有者和等待者。</translation>
-    </message>
-    <message>
-        <source>Unverified: %1. %2</source>
-        <translation>未验证：%1。%2</translation>
     </message>
     <message>
         <source>Unverified lock groups: %L1.</source>
@@ -17810,10 +17752,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果此持有者仍存在，则将其移除，并按锁组件定义文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library.</source>
-        <translation>如果键仍保存此令牌，则删除该键。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。</translation>
-    </message>
-    <message>
         <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted.</source>
         <translation>如果哈希仍属于此持有者且只包含锁信息，则删除该哈希。如果哈希还包含其他数据，则只删除持有者字段。</translation>
     </message>
@@ -17930,10 +17868,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>解锁组中的一个值（前提是其持有者未变），并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
     </message>
     <message>
-        <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s Go context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
-        <translation>如果该键及其同组键仍保存此令牌，则删除这些键。过半数的键被删除后，持有者的 Go context 会立即被取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
-    </message>
-    <message>
         <source>This lock cannot be taken over. Every 600 s, the sidekiq-unique-jobs gem removes any lock that has no matching job.</source>
         <translation>无法接管此锁，因为 sidekiq-unique-jobs 每 600 秒清除一次没有对应作业的锁。</translation>
     </message>
@@ -17960,6 +17894,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Deletes the key if it still holds this token. With RedLock.net, the lock may reappear: the holder renews it halfway through the TTL, and recreates the key if it is missing. pottery uses the same format but does not recreate the key.</source>
         <translation>如果键仍包含此令牌，则删除该键。使用 RedLock.net 时，锁可能再次出现：持有者在 TTL 过半时续期，并在键不存在时重新创建。pottery 的格式相同，但不会重新创建该键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and wakes any sleeping waiters.</source>
+        <translation>如果键仍持有此令牌，则删除该键，并唤醒休眠中的等待者。</translation>
+    </message>
+    <message>
+        <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s Go context is canceled immediately. In a cluster, each key is released by a script of its own.</source>
+        <translation>如果该键及其同组键仍保存此令牌，则将它们删除。多数键被删除后，持有者的 Go context 会立即取消。在集群中，每个键由单独的脚本释放。</translation>
     </message>
 </context>
 <context>
@@ -18153,10 +18095,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>两个持有者的持锁时间重叠（%1）：先是 %2，然后是 %3</translation>
     </message>
     <message>
-        <source>only locks in these databases were recorded: %1</source>
-        <translation>仅录制了以下数据库中的锁：%1</translation>
-    </message>
-    <message>
         <source>some locks (at least %1) disappeared before their holder could be identified</source>
         <translation>部分锁（至少 %1 个）在识别出持有者之前就已消失</translation>
     </message>
@@ -18175,6 +18113,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>some actions of operators may be missing: the recorder dropped announcements that were malformed, too large or too numerous, most recently at %1</source>
         <translation>部分运维人员的操作可能缺失：录制器丢弃了格式错误、过大或过多的通告，最近一次在 %1</translation>
+    </message>
+    <message>
+        <source>the recording covers only database %1</source>
+        <translation>录制内容仅涵盖数据库 %1</translation>
     </message>
 </context>
 <context>
@@ -18784,10 +18726,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已释放。服务器确认变更后，该行将消失。</translation>
     </message>
     <message>
-        <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in families.conf</source>
-        <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 families.conf 中声明其结构</translation>
-    </message>
-    <message>
         <source>The lock was returned to its previous holder.</source>
         <translation>锁已交还给先前的持有者。</translation>
     </message>
@@ -18866,6 +18804,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the value is application data, unlike the values that clients write to acquire the key</source>
         <translation>该值是应用数据，与客户端获取该键时写入的值不同</translation>
+    </message>
+    <message>
+        <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in %2</source>
+        <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 %2 中声明其结构</translation>
     </message>
 </context>
 <context>
@@ -19467,10 +19409,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>JSON 令牌中的字段</translation>
     </message>
     <message>
-        <source>a random UUID in a Bull job key</source>
-        <translation>Bull 作业键中的随机 UUID</translation>
-    </message>
-    <message>
         <source>the worker ID in the token</source>
         <translation>令牌中的工作进程标识</translation>
     </message>
@@ -20070,6 +20008,10 @@ are recorded here before any command is sent to the server.</source>
         <source>Sidekiq&apos;s `process_cleanup` key with a TTL</source>
         <translation>带有 TTL 的 Sidekiq `process_cleanup` 键</translation>
     </message>
+    <message>
+        <source>a random UUID in a job key of Bull, or of BullMQ&apos;s Elixir worker</source>
+        <translation>Bull 或 BullMQ Elixir 工作进程的任务键中包含随机 UUID</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -20506,6 +20448,37 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>and at least %1 more</source>
         <translation>另有至少 %1 项</translation>
+    </message>
+    <message>
+        <source>A matching lock is in database %1</source>
+        <translation>数据库 %1 中有匹配的锁</translation>
+    </message>
+    <message>
+        <source>not recognized as a lock</source>
+        <translation>未识别为锁</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>The search is incomplete.</source>
+        <translation>搜索不完整。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::SearchResults</name>
+    <message>
+        <source>Other matches</source>
+        <translation>其他匹配项</translation>
+    </message>
+    <message>
+        <source>Click a match to see what happened to it</source>
+        <translation>点击匹配项，查看其经过</translation>
+    </message>
+    <message>
+        <source>Search the recorded holders for &quot;%1&quot;</source>
+        <translation>在已录制的持有者中搜索“%1”</translation>
     </message>
 </context>
 <context>
@@ -21330,6 +21303,187 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>A hold of %1 ended without its holder&apos;s release at %2, and %3 then acquired the lock. If the first holder was still working, the work may have run twice.</source>
         <translation>%1 的一次持有在 %2 结束，但持有者并未释放它，随后 %3 获取了该锁。如果原持有者当时仍在工作，任务可能执行了两次。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>If the work can take longer than the TTL, renew the lock or raise the TTL. A trace shows whether a holder returns to its expired lock.</source>
+        <translation>如果任务耗时可能超过 TTL，请为锁续期或增大 TTL。追踪可以显示持有者是否再次使用已过期的锁。</translation>
+    </message>
+    <message>
+        <source>No hold was recorded in this period.</source>
+        <translation>此时段内没有录制到持有。</translation>
+    </message>
+    <message>
+        <source>%1 at %2: %3.</source>
+        <translation>%1（%2）：%3。</translation>
+    </message>
+    <message>
+        <source>Recorded holds: %L1. Expired: %L2.</source>
+        <translation>已录制的持有：%L1。过期：%L2。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::StoryControl</name>
+    <message>
+        <source>All locks</source>
+        <translation>所有锁</translation>
+    </message>
+    <message>
+        <source>The history names clients. Press F8 to leave presentation mode.</source>
+        <translation>历史会显示客户端名称。按 F8 退出演示模式。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::StoryPage</name>
+    <message>
+        <source>Details of the history</source>
+        <translation>历史详情</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Holds</source>
+        <translation>持有记录</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the locks</source>
+        <translation>返回锁列表(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Entire recording</source>
+        <translation>全部录制内容</translation>
+    </message>
+    <message>
+        <source>&amp;Go to time…</source>
+        <translation>跳转到时间(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>导出(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>Export the history</source>
+        <translation>导出历史</translation>
+    </message>
+    <message>
+        <source>HTML or text (*.html *.txt)</source>
+        <translation>HTML 或文本 (*.html *.txt)</translation>
+    </message>
+    <message>
+        <source>Press Enter to show the locks as they were at that time</source>
+        <translation>按 Enter 查看当时的锁</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>This connection has no recording. To start one, click the recording indicator in the status bar.</source>
+        <translation>此连接没有录制。要开始录制，请点击状态栏中的录制指示器。</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>处理建议：%1</translation>
+    </message>
+    <message>
+        <source>%1 and others</source>
+        <translation>%1 等</translation>
+    </message>
+    <message>
+        <source>The history was saved as %1.</source>
+        <translation>历史已保存为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::StoryView</name>
+    <message>
+        <source>waiting</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>holding</source>
+        <translation>持有</translation>
+    </message>
+    <message>
+        <source>may still be working</source>
+        <translation>可能仍在工作</translation>
+    </message>
+    <message>
+        <source>working without the lock</source>
+        <translation>无锁工作</translation>
+    </message>
+    <message>
+        <source>violation</source>
+        <translation>违规</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>deleted or lost</source>
+        <translation>被删除或丢失</translation>
+    </message>
+    <message>
+        <source>Other clients: %1</source>
+        <translation>其他客户端：%1</translation>
+    </message>
+    <message>
+        <source>unknown client</source>
+        <translation>未知客户端</translation>
+    </message>
+    <message>
+        <source>Client lanes</source>
+        <translation>客户端泳道</translation>
+    </message>
+    <message>
+        <source>Hatched periods were not observed.</source>
+        <translation>斜线时段未被观察。</translation>
+    </message>
+    <message>
+        <source>Drag to see other holds.</source>
+        <translation>拖动可查看其他持有。</translation>
+    </message>
+    <message>
+        <source>Without a trace, waiters and late work are unknown.</source>
+        <translation>未经追踪，等待者和过期后的工作均未知。</translation>
     </message>
 </context>
 <context>
@@ -22481,16 +22635,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>停止</translation>
     </message>
     <message>
-        <source>&amp;Open in the timeline</source>
-        <translation>在时间线中打开(&amp;O)</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>设置</translation>
     </message>
     <message>
         <source>Server:</source>
         <translation>服务器：</translation>
+    </message>
+    <message>
+        <source>&amp;Open the history</source>
+        <translation>打开历史(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -22550,6 +22704,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. Its age is unknown, because the key has been written again with the same token.</source>
         <translation>该锁没有 TTL，即使持有者崩溃也不会过期。该键曾以相同令牌被再次写入，因此持有时长未知。</translation>
+    </message>
+    <message>
+        <source>The lock has been held for %1. It expires in %2.</source>
+        <translation>此锁已被持有 %1，将在 %2 后过期。</translation>
+    </message>
+    <message>
+        <source>the library does not renew this lock by itself</source>
+        <translation>锁组件不会自动为此锁续期</translation>
     </message>
 </context>
 <context>
@@ -22620,16 +22782,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>%1 is not in the table.</source>
-        <translation>%1 不在表中。</translation>
-    </message>
-    <message>
         <source>A &amp;lock</source>
         <translation>锁(&amp;L)</translation>
-    </message>
-    <message>
-        <source>The lock was released, has expired, or is hidden by the filter.</source>
-        <translation>该锁已释放、已过期或被筛选条件隐藏。</translation>
     </message>
     <message>
         <source>&amp;Not a lock</source>
@@ -22906,83 +23060,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if that character belongs in the name</source>
         <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以该字符结尾，请写作 \%1</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::Timeline</name>
-    <message>
-        <source>by lock</source>
-        <translation>按锁</translation>
-    </message>
-    <message>
-        <source>by holder</source>
-        <translation>按持有者</translation>
-    </message>
-    <message>
-        <source>master: %1</source>
-        <translation>主节点：%1</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Show the holders of each lock over time</source>
-        <translation>显示每个锁在不同时间的持有者</translation>
-    </message>
-    <message>
-        <source>Collapse the lanes</source>
-        <translation>折叠泳道</translation>
-    </message>
-    <message>
-        <source>Switch to one lane per holder</source>
-        <translation>改为每个持有者一条泳道</translation>
-    </message>
-    <message>
-        <source>Switch to one lane per lock</source>
-        <translation>改为每个锁一条泳道</translation>
-    </message>
-    <message>
-        <source>unknown holder</source>
-        <translation>未知持有者</translation>
-    </message>
-    <message>
-        <source>Showing history: %1</source>
-        <translation>正在显示历史：%1</translation>
-    </message>
-    <message>
-        <source>Showing the live view</source>
-        <translation>正在显示实时视图</translation>
-    </message>
-    <message>
-        <source>Go to time</source>
-        <translation>跳转到时间</translation>
-    </message>
-    <message>
-        <source>No recorded locks match the filter.</source>
-        <translation>没有符合筛选条件的锁记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>up to %Ln waiters</source>
-        <translation>
-            <numerusform>最多 %Ln 个等待者</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>visible range: %1 to %2</source>
-        <translation>可见范围：%1 到 %2</translation>
-    </message>
-    <message>
-        <source>%1 held the lock for %2, starting at %3. Outcome: %4</source>
-        <translation>%1 自 %3 起持有该锁 %2。结果：%4</translation>
-    </message>
-    <message>
-        <source>Possibly held the whole time, but part of this period was not recorded.</source>
-        <translation>可能一直被持有，但此时段有一部分未被录制。</translation>
-    </message>
-    <message>
-        <source>lanes: %L1</source>
-        <translation>泳道数：%L1</translation>
     </message>
 </context>
 <context>
@@ -23693,6 +23770,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>MONITOR runs for up to %1, at %2 commands/s.</source>
         <translation>MONITOR 最多运行 %1，当前每秒 %2 条命令。</translation>
     </message>
+    <message>
+        <source>clients that wait on Redisson&apos;s channels may be missing, because the server refused to list the channels (+pubsub|channels +pubsub|shardchannels)</source>
+        <translation>服务器拒绝列出频道（+pubsub|channels +pubsub|shardchannels），因此可能遗漏在 Redisson 频道上等待的客户端</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -23769,7 +23850,11 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
 </context>
 <context>
-    <name>lockscope::TracePage</name>
+    <name>lockscope::TracePanel</name>
+    <message>
+        <source>H&amp;ost names…</source>
+        <translation>主机名(&amp;O)…</translation>
+    </message>
     <message>
         <source>&amp;Save</source>
         <translation>保存(&amp;S)</translation>
@@ -23777,6 +23862,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Locks to trace</source>
         <translation>要追踪的锁</translation>
+    </message>
+    <message>
+        <source>Show host or pod names from a file in /etc/hosts format</source>
+        <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
     </message>
     <message>
         <source>As &amp;HTML…</source>
@@ -23799,12 +23888,42 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>标记为锁(&amp;M)</translation>
     </message>
     <message>
+        <source>Clients use these keys as locks, but scans do not recognize them:</source>
+        <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
+    </message>
+    <message>
         <source>All locks</source>
         <translation>所有锁</translation>
     </message>
     <message>
         <source>%1 and its wait chain</source>
         <translation>%1 及其等待链</translation>
+    </message>
+    <message>
+        <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
+        <translation>追踪会显示每个锁的持有者和等待者，并检测死锁等加锁缺陷。</translation>
+    </message>
+    <message>
+        <source>Results for %1 and its wait chain, traced at %2.</source>
+        <translation>%1 及其等待链的结果，追踪时间：%2。</translation>
+    </message>
+    <message>
+        <source>Results for all locks, traced at %1.</source>
+        <translation>所有锁的结果，追踪时间：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The Locks page lists %n more problems that this trace does not show.</source>
+        <translation>
+            <numerusform>“锁”页面还列出了本次追踪未显示的 %n 个问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Findings not shown: %1. Save the report to see all findings.</source>
+        <translation>另有 %1 项发现未显示。保存报告即可查看全部内容。</translation>
+    </message>
+    <message>
+        <source>The lock table will now list %1 whenever the key exists.</source>
+        <translation>今后只要键 %1 存在，锁列表就会将其列出。</translation>
     </message>
     <message>
         <source>Save the trace</source>
@@ -23837,52 +23956,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Loaded host names from %1.</source>
         <translation>已从 %1 加载主机名。</translation>
-    </message>
-    <message>
-        <source>Show host or pod names from a file in /etc/hosts format</source>
-        <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
-    </message>
-    <message>
-        <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
-        <translation>追踪会显示每个锁的持有者和等待者，并检测死锁等加锁缺陷。</translation>
-    </message>
-    <message>
-        <source>H&amp;ost names…</source>
-        <translation>主机名(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Clients use these keys as locks, but scans do not recognize them:</source>
-        <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
-    </message>
-    <message>
-        <source>The lock table will now list %1 whenever the key exists.</source>
-        <translation>今后只要键 %1 存在，锁列表就会将其列出。</translation>
-    </message>
-    <message>
-        <source>Results for %1 and its wait chain, traced at %2.</source>
-        <translation>%1 及其等待链的结果，追踪时间：%2。</translation>
-    </message>
-    <message>
-        <source>Times are relative to the end of the trace.</source>
-        <translation>所示时间以追踪结束时刻为基准。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The Locks page lists %n more problems that this trace does not show.</source>
-        <translation>
-            <numerusform>“锁”页面还列出了本次追踪未显示的 %n 个问题。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Results for all locks, traced at %1.</source>
-        <translation>所有锁的结果，追踪时间：%1。</translation>
-    </message>
-    <message>
-        <source>Findings not shown: %1. Save the report to see all findings.</source>
-        <translation>另有 %1 项发现未显示。保存报告即可查看全部内容。</translation>
-    </message>
-    <message>
-        <source>&amp;Back to the locks</source>
-        <translation>返回锁列表(&amp;B)</translation>
     </message>
 </context>
 <context>
@@ -24345,45 +24418,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Time</source>
         <translation>时间</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::WaitDiagram</name>
-    <message>
-        <source>unknown client</source>
-        <translation>未知客户端</translation>
-    </message>
-    <message>
-        <source>unknown client #%1</source>
-        <translation>未知客户端 #%1</translation>
-    </message>
-    <message>
-        <source>Other clients</source>
-        <translation>其他客户端</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln clients</source>
-        <translation>
-            <numerusform>%Ln 个客户端</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln clients</source>
-        <translation>
-            <numerusform>至少 %Ln 个客户端</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 waited for %2, held by %3.</source>
-        <translation>%1 等待 %2，该锁由 %3 持有。</translation>
-    </message>
-    <message>
-        <source>waited for</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>held by</source>
-        <translation>持有者为</translation>
     </message>
 </context>
 <context>
