@@ -20465,6 +20465,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>The search is incomplete.</source>
         <translation>搜索不完整。</translation>
     </message>
+    <message>
+        <source>Job queues were only sampled.</source>
+        <translation>任务队列仅做了抽样检查。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SearchResults</name>
@@ -21323,6 +21327,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Recorded holds: %L1. Expired: %L2.</source>
         <translation>已录制的持有：%L1。过期：%L2。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
     </message>
 </context>
 <context>

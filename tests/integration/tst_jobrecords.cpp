@@ -38,6 +38,12 @@ JobCommands arqJob(const QByteArray& id, const QByteArray& record)
         { "SET", "arq:retry:" + id, "1", "EX", "87800" }, { "ZADD", "arq:queue", epochMsAgo(600), id } };
 }
 
+/// RQ writes microseconds.
+QByteArray rqTimeAgo(int seconds)
+{
+    return QDateTime::currentDateTimeUtc().addSecs(-seconds).toString(Qt::ISODate).toLatin1().replace("Z", ".123456Z");
+}
+
 QByteArray pickledArqJob()
 {
     return QByteArray::fromHex("80047d94288c0174944e8c0166948c0e") + "import_catalog" + QByteArray::fromHex("948c0161");
@@ -84,6 +90,8 @@ void JobRecordsTest::leaveStalledJobs()
         { "HSET", "bull:video:3", "name", "encode", "processedOn", epochMsAgo(90) },
         { "ZADD", "rq:wip:default", epochSecondsAgo(30), "a1:e1" },
         { "HSET", "rq:job:a1", "description", "shop.export('hunter2')" },
+        { "ZADD", "rq:failed:default", epochSecondsAgo(-86'400), "a0" },
+        { "HSET", "rq:job:a0", "ended_at", "", "last_heartbeat", rqTimeAgo(100) },
         { "ZADD", "asynq:{low}:lease", epochSecondsAgo(30), "t1" },
         { "HSET", "asynq:{low}:t:t1", "msg", "\x0a\x05purge\x12\x07hunter2", "state", "active" },
         { "ZADD", "asynq:{mail}:retry", epochSecondsAgo(-30), "t2" },
@@ -98,13 +106,14 @@ void JobRecordsTest::stalledJobsOutlastTheirLocks()
     leaveStalledJobs();
     const QStringList expected = QStringLiteral("arq:in-progress:1b6c asynq:{default}:unique:remind:c6d19f0d "
                                                 "asynq:{low}:t:t1 asynq:{mail}:t:t2 bull:audit:1:lock "
-                                                "bull:video:3:lock rq:job:a1 shop:mail:7:lock")
+                                                "bull:video:3:lock rq:job:a0 shop:mail:7:lock")
                                      .split(u' ');
     QCOMPARE(leadWords(diagnose("--json")).join(u' '), u"job_record " + expected.join(u" job_record "));
     const QByteArray text = diagnose("--verbose").out;
-    for (const char* word : { "weekly-scan", "lockDuration", "shop.export", "purge", "import_catalog" })
+    for (const char* word : { "weekly-scan", "lockDuration", "purge", "import_catalog" })
         QVERIFY2(text.contains(word), word);
     QVERIFY2(!text.contains("hunter2"), text.constData());
+    QVERIFY(leadWords(diagnose("--json shop.export")).contains(u"job_record rq:job:a1"));
     QCOMPARE(leadWords(diagnose("--json weeklyScan")).count(u"job_record bull:audit:1:lock"), 1);
 }
 
@@ -117,6 +126,8 @@ void JobRecordsTest::healthyQueuesGiveNoLead()
             { "SET", "bull:audit:3:lock", "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:1", "EX", "30" },
             { "SET", "stat:stalled-check", "1" }, { "SET", "stat:failed", "12" },
             { "ZADD", "rq:wip:default", epochSecondsAgo(-60), "a1:e1", "+inf", "a2:e2" },
+            { "ZADD", "rq:failed:default", epochSecondsAgo(-86'400), "a0" },
+            { "HSET", "rq:job:a0", "ended_at", rqTimeAgo(90), "last_heartbeat", rqTimeAgo(100) },
             { "ZADD", "asynq:{low}:lease", epochSecondsAgo(-30), "t1" },
             { "SET", "asynq:{low}:unique:remind:c6d19f0d", "t1", "EX", "86400" },
             { "HSET", "asynq:{low}:t:t1", "state", "active" } });
@@ -153,7 +164,8 @@ void JobRecordsTest::aListReadsNoJobRecord()
     QCOMPARE(run("list").status, 0);
     const int withQueues = reads();
     // The same keys under names that no reader knows.
-    for (const char* key : { "rq:wip:default", "asynq:{low}:lease", "asynq:{mail}:retry", "bull:audit:id" })
+    for (const char* key :
+        { "rq:wip:default", "rq:failed:default", "asynq:{low}:lease", "asynq:{mail}:retry", "bull:audit:id" })
         m_cli->ask({ "RENAME", key, QByteArray("x") + key });
     m_cli->ask({ "CONFIG", "RESETSTAT" });
     QCOMPARE(run("list").status, 0);

@@ -311,9 +311,11 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         return lead;
     if (facts.mayStillRenew() || lock.state == LockState::Minority)
         return {};
+    // A trace reports one field of each hash, so this field may also be refusing clients.
+    const bool mayRefuse = isPresent && group.summary.refusals >= threshold::blockingRefusals;
     const Milliseconds old = usual > 0ms || makesRunsSkip(group, lock, now)
         ? std::max(youngestOpenHold(lock), threshold::unusualHoldFactor * usual)
-        : threshold::oldHold;
+        : (mayRefuse ? threshold::blockingHold : threshold::oldHold);
     const std::optional<bool> isFresh = isTtlFresh(lock, asOf);
     // The application may have chosen a shorter TTL than its library's default.
     const bool isOverdue = facts.haveRenewalsStopped || facts.liveness == Liveness::Gone

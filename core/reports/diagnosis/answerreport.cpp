@@ -34,6 +34,8 @@ QString searchedPlacesText(const QueryAnswer& answer)
     if (!databases.isEmpty())
         sentences
             += AnswerWords::tr("Also the key names and waiters' channels (databases: %1).").arg(databases.join(u", "));
+    if (answer.query.mayBeName())
+        sentences += AnswerWords::tr("Job queues were only sampled.");
     sentences += answer.recordedSinceMs > 0
         ? AnswerWords::tr("Also the recording since %1.").arg(wallTimeText(answer.recordedSinceMs))
         : AnswerWords::tr("There is no recording of earlier holds.");

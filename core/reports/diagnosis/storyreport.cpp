@@ -28,7 +28,12 @@ constexpr int widestStoryColumn = 44;
 /// The time, the lock, the client and the text.
 using StoryRow = std::array<QString, 4>;
 
-QString storyDurationText(qint64 ms) { return durationText(Milliseconds(ms)); }
+/// A brief overlap must not read as none.
+QString storyDurationText(qint64 ms)
+{
+    constexpr qint64 shortestInSecondsMs = 100;
+    return ms < shortestInSecondsMs ? StoryText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
+}
 
 QString storyClientText(const QString& client)
 {

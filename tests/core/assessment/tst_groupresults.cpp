@@ -91,6 +91,7 @@ private Q_SLOTS:
     void onlyAnObservedWarningEndsAPeriod();
     void aContinuousWatchKeepsTheOldestHolds();
     void aReleasedFlagIsNoPossibleLock();
+    void aFieldOfARefusingHashIsNoAllClear();
 };
 
 void GroupResultsTest::aRegularJobThatStopsIsALead()
@@ -380,6 +381,23 @@ void GroupResultsTest::aReleasedFlagIsNoPossibleLock()
         ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
         addGroupResults(report, locks.finder, {}, &trace);
         QCOMPARE(resultWords(report) == u"open_hold", state != TracedLock::State::Free);
+    }
+}
+
+void GroupResultsTest::aFieldOfARefusingHashIsNoAllClear()
+{
+    for (const qint64 refusals : { 16, 0 }) {
+        AssessedLocks locks;
+        LockRecord& hash = locks.put("huey.results.shop", "shop.lock.report", -1);
+        hash.type = KeyType::Hash;
+        hash.family = FamilyRegistry::instance().byName("huey");
+        locks.clock.advance(25s);
+        const std::vector<SharedLock> held { locks.shown(hash.key) };
+        ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+        report.groups = locks.finder.account().groups(held, nullptr, report.takenAt);
+        report.groups.first().refusals = refusals;
+        addGroupResults(report, locks.finder, held, nullptr);
+        QCOMPARE(resultWords(report), refusals > 0 ? u"open_hold" : u"expected");
     }
 }
 

@@ -63,6 +63,7 @@ void LockRoleTest::librariesKnowTheirRoles()
     QCOMPARE(roleText(QByteArray("framework/schedule-" + digest), "laravel"), u"mutex/family");
     QCOMPARE(roleText(QByteArray("framework/schedule-" + digest + "0930"), "laravel"), u"schedule/family");
     QCOMPARE(roleText("gitlab:exclusive_lease:el:throttle:7", "gitlab"), u"throttle/family");
+    QCOMPARE(roleText("rq:clean_groups", "plain"), u"throttle/family");
     QCOMPARE(roleText("gitlab:exclusive_lease:import", "gitlab"), u"mutex/observed");
     QCOMPARE(roleText(QByteArray("framework/crontab-" + digest), "hyperf-crontab"), u"mutex/family");
     QCOMPARE(roleText("arq:in-progress:9f86d081884c7d65", "arq"), u"mutex/family");

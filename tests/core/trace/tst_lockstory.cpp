@@ -98,6 +98,7 @@ void LockStoryTest::aLateReleaseShowsTheOverlap()
     const LockStory story = storyReportOf(capture).story;
     QCOMPARE(stepsOf(story), u"a:acquired b:refused*80 a:expired b:acquired a:used_late b:released");
     QCOMPARE(story[story.size() - 2].overlapMs, 4000);
+    QVERIFY(storyEventText({ .step = StoryStep::UsedLate, .overlapMs = 7 }).endsWith(u"overlap of 7 ms"));
 }
 
 void LockStoryTest::aHealthyLockHasNoOverlap()
