@@ -20,7 +20,8 @@ private:
     {
         ProblemReport report;
         report.takenAt = steadyNow();
-        report.groups = { { .glob = groupPatternOf("claim:lock:50033"), .releases = releases, .holdP50Ms = 304 } };
+        report.groups
+            = { { .pattern = {}, .glob = groupPatternOf("claim:lock:50033"), .releases = releases, .holdP50Ms = 304 } };
         return report;
     }
 };
