@@ -59,11 +59,12 @@ void settleAttemptsDuring(const TracedHold& hold, KeyWaits& waits, qint64 lastEx
         waits.dropPossibleAcquisitions();
 }
 
-/// Whether the client's host has acquired this hold with a value that names no holder.
-bool clearsOwnFlag(const TracedHold& hold, const PeerRef& peer)
+/// A lock that counts its holders, or stores a flag, is released by writing 0. Its value names no holder.
+bool clearsOwnFlag(const LockEffect& effect, const TracedHold& hold)
 {
-    return hold.isExact && hold.isCertain && !hold.isPlainWrite && !hold.token.isDistinct
-        && isSameHost(hold.peers.latest(), peer);
+    const bool writes = effect.kind == LockEffect::Kind::Grant || effect.kind == LockEffect::Kind::Overwrite;
+    return writes && effect.type == KeyType::String && !hold.token.isDistinct && hold.isExact && hold.isCertain
+        && !hold.isPlainWrite && isUnlockedValue(effect.token) && isSameHost(hold.peers.latest(), effect.peer());
 }
 
 } // namespace
@@ -112,6 +113,11 @@ bool KeyTrace::apply(LockEffect effect)
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
+    if (m_holds.size() == 1 && clearsOwnFlag(effect, m_holds.front())) {
+        endHold(m_holds.front(), effect);
+        m_isKnown = true;
+        return false;
+    }
     if (!acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;
@@ -822,12 +828,6 @@ void KeyTrace::storePlainWrite(const LockEffect& effect, const TokenFacts& token
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 {
     const PeerRef& peer = effect.peer();
-    // A lock that counts its holders, or stores a flag, is released by writing 0.
-    if (m_holds.size() == 1 && isUnlockedValue(effect.token) && clearsOwnFlag(m_holds.front(), peer)) {
-        endHold(m_holds.front(), effect);
-        m_isKnown = true;
-        return false;
-    }
     if (m_holds.size() == 1 && m_counts.releases > 0)
         m_mistakes.judgeCheckedWrite(effect, m_holds.front(), m_waits.foundFreeUs(peer));
     TracedHold* hold = m_holds.size() == 1 && m_holds.front().token.id == token.id ? &m_holds.front() : nullptr;

@@ -151,13 +151,12 @@ void TimeAxis::handlePress(const QMouseEvent& event)
     m_pointer = event.pos();
     if (event.button() != Qt::LeftButton && event.button() != Qt::MiddleButton)
         return;
-    if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier)) {
+    const bool isInRuler = m_pointer.y() < m_options.margins.ruler;
+    if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier)
+        || (isInRuler && m_pointer.x() >= m_options.margins.gutter))
         m_drag = Drag::Pan;
-    } else if (m_pointer.y() >= m_options.margins.ruler) {
+    else if (!isInRuler)
         m_drag = Drag::Click;
-    } else if (m_pointer.x() >= m_options.margins.gutter) {
-        m_drag = Drag::Pan;
-    }
 }
 
 void TimeAxis::handleMove(const QMouseEvent& event)

@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupdoubts.h"
+#include "assessment/search/querymatcher.h"
 #include "assessment/thresholds.h"
 #include "families/separatelocks.h"
 #include "locks/names/leadername.h"
@@ -123,9 +124,11 @@ std::deque<SharedLock> addTraceToCases(
     return records;
 }
 
-void addJobsToCases(GroupCases& cases, const ProblemFinder& finder, qint64 nowMs)
+void addJobsToCases(GroupCases& cases, const ProblemFinder& finder, const QueryMatcher* matcher, qint64 nowMs)
 {
     for (const StalledJob& job : finder.stalledJobs()) {
+        if (matcher && !matcher->concerns(job.database, job.key))
+            continue;
         const bool hasEnded = job.kind == StalledJob::Kind::Failed || job.kind == StalledJob::Kind::Repeated;
         if (!hasEnded || job.atMs == 0 || job.atMs >= nowMs - threshold::stalledJobLifetime.count())
             cases.ofKey(job.database, job.key).stalledJobs.push_back(&job);
@@ -179,12 +182,12 @@ auto rankOfResult(const GroupSummary& group)
 
 } // namespace
 
-void addGroupResults(
-    ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held, const TraceReport* trace)
+void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held,
+    const TraceReport* trace, const QueryMatcher* matcher)
 {
     GroupCases cases(report.groups, finder.account());
     addProblemsToCases(cases, report);
-    addJobsToCases(cases, finder, report.takenAtMs);
+    addJobsToCases(cases, finder, matcher, report.takenAtMs);
     const std::vector<SharedLock> holds = withSeparateLocks(held);
     for (const SharedLock& lock : holds)
         cases.ofKey(lock->database, lock->key).holds.push_back(&*lock);

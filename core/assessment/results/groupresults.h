@@ -9,6 +9,7 @@
 namespace lockscope {
 
 class ProblemFinder;
+class QueryMatcher;
 
 /// The most keys that a group lists for its result.
 inline constexpr qsizetype mostResultKeys = 10;
@@ -18,9 +19,10 @@ inline constexpr qsizetype mostShownLeads = 3;
 /// Sets the result of each of `report.groups`, and sorts them: problems first, then the leads in order of rank. Adds
 /// the groups that only a problem, a possible lock or `report.memory` knows, and removes those of which nothing was
 /// seen. `report` is the result of `finder.diagnose(trace)`, with groups. `held` are the current locks, or at least
-/// those of each group that have been silent for longest. `trace` may be null.
-void addGroupResults(
-    ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held, const TraceReport* trace);
+/// those of each group that have been silent for longest. `trace` may be null. With `matcher`, only the records of
+/// matching jobs count.
+void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held,
+    const TraceReport* trace, const QueryMatcher* matcher = nullptr);
 
 /// The answer of a whole report; the first that applies.
 enum class Answer : quint8 { Problem, Unverified, Working, NothingSeen };

@@ -98,7 +98,7 @@ void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, co
         group.keys.clear();
         group.lead = {};
     }
-    addGroupResults(report, finder, held, trace ? &matching : nullptr);
+    addGroupResults(report, finder, held, trace ? &matching : nullptr, &matcher);
     report.groups.removeIf([&](const GroupSummary& group) {
         const auto isMatch = [&](const QByteArray& key) { return matcher.concerns(group.database, key); };
         return !matcher.concernsGroup(group.database, group.glob) && std::ranges::none_of(group.keys, isMatch);

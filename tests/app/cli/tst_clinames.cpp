@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/tcpproxy.h"
 #include "support/tracefixture.h"
 #include "support/writtenrecording.h"
 
@@ -174,12 +175,16 @@ void CliNamesTest::aLockInAnotherDatabaseIsNoAllClear()
 void CliNamesTest::aLargeDatabaseDoesNotDelayASmallOne()
 {
     TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
-    fixture.client.run({ "DEBUG", "POPULATE", "200000", "cache:page", "16" });
+    fixture.client.run({ "DEBUG", "POPULATE", "1000000", "cache:page", "16" });
     fixture.client.run({ "SELECT", "3" });
     fixture.client.run({ "SET", "lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
-    // With this budget, the scan of database 0 outlasts the search.
-    const CliResult result = runNameCommand(
-        fixture, QStringLiteral("diagnose weekly-invoice --no-trace --duration 9s --budget 1000 --json"));
+    // On this link, the scan of database 0 outlasts the search.
+    TcpProxy link(fixture.server->socketPath());
+    link.setDelay(std::chrono::milliseconds(50));
+    fixture.cli.setEnvironment(QStringLiteral("LOCKSCOPE_URI"), link.spec().redactedUri());
+    const auto process
+        = fixture.cli.start(QStringLiteral("diagnose weekly-invoice --no-trace --duration 15s --json").split(u' '));
+    const CliResult result = finishWhile(*process, [] {});
     QVERIFY2(result.out.contains("not all key names were searched"), result.out.constData());
     QCOMPARE(result.json().value(u"matches")[0][u"db"].toInt(), 3);
 }

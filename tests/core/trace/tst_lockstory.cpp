@@ -221,6 +221,15 @@ void LockStoryTest::writingZeroReleasesAFlagButNotAToken()
         capture.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
         QCOMPARE(stepsOf(storyReportOf(capture).story), isFlag ? u"a:acquired a:released" : u"a:acquired a:overwrote");
     }
+    MonitorCapture counted = namedWorkers();
+    counted.setNx("10.0.0.1:1", storyKey, "1");
+    counted.wait(1000);
+    counted.command("10.0.0.1:1", { "WATCH", storyKey });
+    counted.command("10.0.0.1:1", { "GET", storyKey });
+    counted.command("10.0.0.1:1", { "MULTI" });
+    counted.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
+    counted.command("10.0.0.1:1", { "EXEC" });
+    QCOMPARE(stepsOf(storyReportOf(counted).story), u"a:acquired a:released");
 }
 
 QTEST_GUILESS_MAIN(LockStoryTest)
