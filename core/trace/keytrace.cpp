@@ -59,14 +59,6 @@ void settleAttemptsDuring(const TracedHold& hold, KeyWaits& waits, qint64 lastEx
         waits.dropPossibleAcquisitions();
 }
 
-/// A lock that counts its holders, or stores a flag, is released by writing 0. Its value names no holder.
-bool clearsOwnFlag(const LockEffect& effect, const TracedHold& hold)
-{
-    const bool writes = effect.kind == LockEffect::Kind::Grant || effect.kind == LockEffect::Kind::Overwrite;
-    return writes && effect.type == KeyType::String && !hold.token.isDistinct && hold.isExact && hold.isCertain
-        && !hold.isPlainWrite && isUnlockedValue(effect.token) && isSameHost(hold.peers.latest(), effect.peer());
-}
-
 } // namespace
 
 KeyTrace::KeyTrace(qint64 nowUs)
@@ -113,11 +105,6 @@ bool KeyTrace::apply(LockEffect effect)
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
-    if (m_holds.size() == 1 && clearsOwnFlag(effect, m_holds.front())) {
-        endHold(m_holds.front(), effect);
-        m_isKnown = true;
-        return false;
-    }
     if (!acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;
@@ -471,8 +458,24 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
     return !hold.isCertain;
 }
 
+/// A lock that counts its holders, or stores a flag, is released by writing 0. Returns whether this write did that.
+bool KeyTrace::releaseFlag(const LockEffect& effect)
+{
+    if (m_holds.size() != 1 || effect.type != KeyType::String)
+        return false;
+    const TracedHold& hold = m_holds.front();
+    if (hold.token.isDistinct || !hold.isExact || !hold.isCertain || hold.isPlainWrite || !isUnlockedValue(effect.token)
+        || !isSameHost(hold.peers.latest(), effect.peer()))
+        return false;
+    endHold(hold, effect);
+    m_isKnown = true;
+    return true;
+}
+
 bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
 {
+    if (releaseFlag(effect))
+        return false;
     const bool isString = effect.type == KeyType::String;
     const auto held = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == token.id; });
     const bool mayRenew = token.isDistinct || effect.checkedOwner || !isString;
@@ -827,6 +830,8 @@ void KeyTrace::storePlainWrite(const LockEffect& effect, const TokenFacts& token
 
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 {
+    if (releaseFlag(effect))
+        return false;
     const PeerRef& peer = effect.peer();
     if (m_holds.size() == 1 && m_counts.releases > 0)
         m_mistakes.judgeCheckedWrite(effect, m_holds.front(), m_waits.foundFreeUs(peer));

@@ -104,6 +104,7 @@ private:
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onConditional(const LockEffect& effect, const TokenFacts& token);
+    [[nodiscard]] bool releaseFlag(const LockEffect& effect);
     void onRenew(const LockEffect& effect, const TokenFacts& token);
     void onRelease(const LockEffect& effect, const TokenFacts& token);
     void onCheck(const LockEffect& effect, const TokenFacts& token);
