@@ -153,7 +153,9 @@ void JobRecordWatch::annotate(const LockRecord& read, const JobFacts& job)
     m_unclaimed.remove(read.id);
     if (!slot || slot->record().token != read.token)
         return;
-    setJobState(store, read.id, read.token, job.state);
+    // The queue is sometimes empty, which does not contradict what an earlier round has seen in it.
+    if (job.state != JobState::Unknown || !habitsOf(read).mixesJobs)
+        setJobState(store, read.id, read.token, job.state);
     if (job.isUnclaimed) {
         const qint64 startedMs = m_clock.wallNow().toMSecsSinceEpoch() - job.runningMs;
         m_unclaimed.insert(read.id, { StalledJob::Kind::Unclaimed, read.key, job.name, startedMs });

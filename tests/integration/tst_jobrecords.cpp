@@ -65,6 +65,7 @@ private Q_SLOTS:
     void theReadsAreCapped();
     void aMultiLockIsReleasedWhole();
     void copiesInAClusterAreOneLock();
+    void anArqJobIsComparedOnlyWithItsKind();
 
 private:
     void leave(const JobCommands& commands)
@@ -224,6 +225,29 @@ void JobRecordsTest::copiesInAClusterAreOneLock()
             QVERIFY2(result[u"left"].toArray().isEmpty(), released.out.constData());
         for (const QByteArray& key : copies)
             QCOMPARE(cluster.servers().run(cluster.ownerOf(key), { "TYPE", key }).text, "none");
+    }
+}
+
+void JobRecordsTest::anArqJobIsComparedOnlyWithItsKind()
+{
+    for (const bool isAlike : { true, false }) {
+        leave({ { "FLUSHALL" } });
+        leave(arqJob("539f", pickledArqJob()));
+        const QByteArray lock = "arq:in-progress:539f";
+        leave({ { "RESTORE", lock, "13800000", m_cli->ask({ "DUMP", lock }), "REPLACE", "IDLETIME", "600" },
+            { "SET", "arq:job:77aa", isAlike ? pickledArqJob() : QByteArray(R"({"f": "send_receipt"})") },
+            { "ZADD", "arq:queue", epochMsAgo(0), "77aa" } });
+        m_cli->setEnvironment(QStringLiteral("XDG_DATA_HOME"), m_cli->path(QString::number(int(isAlike))));
+        // The rule needs 15 s of silence, and its warning ends the diagnosis.
+        const QString duration = isAlike ? QStringLiteral("45s") : QStringLiteral("19s");
+        const auto process = m_cli->start(QString(u"diagnose --no-trace --json --duration " + duration).split(u' '));
+        // Short jobs follow each other until the diagnosis ends.
+        for (int job = 100; !process->waitForFinished(250) && job < 400; ++job) {
+            leave({ { "DEL", "arq:in-progress:" + QByteArray::number(job - 1) },
+                { "SET", "arq:in-progress:" + QByteArray::number(job), "1", "EX", "14400" } });
+        }
+        const CliResult result = CliFixture::finish(*process);
+        QVERIFY2(result.out.contains("longer_than_peers") == isAlike, result.out.constData());
     }
 }
 

@@ -16,6 +16,8 @@ constexpr qint64 arqTryCounterTtlMs = 88'400'000;
 constexpr qint64 arqHealthTtlMs = 3'601'000;
 /// An idle worker also reports no job while another worker runs one, so the report counts only against a long run.
 constexpr qint64 shortestUnclaimedArqRunMs = 60'000;
+/// Another job that has run for longer shows that long runs may be normal.
+constexpr qint64 longestBriefArqRunMs = 5000;
 
 /// The member `f` of a job, which precedes the arguments, as pickle (protocol 4 and later), MessagePack or JSON.
 QByteArray arqFunctionIn(const QByteArray& job)
@@ -51,12 +53,35 @@ bool isArqJobUnclaimed(JobReads& reads, const QByteArray& id, qint64 runningMs)
     return std::ranges::count(due, id, &JobReads::Scored::member) > 0;
 }
 
+QByteArray arqFunctionOf(JobReads& reads, const QByteArray& id)
+{
+    return arqFunctionIn(reads.beginningOf("arq:job:" + id).value_or(QByteArray()));
+}
+
+/// Whether the job is in the default queue, and the others there call the same function and have not run for long.
+bool isAmongLikeArqJobs(JobReads& reads, const QByteArray& id)
+{
+    const QByteArray function = arqFunctionOf(reads, id);
+    const QList<JobReads::Scored> queued = reads.sortedSet("arq:queue", 0, JobStore::mostJobsOfList - 1);
+    bool areAlike
+        = queued.size() > 1 && !function.isEmpty() && std::ranges::count(queued, id, &JobReads::Scored::member) > 0;
+    for (const JobReads::Scored& other : queued) {
+        if (other.member == id)
+            continue;
+        // Both are asked in any case, so that all reads share one round trip.
+        const bool isSame = arqFunctionOf(reads, other.member) == function;
+        const qint64 ttlMs = reads.ttlMs("arq:retry:" + other.member).value_or(0);
+        areAlike = areAlike && isSame && (ttlMs < 0 || arqTryCounterTtlMs - ttlMs < longestBriefArqRunMs);
+    }
+    return areAlike;
+}
+
 JobFacts readArqJob(JobReads& reads, const LockRecord& lock)
 {
     const QByteArray id = lock.key.mid(QByteArrayView("arq:in-progress:").size());
     JobFacts facts;
-    facts.name
-        = displayText(arqFunctionIn(reads.beginningOf("arq:job:" + id).value_or(QByteArray())), JobStore::longestName);
+    facts.name = displayText(arqFunctionOf(reads, id), JobStore::longestName);
+    facts.state = isAmongLikeArqJobs(reads, id) ? JobState::Found : JobState::Unknown;
     if (const qint64 ttlMs = reads.ttlMs("arq:retry:" + id).value_or(-1); ttlMs >= 0 && ttlMs <= arqTryCounterTtlMs)
         facts.runningMs = arqTryCounterTtlMs - ttlMs;
     facts.isUnclaimed = facts.runningMs >= shortestUnclaimedArqRunMs && isArqJobUnclaimed(reads, id, facts.runningMs);

@@ -5,6 +5,7 @@
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
 #include "families/lockrole.h"
+#include "locks/jobstate.h"
 #include "locks/names/leadername.h"
 
 #include <algorithm>
@@ -85,7 +86,9 @@ std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
 LockDoubts reviewedDoubts(
     const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, quint32 heldPeers, SteadyTime now)
 {
-    const std::optional<HoldHistory::Usual> usual = habitsOf(record).mixesJobs ? std::nullopt : ofGroup;
+    // Where different jobs share a group, the library's reader reports a job as found only among jobs of its kind.
+    const bool hasPeers = !habitsOf(record).mixesJobs || jobStateOf(record) == JobState::Found;
+    const std::optional<HoldHistory::Usual> usual = hasPeers ? ofGroup : std::nullopt;
     const LockDoubts before = record.extras->doubts ? *record.extras->doubts : LockDoubts();
     LockDoubts doubts = before;
     doubts.usualHoldMs = doubts.usualHolds = 0;
