@@ -63,6 +63,7 @@ void KubeTunnel::follow(const Result<KubeRoute>& route)
     if (route->isRelayed)
         return launchOnSocket(m_target.kubectlOptions() + relayArguments(*route, endpoint().host));
     connect(&process(), &QProcess::readyReadStandardOutput, this, &KubeTunnel::readForwardedPort);
+    // Connections do not share a forward: some kubectl versions end all forwarded connections when one is reset.
     launch(m_target.kubectlOptions()
         + QStringList { QStringLiteral("port-forward"), QStringLiteral("--address=127.0.0.1"),
             QStringLiteral("pod/") + route->pod, QStringLiteral(":%1").arg(route->port) });

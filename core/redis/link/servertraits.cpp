@@ -27,6 +27,10 @@ bool ServerTraits::isNoTouchSafe() const
     return mode == "cluster" && version >= (flavour == "redis" ? QVersionNumber(8, 4) : QVersionNumber(9));
 }
 
+/// The SCAN manual does not specify cursors, so this relies on the servers' source: dictScan of Redis 5.0 to 7.4 and
+/// Valkey 8.0, and later development snapshots of dictScanDefrag and Valkey's hashtableScanDefrag. Cluster nodes keep
+/// the slot in the low 14 bits of the cursor (kvstoreScan of Redis 7.4, Valkey 8.0 and later snapshots of both).
+/// A replica may run another version than its master, so its own traits decide.
 ScanCursor ServerTraits::scanCursor() const
 {
     const int newestKnown = flavour == "valkey" ? 9 : 8;

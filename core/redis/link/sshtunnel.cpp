@@ -47,6 +47,7 @@ QStringList sshBatchOptions()
     if (const QString file = qEnvironmentVariable("LOCKSCOPE_SSH_CONFIG"); !file.isEmpty())
         result << QStringLiteral("-F") << file;
     // What a command line says goes before the configuration, so only what this use needs stands here.
+    // BatchMode: connections start concurrently, so none of them may prompt.
     for (const char* option : { "BatchMode=yes", "LogLevel=ERROR", "ServerAliveInterval=5", "ServerAliveCountMax=2",
              "PermitLocalCommand=no", "RemoteCommand=none" })
         result << QStringLiteral("-o") << QString::fromLatin1(option);

@@ -87,6 +87,7 @@ ScanStep MeasuredPace::staggered(ScanStep step) const
     // Small pages keep the comparison of neighboring ranges sensitive to a small gap.
     constexpr int mostCount = 500;
     const int count = int(std::clamp<qint64>(800us / timePerKey(), autoCountLeast, mostCount));
+    // Calls of 0.4 ms at intervals of 1 ms make the scan slower without lowering other clients' p99.
     // Half of the server's time stays free. The pause of a sequential scan is shared among the calls in flight.
     const auto gap = std::chrono::ceil<Milliseconds>(2 * count * timePerKey());
     return { count, std::clamp(std::max(gap, step.pause / 4), 2ms, longestPause) };

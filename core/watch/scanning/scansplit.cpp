@@ -142,6 +142,13 @@ void ScanSplit::halve(size_t range, quint64 advance)
     ++m_unfinished;
 }
 
+/// A proxy can report a version whose cursors it does not have, so every reply must pass these checks:
+/// - The cursor is a number that lies after the previous one.
+/// - The range has returned 75% to 200% of its share of DBSIZE, allowing for chance. The same bounds apply to the first
+///   two sequential pages and to all ranges together. Slots have no fixed share, so each key must instead belong to a
+///   slot between the two cursors.
+/// - A range that runs past its end returns the keys with which the next range began.
+/// MATCH hides keys, so a range's first and last calls omit it, and each other call counts as COUNT keys.
 bool ScanSplit::takeReply(size_t range, QByteArrayView cursor, std::vector<QByteArrayView>& keys, int filteredCount)
 {
     Range& state = m_ranges[range];
