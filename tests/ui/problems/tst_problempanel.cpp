@@ -702,12 +702,14 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         return shown && namesIn(*shown).contains(text);
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
     QVERIFY(visibleText(host.window).contains(u"This is a demo"));
     // Besides the job that runs twice, everything else is healthy.
     const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
     const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(report.problems, isOfJob), incidentPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(report.problems, isOfJob), 3 * incidentPatience); // once a minute
+    // The demo's random traffic can keep a verdict open until the diagnosis has used all of its time.
+    host.window.findChild<TraceFlow*>()->finishEarly();
+    QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(
         host.window.summary().tally.problems, 1 + std::ranges::count_if(report.problems, isOfJob), incidentPatience);
     const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
