@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/testseed.h"
 #include "watch/listening/keyeventbatch.h"
 
 #include "support/testsupport.h"

@@ -4,6 +4,7 @@
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 #include "watch/state/lockannotations.h"
+#include "support/steppedclock.h"
 
 #include <QTimeZone>
 
