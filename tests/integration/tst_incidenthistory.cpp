@@ -39,7 +39,8 @@ void IncidentHistoryTest::incidentOutlivesTheProblem()
     QCOMPARE(ended[u"waiters"].toInt(), 1);
     QCOMPARE(ended[u"actions"][0][u"reason"].toString(), u"INC-7");
     QVERIFY(ended[u"started_at"].toString() < ended[u"ended_at"].toString());
-    QVERIFY(run(cli, QStringLiteral("history lock:other --incidents")).out.isEmpty());
+    const CliResult none = run(cli, QStringLiteral("history lock:other --incidents"));
+    QVERIFY2(none.out.isEmpty() && none.err.contains("cover the period"), none.err.constData());
     // The work resumes with more holds than a timeline shows.
     for (int i = 0; i < 12; ++i) {
         cli.ask({ "SET", "lock:billing", "worker-1:" + QByteArray::number(4700 + i), "EX", "60" });

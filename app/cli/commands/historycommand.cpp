@@ -436,6 +436,8 @@ Result<int> HistoryCommand::run(Session& session)
     if (m_incidents || m_actions) {
         return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).map([&] {
             noteBlindSpots(session, coverage);
+            if (history.firstMs > 0)
+                session.note(coveredText(history, query.sinceMs));
             return session.exitStatus(0);
         });
     }

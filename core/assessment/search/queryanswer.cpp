@@ -117,6 +117,14 @@ void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const 
     });
     const auto matching
         = std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && match.isLock; });
+    // The watch has not counted the locks of the other databases.
+    for (GroupSummary& group : report.groups) {
+        const auto isHeldInGroup = [&group](const LockMatch& match) {
+            return match.isHeld && match.database == group.database && groupPatternOf(match.key) == group.glob;
+        };
+        if (group.held == 0 && !report.databases.contains(group.database))
+            group.held = std::ranges::count_if(answer.matches, isHeldInGroup);
+    }
     report.lockCount = std::max(quint64(held.size()), quint64(matching));
     report.otherSuspects = std::min(report.otherSuspects, quint64(suspects));
     report.possibleLocks = quint64(

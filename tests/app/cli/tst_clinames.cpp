@@ -170,6 +170,7 @@ void CliNamesTest::aLockInAnotherDatabaseIsNoAllClear()
     QVERIFY2(
         text.contains("A matching lock is in database 3") && !text.contains("No problems found."), text.constData());
     QVERIFY2(text.contains("state:weeklyInvoice"), text.constData());
+    QVERIFY2(text.simplified().contains("(db 3) mutex 1 "), text.constData());
 }
 
 void CliNamesTest::aLargeDatabaseDoesNotDelayASmallOne()

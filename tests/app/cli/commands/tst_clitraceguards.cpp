@@ -69,6 +69,7 @@ private Q_SLOTS:
     void reportsAfterCtrlC();
     void neverReconnects();
     void keepsReadingWhileOutputIsBlocked();
+    void aDiagnosisAdmitsATraceThatWasCutShort();
 };
 
 void CliTraceGuardsTest::assessesTheLoad()
@@ -238,6 +239,20 @@ void CliTraceGuardsTest::keepsReadingWhileOutputIsBlocked()
     QCOMPARE(process.state(), QProcess::Running);
     ::close(pipe);
     QVERIFY(process.waitForFinished());
+}
+
+void CliTraceGuardsTest::aDiagnosisAdmitsATraceThatWasCutShort()
+{
+    TraceFixture fixture(program);
+    const auto process = fixture.cli.start(QStringLiteral("diagnose --yes --force --duration 5m").split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    fixture.client.run({ "SET", "lock:a", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "NX", "PX", "600000" });
+    fixture.client.run({ "ACL", "SETUSER", "default", "-ping" });
+    QVERIFY(fixture.waitUntilMonitored(false));
+    fixture.client.run({ "ACL", "SETUSER", "default", "+ping" });
+    process->terminate();
+    const QByteArray text = CliFixture::finish(*process).out;
+    QVERIFY2(text.contains("included a MONITOR trace"), text.constData());
 }
 
 QTEST_GUILESS_MAIN(CliTraceGuardsTest)
