@@ -635,7 +635,8 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     addExaminedServers(diagnosis, m_status);
     diagnosis.lockCount = std::max(m_status.locks, quint64(locks.size()));
     diagnosis.possibleLocks = m_status.possible;
-    const bool wasRefused = trace && (trace->stop == TraceStop::MonitorRefused || trace->stop == TraceStop::CheckRefused);
+    const bool wasRefused
+        = trace && (trace->stop == TraceStop::MonitorRefused || trace->stop == TraceStop::CheckRefused);
     diagnosis.wasTraced = trace && (!wasRefused || trace->commands > 0); // permissions can be removed during a trace
     if (const std::optional<BlindSpot> unseen = waitersUnseenSpot(m_status); unseen && !diagnosis.wasTraced)
         diagnosis.coverage.add(*unseen);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/results/lead.h"
 #include "locks/lockrecord.h"
 #include "locks/status/coverage.h"
 
@@ -33,12 +34,22 @@ struct RememberedGroup {
     qint64 watchedUntilMs = 0; ///< memory would have seen every acquisition from the last one until then
 };
 
+/// A lead of an earlier diagnosis. A value.
+struct RememberedLead {
+    qint32 database = 0;
+    QList<QByteArray> keys {}; ///< of one group; at least one
+    Lead lead {};
+
+    [[nodiscard]] qint64 lastMs() const { return lead.lastMs > 0 ? lead.lastMs : lead.diagnosedMs; } ///< wall clock
+};
+
 /// What is already known about a deployment, whatever the source. An immutable value, for any thread.
 struct Recollection {
     QList<MemorySource> sources {};
     qint64 sinceMs = 0; ///< the start of the period that was recalled; local wall clock
     QList<RememberedGroup> groups {};
     QList<BlindSpot> gaps {}; ///< sources that are damaged, full or behind
+    QList<RememberedLead> leads {}; ///< at most one for each group
 };
 
 } // namespace lockscope

@@ -164,7 +164,7 @@ void ProblemWatch::show(ProblemReport diagnosis)
     rankByEvidence(diagnosis.problems);
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
     if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
-        || (m_diagnosis.memory && !m_diagnosis.memory->groups.isEmpty()))
+        || (m_diagnosis.memory && m_diagnosis.memory->groups.size() + m_diagnosis.memory->leads.size() > 0))
         m_update.start(updateInterval());
     const ResultCounts counts = countResults(m_diagnosis);
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage

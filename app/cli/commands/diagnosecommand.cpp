@@ -227,7 +227,7 @@ Result<int> DiagnoseCommand::present(
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
     session.deployment().memorize(diagnosis);
-    if (answer && !answer->unrelated.problems.empty())
+    if (answer)
         session.deployment().memorize(answer->unrelated);
     session.writeReport(invocation().json
             ? QByteArray(incidentToJson(incident) + '\n')

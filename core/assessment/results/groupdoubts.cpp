@@ -363,6 +363,14 @@ MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
     return doubt;
 }
 
+/// The operator may have answered the lead by declaring the group's role.
+MaybeDoubt earlierDoubt(const GroupCase& group)
+{
+    if (!group.earlierLead || (group.summary.roleSource == RoleSource::Declared && !isHeldAsMutex(group)))
+        return {};
+    return GroupDoubt { group.earlierLead->lead, group.earlierLead->keys };
+}
+
 /// Many similar keys with mixed evidence are data.
 MaybeDoubt possibleLockDoubt(const GroupCase& group, SteadyTime now)
 {
@@ -400,7 +408,7 @@ std::optional<GroupDoubt> doubtAbout(
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }
-    return strongest;
+    return strongest ? strongest : earlierDoubt(group);
 }
 
 bool isSeenWorking(const GroupCase& group, SteadyTime now)

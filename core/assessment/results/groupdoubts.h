@@ -19,6 +19,7 @@ struct GroupCase {
     std::vector<const LockRecord*> holds {};
     std::vector<const TracedLock*> tracedLocks {};
     std::vector<const PossibleLock*> possible {};
+    const RememberedLead* earlierLead = nullptr;
     const UnmatchedDeletes* deletes = nullptr;
     std::vector<const StalledJob*> stalledJobs {};
     QList<NestedHolds::EarlyRelease> earlyReleases {};

@@ -137,6 +137,18 @@ void addJobsToCases(GroupCases& cases, const ProblemFinder& finder, const QueryM
         cases.ofKey(one.database, one.outer).earlyReleases += one;
 }
 
+void addMemoryToCases(GroupCases& cases, const Recollection& memory, const QueryMatcher* matcher)
+{
+    for (const RememberedGroup& earlier : memory.groups)
+        cases.of(earlier.database, earlier.pattern, earlier.keys.value(0), earlier.family).remembered = &earlier;
+    for (const RememberedLead& earlier : memory.leads) {
+        const auto isAsked
+            = [&](const QByteArray& key) { return !matcher || matcher->concerns(earlier.database, key); };
+        if (std::ranges::any_of(earlier.keys, isAsked))
+            cases.ofKey(earlier.database, earlier.keys.first()).earlierLead = &earlier;
+    }
+}
+
 /// A trace follows a key that the operator named, even if that key never exists.
 bool wasGroupSeen(const GroupCase& group)
 {
@@ -193,10 +205,8 @@ void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const s
         cases.ofKey(lock->database, lock->key).holds.push_back(&*lock);
     const std::deque<SharedLock> unlisted
         = trace ? addTraceToCases(cases, *trace, held, report) : std::deque<SharedLock>();
-    for (qsizetype i = 0; report.memory && i < report.memory->groups.size(); ++i) {
-        const RememberedGroup& earlier = report.memory->groups.at(i);
-        cases.of(earlier.database, earlier.pattern, earlier.keys.value(0), earlier.family).remembered = &earlier;
-    }
+    if (report.memory)
+        addMemoryToCases(cases, *report.memory, matcher);
     for (const PossibleLock& key : finder.possibleLocks())
         cases.ofKey(key.database, key.key).possible.push_back(&key);
 

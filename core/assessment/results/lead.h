@@ -49,6 +49,8 @@ enum class LeadCause : quint8 {
 {
     return cause >= LeadCause::RenewalOverdue && cause != LeadCause::Remark;
 }
+/// Whether the lead is about events, which a later observation cannot see again.
+[[nodiscard]] inline bool isAboutPastEvents(LeadCause cause) { return cause <= LeadCause::NeverAcquired; }
 
 /// Why a group could not be verified. Each cause sets only the values that its text needs.
 struct Lead {
@@ -62,6 +64,7 @@ struct Lead {
     QByteArray errorCode {}; ///< ErrorReplies
     QString name {}; ///< of the job, of the hash field, or of the inner lock; ready for display; may be empty
     QString setting {}; ///< the library's own setting that concerns the cause; may be empty
+    qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did
 };
 
 } // namespace lockscope

@@ -228,6 +228,8 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
                                           : openHoldLeadText(lead.lead, lead.keys.value(0));
+    if (lead.lead.diagnosedMs > 0)
+        text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(leadTime(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())
         text.decision += u' ' + ttlSettingAdvice(lead.lead.setting);
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());

@@ -11,6 +11,7 @@
 #include "deployment/livedeployment.h"
 #include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/leadfile.h"
 #include "families/familyregistry.h"
 #include "families/separatelocks.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -259,6 +260,9 @@ std::shared_ptr<const Recall> LockMemory::recalled(const RecallQuery& query)
 {
     auto memory = std::make_shared<Recollection>(m_contents.memory);
     memory->groups.removeIf([this](const RememberedGroup& group) { return !isWatchedDatabase(group.database); });
+    const bool areLeadsOfThisServer = isSameDeployment(m_contents.leadServers, watchedServers());
+    memory->leads.removeIf(
+        [&](const RememberedLead& lead) { return !areLeadsOfThisServer || !isWatchedDatabase(lead.database); });
     if (const std::optional<Error> error = m_evidence.readError())
         memory->gaps.append(unreadableMemorySpot(*error));
     Recall recall { .memory = std::move(memory), .recording = m_contents.recording };
@@ -283,11 +287,16 @@ void LockMemory::recall(const RecallQuery& query, Completion<std::shared_ptr<con
 
 void LockMemory::memorize(const ProblemReport& report)
 {
-    const QList<RecordedIncident> events = memorableIncidents(report);
-    if (events.isEmpty() || m_files.events.isEmpty() || m_hasWindow)
+    if (m_files.events.isEmpty() || m_hasWindow)
         return;
-    if (const Status saved = saveEvents(m_files.events, events, report.takenAtMs); !saved)
-        qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+    const auto warnUnless = [](const Status& saved) {
+        if (!saved)
+            qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+    };
+    if (const QList<RecordedIncident> events = memorableIncidents(report); !events.isEmpty())
+        warnUnless(saveEvents(m_files.events, events, report.takenAtMs));
+    if (const QList<RememberedLead> leads = memorableLeads(report); !leads.isEmpty())
+        warnUnless(saveLeads(m_files.leads, { watchedServers(), leads }, report.takenAtMs));
 }
 
 } // namespace lockscope

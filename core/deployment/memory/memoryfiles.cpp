@@ -8,6 +8,7 @@
 #include "base/files/savefile.h"
 #include "deployment/incidenthistory.h"
 #include "deployment/memory/agefile.h"
+#include "deployment/memory/leadfile.h"
 #include "deployment/memory/recordedgroups.h"
 #include "deployment/recordingplace.h"
 #include "recording/announcements/announcedhistory.h"
@@ -98,6 +99,7 @@ private:
     }
     [[nodiscard]] QString localRecording() const;
     void readEvidence();
+    void readEarlierLeads(const QString& file);
     void readRecorder(const RecorderCopy& copy);
     void readLocalRecording(const QString& file);
     /// Returns whether the recording is being written.
@@ -133,7 +135,7 @@ QString MemoryReader::localRecording() const
 void MemoryReader::readEvidence()
 {
     const EvidenceFiles files = EvidenceFiles::of(m_places.specs);
-    if (std::ranges::any_of(QStringList { files.evidence, files.ages, files.events },
+    if (std::ranges::any_of(QStringList { files.evidence, files.ages, files.events, files.leads },
             [](const QString& file) { return QFileInfo::exists(file); }))
         addSource(MemorySource::Evidence);
     if (Result<StoredAges> ages = m_places.needsHolds ? readAges(files.ages, m_now) : StoredAges()) {
@@ -144,6 +146,7 @@ void MemoryReader::readEvidence()
     }
     if (m_query.extent != RecallExtent::Everything)
         return;
+    readEarlierLeads(files.leads);
     const Result<QList<RecordedIncident>> events = readIncidents(files.events);
     if (!events)
         return m_contents.memory.gaps.append(unreadableMemorySpot(events.error()));
@@ -153,6 +156,19 @@ void MemoryReader::readEvidence()
         };
         if (event.lastSeenMs >= m_sinceMs && std::ranges::any_of(event.keys, isWatched))
             m_contents.incidents.emplace_back(SourceIncident { event }).incident.isFromDiagnosis = true;
+    }
+}
+
+void MemoryReader::readEarlierLeads(const QString& file)
+{
+    const Result<StoredLeads> stored = readLeads(file, m_now.wallMs);
+    if (!stored)
+        return m_contents.memory.gaps.append(unreadableMemorySpot(stored.error()));
+    m_contents.leadServers = stored->servers;
+    for (RememberedLead lead : stored->leads) {
+        lead.keys.removeIf([&](const QByteArray& key) { return !m_places.selection.accepts(key, lead.database, {}); });
+        if (lead.lastMs() >= m_sinceMs && !lead.keys.isEmpty())
+            m_contents.memory.leads += lead;
     }
 }
 
@@ -316,7 +332,7 @@ EvidenceFiles EvidenceFiles::of(const QList<ConnectionSpec>& specs)
     server.first().database = 0;
     const QFileInfo recording(standardRecording(server));
     const QString base = recording.path() + u'/' + recording.completeBaseName();
-    return { base + u".evidence.json", base + u".ages.json", base + u".events.json" };
+    return { base + u".evidence.json", base + u".ages.json", base + u".events.json", base + u".leads.json" };
 }
 
 MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query, const Clock& clock)

@@ -15,6 +15,7 @@ struct EvidenceFiles {
     QString evidence; ///< `NAME.evidence.json`
     QString ages; ///< `NAME.ages.json`
     QString events; ///< `NAME.events.json`, in the format of the incidents
+    QString leads; ///< `NAME.leads.json`
 
     /// All empty for a sandbox.
     [[nodiscard]] static EvidenceFiles of(const QList<ConnectionSpec>& specs);
@@ -43,6 +44,7 @@ struct MemoryContents {
     std::vector<LockRecord> recordedHolds; ///< as for EarlierHolds
     std::vector<LockRecord> storedHolds;
     QList<ServerIdentity> storedServers; ///< on which `storedHolds` were seen
+    QList<ServerIdentity> leadServers; ///< on which the leads in `memory` were seen
     QList<SourceIncident> incidents;
     QList<Notice> alerts;
     QList<AuditEntry> takeOvers;

@@ -77,6 +77,7 @@ private Q_SLOTS:
     void anAlertsCommandConfirmsItOrSaysHowItEnded();
     void aVacantLeaderIsRemembered();
     void aDamagedSourceIsABlindSpot();
+    void aLaterDiagnosisKnowsAnEarlierLead();
 };
 
 void CliMemoryTest::noLaterCommandGivesAYoungerAge()
@@ -173,13 +174,34 @@ void CliMemoryTest::aDamagedSourceIsABlindSpot()
     QCOMPARE(one.run(u"list"_s).status, 0);
     const QString base = one.file(u".ages.json"_s).chopped(u"ages.json"_s.size());
     for (const QString& ending :
-        { u"ages.json"_s, u"evidence.json"_s, u"events.json"_s, u"incidents.json"_s, u"lockrec"_s }) {
+        { u"ages.json"_s, u"evidence.json"_s, u"events.json"_s, u"leads.json"_s, u"incidents.json"_s, u"lockrec"_s }) {
         QVERIFY(writeFile(base + ending, "damaged"));
         const CliResult result = one.diagnose(u"--json"_s);
         QVERIFY2(result.out.contains("Earlier observations cannot be read"), qPrintable(ending));
         QCOMPARE(result.json()[u"complete"], false);
         QVERIFY(QFile::remove(base + ending));
     }
+}
+
+void CliMemoryTest::aLaterDiagnosisKnowsAnEarlierLead()
+{
+    Operator one;
+    one.cli.ask({ "CONFIG", "SET", "notify-keyspace-events", "KEA" });
+    const auto expiryIsSeen = [&one] {
+        one.cli.ask({ "SET", "lock:cron:invoiceRun", "8c1c2d1e9a7b4c38b1d6e4f2a9c07722", "NX", "PX", "2000" });
+        return one.run(u"diagnose --no-trace --duration 4s"_s).out.contains("expired instead of being released");
+    };
+    QVERIFY(QTest::qWaitFor(expiryIsSeen, 120'000));
+    for (const QString& subject : { u""_s, u"invoice-run"_s, u"lock:cron:invoiceRun"_s, u"lock:cron:*"_s }) {
+        const CliResult later = one.diagnose(subject);
+        QVERIFY2(later.out.simplified().contains("Seen by the diagnosis of"), later.out.constData());
+        QCOMPARE(later.status, 0);
+    }
+    QVERIFY(!one.diagnose(u"lock:other:*"_s).out.contains("invoiceRun"));
+    QVERIFY(QDir().mkpath(one.cli.path(u"config/lockscope"_s)));
+    QVERIFY(writeFile(
+        one.cli.path(u"config/lockscope/families.conf"_s), "[group jobs]\nkey = lock:cron:<name>\nrole = throttle\n"));
+    QCOMPARE(one.diagnose(u"--json"_s).json()[u"unverified_count"].toInt(-1), 0);
 }
 
 QTEST_GUILESS_MAIN(CliMemoryTest)

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/leadfile.h"
 #include "deployment/memory/recordedgroups.h"
 #include "recording/incidentfile.h"
 #include "support/assessedlocks.h"
@@ -94,6 +95,8 @@ private Q_SLOTS:
     void readsTheSampleFiles();
     void keepsTheFileOfALaterVersion();
     void survivesDamagedAges();
+    void keepsTheLatestLeadOfEachGroupForADay();
+    void survivesDamagedLeads();
 };
 
 /// Each command resets the idle time, as on Redis 7.0, and passes what it knows to the next one.
@@ -314,6 +317,56 @@ void MemoryTest::survivesDamagedAges()
         QVERIFY(writeFile(file, text));
         for (const StoredAges ages = readAges(file, now).value_or(StoredAges()); const LockRecord& hold : ages.holds)
             QVERIFY2(hold.surelyHeldFor(now.steady) >= -1s && hold.verifiedAt <= now.steady + 1s, text.constData());
+    }
+}
+
+void MemoryTest::keepsTheLatestLeadOfEachGroupForADay()
+{
+    constexpr qint64 nowMs = 1'798'000'060'000;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"leads.json"_s);
+    QVERIFY(
+        QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.leads.json"), file));
+    const auto stored = [&file](qint64 atMs) { return readLeads(file, atMs).value_or(StoredLeads()); };
+    const RememberedLead sample = stored(nowMs).leads.value(0);
+    QCOMPARE(sample.keys, QByteArrayList { "lock:thumbnail:\xff" });
+    QVERIFY(sample.database == 2 && sample.lead.cause == LeadCause::Expiries && sample.lead.total == 40);
+    QCOMPARE(sample.lastMs(), 1'797'999'990'000);
+    QVERIFY(stored(nowMs + 25LL * 3600 * 1000).leads.isEmpty());
+
+    ProblemReport report;
+    report.takenAtMs = nowMs;
+    for (const Lead& lead :
+        { Lead { .cause = LeadCause::GaveUp }, Lead { .cause = LeadCause::SilentHold }, sample.lead }) {
+        GroupSummary& group = report.groups.emplace_back();
+        group.result = GroupResult::Unverified;
+        group.keys = { "lock:export" };
+        group.lead = lead;
+    }
+    const QList<RememberedLead> found = memorableLeads(report);
+    QCOMPARE(found.size(), 1); // neither an open hold nor what was only remembered
+    for (int run = 0; run < 2; ++run)
+        QVERIFY(saveLeads(file, { stored(nowMs).servers, found }, nowMs));
+    QCOMPARE(stored(nowMs).leads.size(), 2);
+    QVERIFY(saveLeads(file, { { { .runId = "another", .replicationId = "server" } }, found }, nowMs));
+    QCOMPARE(stored(nowMs).leads.size(), 1);
+}
+
+void MemoryTest::survivesDamagedLeads()
+{
+    constexpr qint64 nowMs = 1'798'000'060'000;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"leads.json"_s);
+    const QByteArray sample
+        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.leads.json"));
+    const QByteArrayList insertions { "9", "-", "e30", "99999999", "\"", "[", "," };
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 500; ++round) {
+        QByteArray text = sample;
+        text.insert(random.bounded(text.size()), insertions[random.bounded(insertions.size())]);
+        QVERIFY(writeFile(file, text));
+        for (const StoredLeads all = readLeads(file, nowMs).value_or(StoredLeads()); const auto& one : all.leads)
+            QVERIFY2(!one.keys.isEmpty() && one.lead.count >= 0 && one.lastMs() < nowMs + 10'000, text.constData());
     }
 }
 

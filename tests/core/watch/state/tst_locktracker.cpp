@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/locktracker.h"
 
+#include "support/steppedclock.h"
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 #include "watch/state/lockannotations.h"
-#include "support/steppedclock.h"
 
 #include <QTimeZone>
 
