@@ -8,8 +8,22 @@ namespace lockscope {
 
 namespace {
 
-void addGroupHold(GroupCensus& census, const LockRecord& lock)
+void noteOldGroupHold(QList<SharedLock>& oldest, const SharedLock& lock)
 {
+    const auto isOlder = [](const SharedLock& one, const SharedLock& other) {
+        return one->heldSince() != other->heldSince() ? one->heldSince() < other->heldSince() : one->key < other->key;
+    };
+    if (oldest.size() == GroupHolds::mostOldest) {
+        if (!isOlder(lock, oldest.constLast()))
+            return;
+        oldest.removeLast();
+    }
+    oldest.insert(std::upper_bound(oldest.cbegin(), oldest.cend(), lock, isOlder) - oldest.cbegin(), lock);
+}
+
+void addGroupHold(GroupCensus& census, const SharedLock& shared)
+{
+    const LockRecord& lock = *shared;
     LockPlace place(lock.database, groupPatternOf(lock.key));
     if (census.groups.size() >= LockAccount::mostGroups && !census.groups.contains(place))
         place = {};
@@ -19,6 +33,7 @@ void addGroupHold(GroupCensus& census, const LockRecord& lock)
         group.family = lock.family;
         group.isSemaphore = lock.mode == LockMode::Semaphore;
     }
+    noteOldGroupHold(group.oldest, shared);
     group.hasLeader = group.hasLeader || (lock.renewals > 0 && isLeaderName(lock.key));
     if (!mayHaveProblem(lock))
         return;
@@ -47,7 +62,7 @@ void countGroupHolds(GroupCensus& census)
         }
         for (const SharedLock& lock : slice) {
             if (!isPossible(*lock))
-                addGroupHold(census, *lock);
+                addGroupHold(census, lock);
         }
     }
 }

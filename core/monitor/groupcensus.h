@@ -15,6 +15,8 @@ struct GroupHolds {
     bool isWaiterCountExact = true; ///< false: further clients wait
     bool hasLeader = false; ///< a lock has a leader's name and is renewed
     bool isSemaphore = false;
+    static constexpr qsizetype mostOldest = 16;
+    QList<SharedLock> oldest {}; ///< the locks that have been held for longest, the oldest first
 };
 
 /// Counts the held locks by group. The group with an empty pattern has those beyond LockAccount::mostGroups.

@@ -4,12 +4,16 @@
 // of a force-release meanwhile (G8), and whether the table is right when the traffic has ended.
 // Usage: bench_live [locks] [seconds] [changes a second]
 // LOCKSCOPE_BENCH_WINDOW sets the size of the window (1600x1000).
+// LOCKSCOPE_BENCH_VIEW selects what is measured: `table` (the default), `tree`, which is the default page, or `search`,
+// which starts at that page and keeps typing and clearing a search.
 #include "base/platform/tuning.h"
 #include "bench/benchreport.h"
 #include "common/settings.h"
 #include "deployment/livedeployment.h"
+#include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "monitor/locktree.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "ui/tabinshell.h"
@@ -139,6 +143,7 @@ public:
 
 private:
     void forceReleaseOne();
+    void startTyping();
     [[nodiscard]] qsizetype differences() const;
 
     const SandboxServer& m_server;
@@ -147,6 +152,8 @@ private:
     Settings m_settings = Settings::inMemory();
     TabInShell m_host;
     DeploymentTab& m_window = m_host.window;
+    const QString m_view = qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW", QStringLiteral("table"));
+    QTimer m_typing;
     std::mt19937 m_random { 7 };
     std::vector<double> m_releases;
     int m_asked = 0; // force-releases that are on their way
@@ -181,6 +188,7 @@ bool Live::load()
     choice.matches = { "lock:*" };
     QElapsedTimer timer;
     timer.start();
+    m_window.registry().action(ActionId::ShowMonitor)->setChecked(m_view != u"table");
     m_window.connectTo(choice);
     const bool whole = QTest::qWaitFor(
         [this] { return m_window.status().completeness.complete && m_window.model()->rowCount() >= int(m_locks); },
@@ -214,6 +222,19 @@ void Live::forceReleaseOne()
             if (result)
                 m_releases.push_back(bench::elapsedMs(timer));
         });
+}
+
+// The pause between two keys is long enough for each of them to apply the filter.
+void Live::startTyping()
+{
+    QObject::connect(&m_typing, &QTimer::timeout, &m_typing, [filter = m_window.filterBar()] {
+        const QString rest = QStringLiteral("orders:123").mid(filter->text().size());
+        if (rest.isEmpty())
+            filter->setText({});
+        else
+            QTest::keyClicks(filter->searchBox(), rest.left(1));
+    });
+    m_typing.start(250);
 }
 
 qsizetype Live::differences() const
@@ -250,10 +271,21 @@ bool Live::run(int seconds, int changesPerSecond)
         { QStringLiteral("--traffic"), m_server.socketPath(), QString::number(m_locks), QString::number(seconds),
             QString::number(changesPerSecond) });
     FrameMeter frames(m_window.view()->viewport());
+    QWidget* tree = m_window.findChild<LockTree*>()->viewport();
+    tree->installEventFilter(&frames);
+    if (m_view == u"search")
+        startTyping();
     bench::WaitMeter waits;
     QScrollBar* bar = m_window.view()->verticalScrollBar();
     QTimer scroll;
-    QObject::connect(&scroll, &QTimer::timeout, bar, [bar] { bar->setValue(bar->value() + 37); });
+    QObject::connect(&scroll, &QTimer::timeout, bar, [this, bar, tree] {
+        // Rows that all fit cannot be scrolled, so they are painted again instead.
+        QWidget* shown = tree->isVisible() ? tree : m_window.view()->viewport();
+        if (shown == tree || bar->value() == bar->maximum())
+            shown->update();
+        else
+            bar->setValue(bar->value() + 37);
+    });
     QTimer release;
     QObject::connect(&release, &QTimer::timeout, bar, [this] { forceReleaseOne(); });
     scroll.start(16);
@@ -268,6 +300,8 @@ bool Live::run(int seconds, int changesPerSecond)
     const std::vector<double> painted(frames.frames().begin(), frames.frames().end());
     scroll.stop();
     release.stop();
+    m_typing.stop();
+    m_window.filterBar()->setText({});
     // The comparison below holds up whatever is still on its way.
     (void)QTest::qWaitFor([this] { return m_asked == 0; }, 10'000);
     const QList<QByteArray> told = traffic.readAllStandardOutput().trimmed().split(' ');
@@ -286,7 +320,10 @@ bool Live::run(int seconds, int changesPerSecond)
         { QStringLiteral("wait_p99_ms"), bench::percentile(waited, 0.99) },
         { QStringLiteral("releases"), qint64(m_releases.size()) },
         { QStringLiteral("release_p50_ms"), bench::median(m_releases) } };
-    return bench::report("G5 and G8 traffic while rows are scrolled", values,
+    return bench::report(m_view == u"table" ? "G5 and G8 traffic while rows are scrolled"
+            : m_view == u"tree"             ? "traffic in the tree"
+                                            : "traffic while a search is typed",
+        values,
         { { "changes a second", told.value(0).toDouble() / std::max(took, 0.001), 0.97 * changesPerSecond,
               bench::Goal::Kind::AtLeast },
             { "frame p99 ms", bench::percentile(painted, 0.99), 33 },

@@ -14,7 +14,7 @@
 
 namespace lockscope {
 
-LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
+LockActionBar::LockActionBar(QWidget* parent)
     : QWidget(parent)
     , m_copyMenu(new QMenu(this))
 {
@@ -22,18 +22,16 @@ LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"), true);
+    m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"));
     m_show->setToolTip(tr("Show in the lock table"));
-    m_history = addButton("historyOfLocks", tr("History"), QStringLiteral("history"), !isCompact);
+    m_history = addButton("historyOfLocks", tr("History"), QStringLiteral("history"));
     m_history->setToolTip(tr("Show what happened, with the holders and waiters (F6)"));
-    m_release = addButton("releaseLocks", tr("Release…"), QStringLiteral("force-release"), true);
+    m_release = addButton("releaseLocks", tr("Release…"), QStringLiteral("force-release"));
     m_release->setToolTip(tr("Review and force-release (Del)"));
-    m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"), !isCompact);
+    m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"));
     m_copy->setToolTip(tr("Copy as"));
     m_copy->setPopupMode(QToolButton::InstantPopup);
     m_copy->setMenu(m_copyMenu);
-    if (isCompact)
-        setNarrow(false);
     connect(m_show, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Show); });
     connect(m_history, &QToolButton::clicked, this, [this] { request(LockRequest::Action::History); });
     connect(m_release, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Release); });
@@ -42,26 +40,15 @@ LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
     setSubject({});
 }
 
-QToolButton* LockActionBar::addButton(const char* name, const QString& text, const QString& icon, bool hasText)
+QToolButton* LockActionBar::addButton(const char* name, const QString& text, const QString& icon)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(QString::fromLatin1(name));
     button->setText(text);
     button->setIcon(themedIcon(icon));
-    button->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout()->addWidget(button);
     return button;
-}
-
-void LockActionBar::setNarrow(bool isNarrow)
-{
-    m_show->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
-    m_release->setToolButtonStyle(isNarrow ? Qt::ToolButtonTextOnly : Qt::ToolButtonTextBesideIcon);
-    // The buttons of several rows line up.
-    const QString text = m_release->text();
-    m_release->setText(tr("Release %1…").arg(isNarrow ? 99 : 999));
-    m_release->setMinimumWidth(m_release->sizeHint().width());
-    m_release->setText(text);
 }
 
 void LockActionBar::setSubject(const LockSubject& subject)

@@ -17,11 +17,8 @@ public:
     /// A shell command with its menu text.
     using Command = std::pair<QString, QString>;
 
-    /// `isCompact`: History and Copy as have no text.
-    explicit LockActionBar(QWidget* parent, bool isCompact = false);
+    explicit LockActionBar(QWidget* parent);
 
-    /// For a compact bar in a narrow window: only Release keeps its text.
-    void setNarrow(bool isNarrow);
     void setSubject(const LockSubject& subject);
     /// False removes the Release button, instead of disabling it.
     void setOffersRelease(bool offersRelease);
@@ -35,7 +32,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    QToolButton* addButton(const char* name, const QString& text, const QString& icon, bool hasText);
+    QToolButton* addButton(const char* name, const QString& text, const QString& icon);
     void fillCopyMenu();
 
     LockSubject m_subject;

@@ -18,7 +18,7 @@
 #include "deployment/problemwatch.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
-#include "problems/problemrow.h"
+#include "problems/problemsubject.h"
 
 #include <QHeaderView>
 #include <QLabel>

@@ -2,7 +2,7 @@
 #include "monitor/trendpaint.h"
 
 #include "common/figure.h"
-#include "common/urgencytone.h"
+#include "monitor/laneruns.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -16,31 +16,7 @@ struct TrendText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
 };
 
-constexpr qsizetype sparklineBars = 30; // divides every span
-
-/// In ascending order of what wins when several seconds share a pixel.
-enum class TrendMark : quint8 { Before, Idle, Active, Unobserved, WorthChecking, Warning, Blocking };
-
-TrendMark trendMarkAgo(const ActivityTrend& trend, qsizetype ago)
-{
-    const ActivitySecond* known = trend.secondAgo(ago);
-    if (!known)
-        return TrendMark::Before;
-    const ActivitySecond& second = *known;
-    if (!second.isObserved)
-        return TrendMark::Unobserved;
-    switch (second.urgency) {
-    case Urgency::Blocking:
-        return TrendMark::Blocking;
-    case Urgency::Warning:
-        return TrendMark::Warning;
-    case Urgency::WorthChecking:
-        return TrendMark::WorthChecking;
-    case Urgency::None:
-        break;
-    }
-    return second.isHeld || second.acquisitions > 0 ? TrendMark::Active : TrendMark::Idle;
-}
+constexpr qsizetype sparklineBars = 15; // divides every span
 
 void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
 {
@@ -48,40 +24,46 @@ void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
     const auto bar = [&](int height, const QBrush& brush) {
         painter.fillRect(cell.x(), cell.y() + (cell.height() - height) / 2, cell.width(), height, brush);
     };
-    QColor amber = colors.warning;
-    amber.setAlphaF(0.6F); // no heavier than the badge of the same problem
-    QColor calm = colors.info;
-    calm.setAlphaF(0.55F);
     switch (mark) {
     case TrendMark::Before:
         return;
     case TrendMark::Idle:
-        return bar(1, colors.muted);
+        return bar(1, colors.border);
     case TrendMark::Active:
-        return bar(cell.height() * 2 / 5, calm);
+        return bar(cell.height() * 2 / 5, laneColor(Tone::Info));
     case TrendMark::Unobserved:
         return bar(cell.height(), QBrush(colors.muted, Qt::BDiagPattern));
     case TrendMark::WorthChecking:
-        return bar(cell.height() * 3 / 5, colors.muted);
+        return bar(cell.height() * 3 / 5, laneColor(Tone::Neutral));
     case TrendMark::Warning:
-        return bar(cell.height() * 4 / 5, amber);
+        return bar(cell.height() * 4 / 5, laneColor(Tone::Warning));
     case TrendMark::Blocking:
-        return bar(cell.height(), colors.danger);
+        return bar(cell.height(), laneColor(Tone::Danger));
     }
 }
 
 } // namespace
 
-void paintSparkline(QPainter& painter, const QRect& area, qsizetype span, const QColor& color,
-    const std::function<float(qsizetype)>& valueAgo)
+QColor laneColor(Tone tone)
+{
+    // The light theme's warning color is made for text, and looks brown as an area.
+    QColor color = tone == Tone::Warning ? themeColors(true).warning : currentColors().tone(tone);
+    color.setAlphaF(tone == Tone::Warning || tone == Tone::Danger ? 0.6F : 0.45F);
+    return color;
+}
+
+void paintSparkline(QPainter& painter, const QRect& area, qsizetype span,
+    const std::function<std::pair<float, Tone>(qsizetype)>& secondAgo)
 {
     const qsizetype perBar = std::max<qsizetype>(span / sparklineBars, 1);
     std::array<float, sparklineBars> bars {};
+    std::array<Tone, sparklineBars> tones {};
     for (qsizetype bar = 0; bar < sparklineBars; ++bar) {
         float sum = 0;
         int known = 0;
         for (qsizetype ago = bar * perBar; ago < (bar + 1) * perBar; ++ago) {
-            const float value = valueAgo(ago);
+            const auto [value, tone] = secondAgo(ago);
+            tones[size_t(bar)] = std::max(tones[size_t(bar)], tone);
             sum += std::max(value, 0.0F);
             known += value >= 0 ? 1 : 0;
         }
@@ -94,36 +76,16 @@ void paintSparkline(QPainter& painter, const QRect& area, qsizetype span, const 
         const int height = value > 0 ? std::max(qRound(value / highest * float(area.height())), 2) : 1;
         if (value >= 0) {
             painter.fillRect(area.right() + 1 - (bar + 1) * step, area.bottom() + 1 - height,
-                step > 2 ? step - 1 : step, height, color);
+                step > 2 ? step - 1 : step, height, laneColor(tones[size_t(bar)]));
         }
     }
 }
 
-void paintRateSparkline(
-    QPainter& painter, const QRect& area, qsizetype span, const QColor& color, const ActivityTrend& trend)
+void paintVerdictTimeline(
+    QPainter& painter, const QRect& area, qsizetype span, const ActivityTrend& trend, bool showsVerdicts)
 {
-    paintSparkline(
-        painter, area, span, color, [&trend](qsizetype ago) { return float(trend.rate(1, ago).value_or(-1)); });
-}
-
-void paintVerdictTimeline(QPainter& painter, const QRect& area, qsizetype span, const ActivityTrend& trend)
-{
-    const auto xOf = [&](qsizetype ago) { return area.right() + 1 - int(ago * area.width() / span); };
-    TrendMark run = TrendMark::Before;
-    TrendMark pixel = TrendMark::Before;
-    int runEnd = xOf(0);
-    for (qsizetype ago = 0; ago < span; ++ago) {
-        pixel = std::max(pixel, trendMarkAgo(trend, ago));
-        const int x = xOf(ago);
-        if (xOf(ago + 1) == x)
-            continue;
-        if (pixel != run) {
-            paintTrendMark(painter, { x, area.y(), runEnd - x, area.height() }, std::exchange(run, pixel));
-            runEnd = x;
-        }
-        pixel = TrendMark::Before;
-    }
-    paintTrendMark(painter, { area.x(), area.y(), runEnd - area.x(), area.height() }, run);
+    for (const QList<LaneRun> runs = laneRuns(trend, span, area.width(), showsVerdicts); const LaneRun& run : runs)
+        paintTrendMark(painter, { area.x() + run.left, area.y(), run.width, area.height() }, run.mark);
 }
 
 QString acquisitionRateText(std::optional<double> perSecond)

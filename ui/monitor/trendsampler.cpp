@@ -35,6 +35,13 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &TrendSampler::tick);
     connect(&session, &Session::deploymentChanged, this, &TrendSampler::restart);
+    // The first locks must not wait for the timer.
+    connect(&session, &Session::statusChanged, this, [this] {
+        if (m_timer.isActive() && m_trends.totals().empty() && m_session.status().locks > 0) {
+            m_timer.start();
+            tick();
+        }
+    });
 }
 
 bool TrendSampler::isRateExact() const
@@ -82,7 +89,8 @@ void TrendSampler::tick()
     // The table holds the past while the tab shows it.
     if (!m_session.past() && !m_isCounting)
         countHolds();
-    sample();
+    if (!m_isCounting || !m_trends.totals().empty())
+        sample();
 }
 
 void TrendSampler::countHolds()
@@ -104,6 +112,8 @@ void TrendSampler::countHolds()
                 return;
             m_holds = counted.groups;
             m_nextCensus = start + (steadyNow() - start) * restAfterCensus;
+            if (m_trends.totals().empty())
+                sample();
         });
 }
 

@@ -6,15 +6,13 @@
 #include "common/urgencytone.h"
 #include "monitor/trendpaint.h"
 
-#include <QAction>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QPainter>
-#include <QToolButton>
 
 namespace lockscope {
 
-/// A title above a large value, with a sparkline beside the value.
+/// A title, a value, a note and a sparkline, in one line.
 class TrendFigure final : public QWidget {
 public:
     /// `member` selects the trend among the totals; null selects the acquisition rate.
@@ -26,73 +24,81 @@ public:
         , m_member(member)
     {
         setObjectName(QString::fromLatin1(name));
-        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
     void setValue(const QString& value, Tone tone, const QString& note = {})
     {
         const QString caption = note.isEmpty() ? m_title : QString(m_title + u" \u00b7 " + note);
-        if (value != m_value || caption != m_caption)
+        if (value != m_value || note != m_note) {
             setAccessibleName(TrendStrip::tr("%1: %2").arg(caption, value));
-        m_value = value;
-        m_caption = caption;
+            m_value = value;
+            m_note = note;
+            updateGeometry();
+        }
         m_tone = tone;
         update();
     }
 
     [[nodiscard]] QSize sizeHint() const override
     {
-        return { 0, fontMetrics().height() + QFontMetrics(valueFont()).height() };
+        return { fontMetrics().horizontalAdvance(m_title) + valueWidth() + noteWidth() + 2 * gap + chartWidth,
+            fontMetrics().height() };
     }
 
 protected:
     void paintEvent(QPaintEvent*) override
     {
-        constexpr int widestSparkline = 150;
-        constexpr int narrowestSparkline = 30;
         const ThemeColors& colors = currentColors();
         QPainter painter(this);
-        painter.setPen(colors.tone(m_tone));
-        painter.drawText(
-            rect(), Qt::AlignLeft | Qt::AlignTop, fontMetrics().elidedText(m_caption, Qt::ElideRight, width()));
-        const QRect line = rect().adjusted(0, fontMetrics().height(), 0, 0);
+        const int valueLeft = fontMetrics().horizontalAdvance(m_title) + gap;
+        painter.setPen(colors.muted);
+        painter.drawText(rect(), Qt::AlignVCenter, m_title);
+        painter.drawText(rect().adjusted(valueLeft + valueWidth() + gap, 0, 0, 0), Qt::AlignVCenter, m_note);
         painter.setFont(valueFont());
         painter.setPen(m_tone == Tone::Neutral ? colors.text : colors.tone(m_tone));
-        const QFontMetrics metrics = painter.fontMetrics();
-        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(m_value, Qt::ElideRight, width()));
-        const int left = std::max(metrics.horizontalAdvance(m_value), 5 * metrics.horizontalAdvance(u'0')) + 8;
-        const QRect chart(left, line.y() + 3, std::min(width() - left, widestSparkline), line.height() - 6);
-        if (chart.width() < narrowestSparkline)
-            return;
-        // Blue means healthy, which a problem that has ended was not.
-        const bool countsTrouble = m_member && m_member != &DeploymentSecond::held;
-        const QColor color = m_tone != Tone::Neutral ? colors.tone(m_tone) : countsTrouble ? colors.muted : colors.info;
-        if (!m_member)
-            return paintRateSparkline(painter, chart, m_trends.totalsSpan(), color, m_trends.activity());
-        paintSparkline(painter, chart, m_trends.totalsSpan(), color, [this](qsizetype ago) {
-            const auto& totals = m_trends.totals();
-            return size_t(ago) < totals.size() ? totals[totals.size() - 1 - size_t(ago)].*m_member : -1;
-        });
+        painter.drawText(rect().adjusted(valueLeft, 0, 0, 0), Qt::AlignVCenter, m_value);
+        paintSparkline(painter, { sizeHint().width() - chartWidth, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
+            [this](qsizetype ago) { return secondAgo(ago); });
     }
 
 private:
+    static constexpr int gap = 6;
+    static constexpr int chartWidth = 45;
+
+    [[nodiscard]] std::pair<float, Tone> secondAgo(qsizetype ago) const
+    {
+        const auto& totals = m_trends.totals();
+        if (size_t(ago) >= totals.size())
+            return { -1, Tone::Neutral };
+        if (!m_member)
+            return { float(m_trends.activity().rate(1, ago).value_or(-1)), Tone::Info };
+        const float value = totals[totals.size() - 1 - size_t(ago)].*m_member;
+        const Tone worst = value > 0 ? urgencyTone(m_trends.activity().secondAgo(ago)->urgency) : Tone::Neutral;
+        return { value, m_member == &DeploymentSecond::held ? Tone::Info : worst };
+    }
     [[nodiscard]] QFont valueFont() const
     {
-        QFont large = font();
-        large.setBold(true);
-        large.setPointSizeF(large.pointSizeF() * 1.5);
-        return large;
+        QFont bold = font();
+        bold.setBold(true);
+        return bold;
     }
+    [[nodiscard]] int valueWidth() const
+    {
+        const QFontMetrics metrics(valueFont());
+        return std::max(metrics.horizontalAdvance(m_value), m_note.isEmpty() ? 2 * metrics.horizontalAdvance(u'0') : 0);
+    }
+    [[nodiscard]] int noteWidth() const { return m_note.isEmpty() ? 0 : fontMetrics().horizontalAdvance(m_note) + gap; }
 
     const QString m_title;
     const LockTrends& m_trends;
     float DeploymentSecond::*m_member;
-    QString m_caption;
+    QString m_note;
     QString m_value;
     Tone m_tone = Tone::Neutral;
 };
 
-TrendStrip::TrendStrip(const LockTrends& trends, QAction* groupsAction, QWidget* parent)
+TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     : QWidget(parent)
     , m_trends(trends)
     , m_problems(new TrendFigure("trendProblems", tr("Problems"), trends, &DeploymentSecond::problems, this))
@@ -101,25 +107,19 @@ TrendStrip::TrendStrip(const LockTrends& trends, QAction* groupsAction, QWidget*
     , m_rate(new TrendFigure("trendRate", tr("Acquisitions"), trends, nullptr, this))
 {
     setAccessibleName(tr("Trends"));
-    auto* groups = new QToolButton(this);
-    groups->setObjectName(QStringLiteral("groupTrendsButton"));
-    groups->setDefaultAction(groupsAction);
-    groups->setAutoRaise(true);
-    groups->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(10, 4, 8, 5);
-    row->setSpacing(16);
-    for (QWidget* figure : { m_problems, m_blocked, m_held })
-        row->addWidget(figure, 4);
-    row->addWidget(m_rate, 5);
-    row->addWidget(groups);
+    row->setContentsMargins(0, 0, 12, 0);
+    row->setSpacing(18);
+    for (QWidget* figure : { m_problems, m_blocked, m_held, m_rate })
+        row->addWidget(figure);
 }
 
 void TrendStrip::refresh(const ProblemTally& tally, const WatchStatus& status, bool isRateExact)
 {
     const QString soFar = tally.state == ProblemTally::State::Incomplete ? tr("so far") : QString();
     m_problems->setValue(problemCountText(tally), urgencyTone(tally.worst), soFar);
-    m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral, soFar);
+    m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral,
+        tally.isBlockedExact ? soFar : QString());
     const Health health = healthOf(status);
     m_held->setValue(isCurrent(health) ? QLocale().toString(status.locks) : unknownFigure(), Tone::Neutral,
         isCurrent(health) && health != Health::Live ? tr("so far") : QString());
@@ -136,13 +136,6 @@ void TrendStrip::showRate(bool isExact)
                                         : QString();
     m_rate->setValue((rate && !isExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
         note.isEmpty() ? Tone::Neutral : Tone::Warning, note);
-}
-
-void TrendStrip::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    painter.fillRect(rect(), currentColors().base);
-    painter.fillRect(0, height() - 1, width(), 1, currentColors().border);
 }
 
 } // namespace lockscope

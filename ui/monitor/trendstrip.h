@@ -13,14 +13,11 @@ class TrendFigure;
 class TrendStrip final : public QWidget {
     Q_OBJECT
 public:
-    /// `trends` outlives it. `groupsAction` shows and hides the lock groups.
-    TrendStrip(const LockTrends& trends, QAction* groupsAction, QWidget* parent);
+    /// `trends` outlives it.
+    TrendStrip(const LockTrends& trends, QWidget* parent);
 
     /// `isRateExact`: no acquisition can have been missed.
     void refresh(const ProblemTally& tally, const WatchStatus& status, bool isRateExact);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
 
 private:
     void showRate(bool isExact);

@@ -154,7 +154,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "C&olumns"), "columns", "Ctrl+Shift+C",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Choose which columns are shown") },
     { ActionId::FocusTable, Group::Table, "focusTable", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Locks"),
-        "lock", "Ctrl+T", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show the lock table") },
+        "lock", "Ctrl+T", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show the problems and locks") },
     { ActionId::GoTo, Group::Table, "goTo", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Go to…"), "search",
         "Ctrl+K",
         QT_TRANSLATE_NOOP(
@@ -162,9 +162,9 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::ShowDetails, Group::View, "showDetails", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Details"),
         "details", "Ctrl+D",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the details of the selected lock"), true },
-    { ActionId::ShowMonitor, Group::View, "showMonitor",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Group t&rends"), "timeline", "Ctrl+G, Ctrl+Alt+G",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the lock groups above the table"), true },
+    { ActionId::ShowMonitor, Group::View, "showMonitor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Lock t&ree"),
+        "groups", "Ctrl+G, Ctrl+Alt+G",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Switch between the lock tree and the table"), true },
     { ActionId::ShowServer, Group::View, "showServer", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Ser&ver"),
         "server", "Ctrl+Shift+I",
         QT_TRANSLATE_NOOP(

@@ -25,7 +25,7 @@
 #include "locktable/locktableview.h"
 #include "locktable/viewsmenu.h"
 #include "monitor/groupdeclarer.h"
-#include "monitor/grouptrendview.h"
+#include "monitor/locktree.h"
 #include "monitor/trendsampler.h"
 #include "monitor/trendstrip.h"
 #include "operations/heldlocksquestion.h"
@@ -53,6 +53,7 @@
 #include "tab/statuspanel.h"
 #include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
+#include "tab/tree/treecontrol.h"
 
 #include <QCloseEvent>
 #include <QKeyEvent>
@@ -191,16 +192,30 @@ void DeploymentTab::openGoTo(JumpScope scope)
 
 void DeploymentTab::buildLocksPage(const WindowContext& context)
 {
-    m_problems = new ProblemControl(context, connector(), *m_table);
     m_monitor = new MonitorControl(context, *m_table);
-    connect(m_problems->panel(), &ProblemPanel::normalRequested, &m_monitor->declarer(), &GroupDeclarer::ask);
+    m_problems = new ProblemControl(context, connector(), *m_table, m_monitor->strip());
+    LockTree* tree = m_monitor->tree();
+    auto* control = new TreeControl(context, { *tree, *m_table, *details(), m_monitor->declarer(), connector() });
     auto* page = new LocksPage(context,
-        { m_monitor->strip(), m_problems->panel(), m_monitor->groups(), filterBar(), filterBar()->remarks(),
-            m_connection->completeness(), view(), details(), m_operations->holdings(), m_story->results() });
+        { m_problems->panel(), filterBar(), m_connection->completeness(), tree, view(), details(),
+            m_operations->holdings(), m_story->results(), control->menu() });
+    // Open details stay while the selection passes a group, so that the columns do not jump.
     connect(details(), &LockDetailsPanel::lockChanged, page,
-        [this, page] { page->setHasLock(details()->lock().has_value()); });
-    connect(page, &LocksPage::detailsClosed, this, [this] {
+        [this, page, tree] { page->setHasLock(details()->lock() || (details()->isVisible() && tree->selectedRow())); });
+    connect(m_table, &TableControl::tableWanted, page, &LocksPage::showTable);
+    connect(page, &LocksPage::viewChanged, control, &TreeControl::followDetails);
+    connect(control, &TreeControl::lockShown, this, [this](const LockRecord& lock) {
+        m_past->setLock(LockName { lock.key, lock.database });
+    });
+    const auto followTree = [this, tree] {
+        m_problems->panel()->setWithheldProblem(tree->withheldProblem());
+        tellVisibleLocks();
+    };
+    connect(tree, &LockTree::refreshed, this, followTree);
+    connect(page, &LocksPage::viewChanged, this, followTree);
+    connect(page, &LocksPage::detailsClosed, this, [this, tree] {
         view()->setFocus(Qt::OtherFocusReason);
+        tree->clearSelection();
         view()->selectionModel()->clear();
         details()->showNothing();
     });
@@ -283,6 +298,7 @@ void DeploymentTab::buildMenus()
     lockMenu->addMenu(m_details->copyMenu());
     lockMenu->addMenu(m_table->markMenu());
     connect(view(), &LockTableView::lockMenuRequested, lockMenu, [lockMenu](const QPoint& at) { lockMenu->popup(at); });
+    findChild<TreeControl*>()->setLockMenu(lockMenu);
     m_menus = makeMainMenus(
         *m_registry, { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() }, this);
 }
@@ -523,7 +539,7 @@ void DeploymentTab::tellVisibleLocks()
 {
     if (!deployment() || m_session->past())
         return;
-    std::vector<LockId> ids = view()->visibleLocks();
+    std::vector<LockId> ids = view()->isHidden() ? m_monitor->tree()->visibleLocks() : view()->visibleLocks();
     const std::optional<LockRecord>& shown = details()->lock();
     if (shown && shown->id.isValid() && !details()->isGone()
         && std::find(ids.begin(), ids.end(), shown->id) == ids.end())
@@ -570,7 +586,7 @@ bool DeploymentTab::event(QEvent* event)
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
         && view()->hasFocus() && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
-        m_operations->release(view()->selectedLocks());
+        m_operations->release(m_table->selectedLocks());
         event->accept();
         return true;
     }

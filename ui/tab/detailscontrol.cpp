@@ -71,7 +71,7 @@ void DetailsControl::wireActions()
 void DetailsControl::wireCopying()
 {
     withLock(ActionId::CopyKey, [this](const LockRecord& lock) {
-        if (m_table.view()->selectedLocks().size() > 1)
+        if (!m_table.view()->isHidden() && m_table.selectedLocks().size() > 1)
             m_table.view()->copyKeys();
         else
             copyBytes(lock.key);

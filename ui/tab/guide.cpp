@@ -115,7 +115,7 @@ void Guide::showLock(LockId id)
 LockId Guide::nextHold(const std::vector<SharedLock>& changed) const
 {
     const std::optional<LockRecord>& shown = m_details.lock();
-    if (!shown || changed.size() > mostSearched || m_table.view()->selectedLocks().size() > 1)
+    if (!shown || changed.size() > mostSearched || m_table.selectedLocks().size() > 1)
         return {};
     const auto next = std::ranges::find_if(changed, [&shown](const SharedLock& lock) {
         return lock->id != shown->id && lock->key == shown->key && lock->database == shown->database;
@@ -134,6 +134,13 @@ void Guide::selectWanted()
 {
     if (!m_wanted.isValid() || m_table.model()->rowOf(m_wanted) < 0)
         return;
+    // The tree can select another lock without the table.
+    const std::optional<LockRecord>& shown = m_details.lock();
+    if (const LockRecord* next = m_table.model()->record(m_wanted);
+        m_isFollowing && (!next || !shown || shown->key != next->key)) {
+        m_wanted = {};
+        return;
+    }
     m_table.view()->selectLock(std::exchange(m_wanted, {}));
     if (std::exchange(m_isFollowing, false))
         return;

@@ -5,9 +5,9 @@
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
-#include "monitor/grouptrendview.h"
-#include "problems/problempanel.h"
+#include "monitor/locktree.h"
 #include "tab/pagelist.h"
 
 #include <QBoxLayout>
@@ -17,7 +17,6 @@
 #include <QLabel>
 #include <QScrollArea>
 #include <QSplitter>
-#include <QTimer>
 #include <QToolButton>
 
 #include <array>
@@ -30,9 +29,6 @@ constexpr int sidePanelWidth = 320;
 constexpr int narrowLocksPage = 930; // leaves the table too little room beside the details
 constexpr int lowLocksPage = 460; // leaves the table too little room above the details
 constexpr int narrowestSideBySide = 800;
-constexpr int lowestPageWithTrends = 540;
-constexpr int monitorPercent = 56; // of the page's height, for the trends, the problems and the groups
-constexpr int monitorPercentWithPanels = 36;
 constexpr QSize smallestLocksPage { 560, 240 };
 
 struct StoredPanel {
@@ -41,7 +37,6 @@ struct StoredPanel {
     bool isShownByDefault;
 };
 constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
-
     StoredPanel { ActionId::ShowMonitor, "monitor", true } };
 
 /// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
@@ -73,56 +68,94 @@ QSplitter* splitterOf(Qt::Orientation orientation, std::initializer_list<QWidget
 LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     : QWidget(context.window)
     , m_context(context)
-    , m_trends(parts.trends)
-    , m_problems(parts.problems)
-    , m_groupTrends(parts.groupTrends)
-    , m_resize(new QTimer(this))
+    , m_parts(parts)
 {
     setObjectName(QStringLiteral("locksPage"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    for (QWidget* part : std::initializer_list<QWidget*> { m_trends, m_problems, m_groupTrends })
-        layout->addWidget(part);
-    m_problems->keepInPlace({ m_groupTrends, parts.table });
-    layout->addLayout(buildToolBar(parts));
-    layout->addWidget(parts.remarks);
-    layout->addWidget(parts.matches);
-    buildSplitters(parts);
+    layout->addLayout(buildToolBar());
+    layout->addWidget(parts.problems);
+    layout->addWidget(separatorLine(this));
+    buildSplitters();
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
-    context.pages.addPanel(ActionId::ShowMonitor, m_groupTrends);
+    context.pages.addPanel(ActionId::ShowMonitor, parts.tree);
     restorePanels();
     for (const ActionId id : { ActionId::ShowDetails, ActionId::ShowHoldings })
         connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
-    connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::sizeMonitor);
-    connect(m_groupTrends->model(), &QAbstractItemModel::rowsInserted, this, &LocksPage::sizeMonitor);
-    connect(m_groupTrends->model(), &QAbstractItemModel::rowsRemoved, this, &LocksPage::sizeMonitor);
-    connect(&context.session, &Session::momentChanged, this, &LocksPage::sizeMonitor);
-    connect(&context.session, &Session::deploymentChanged, this, &LocksPage::sizeMonitor);
-    m_resize->setSingleShot(true);
-    connect(m_resize, &QTimer::timeout, this, &LocksPage::sizeMonitor);
+    QAction* treeChoice = context.registry.action(ActionId::ShowMonitor);
+    connect(treeChoice, &QAction::toggled, this, &LocksPage::showView);
+    connect(treeChoice, &QAction::triggered, this, [this] {
+        if (m_isFiltered || m_isTableWanted)
+            showTree();
+    });
+    connect(context.registry.action(ActionId::FocusProblems), &QAction::triggered, this, [this] {
+        m_context.pages.open(ActionId::FocusTable);
+        showTree();
+        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
+        if (!m_parts.tree->isHidden())
+            m_parts.tree->setCurrentItem(m_parts.tree->topLevelItem(0));
+        m_parts.tree->setFocus(Qt::ShortcutFocusReason);
+    });
+    connect(parts.filter, &FilterBar::filterChanged, this, [this] {
+        m_isFiltered = !m_parts.filter->text().trimmed().isEmpty();
+        showView();
+    });
+    connect(parts.filter, &FilterBar::possibleToggled, this, [this](bool isShown) {
+        m_isTableWanted = isShown;
+        showView();
+    });
+    connect(parts.tree, &LockTree::refreshed, this, &LocksPage::showView);
+    connect(&context.session, &Session::momentChanged, this, &LocksPage::showView);
+    showView();
     showPanels();
 }
 
-QLayout* LocksPage::buildToolBar(const Parts& parts)
+QLayout* LocksPage::buildViewSwitch()
 {
-    buildAlertButton(*parts.filter);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(0);
+    const auto add = [this, row](const char* name, const QString& text) {
+        auto* button = new QToolButton(this);
+        button->setObjectName(QString::fromLatin1(name));
+        button->setText(text);
+        button->setToolTip(m_context.registry.action(ActionId::ShowMonitor)->toolTip());
+        button->setCheckable(true);
+        button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+        row->addWidget(button);
+        return button;
+    };
+    m_treeButton = add("treeButton", tr("Tree"));
+    m_tableButton = add("tableButton", tr("Table"));
+    connect(m_treeButton, &QToolButton::clicked, this, &LocksPage::showTree);
+    connect(m_tableButton, &QToolButton::clicked, this, [this] {
+        m_context.registry.action(ActionId::ShowMonitor)->setChecked(false);
+        showView();
+    });
+    return row;
+}
+
+QLayout* LocksPage::buildToolBar()
+{
+    buildAlertButton(*m_parts.filter);
     auto* actions = new QHBoxLayout;
     actions->setSpacing(6);
-    actions->addWidget(parts.completeness);
+    actions->addWidget(m_parts.completeness);
     actions->addStretch();
+    actions->addLayout(buildViewSwitch());
     for (const ActionId id : { ActionId::ShowHistory, ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
         button->setObjectName(button->defaultAction()->objectName() + QStringLiteral("Tool"));
         button->setToolButtonStyle(id == ActionId::ShowHistory ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
         actions->addWidget(button);
+        m_releaseButton = button; // the last one
     }
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
     m_toolBar->setContentsMargins(8, 5, 8, 5);
     m_toolBar->setSpacing(8);
-    m_toolBar->addWidget(parts.filter, 1);
+    m_toolBar->addWidget(m_parts.filter, 1);
     m_toolBar->addLayout(actions);
     return m_toolBar;
 }
@@ -143,13 +176,22 @@ void LocksPage::buildAlertButton(FilterBar& filter)
     connect(action, &QAction::enabledChanged, m_alertButton, &QWidget::setVisible);
 }
 
-void LocksPage::buildSplitters(const Parts& parts)
+void LocksPage::buildSplitters()
 {
-    m_details = buildPanel(ActionId::ShowDetails, parts.details);
-    m_holdings = buildPanel(ActionId::ShowHoldings, parts.holdings);
+    m_details = buildPanel(ActionId::ShowDetails, m_parts.details);
+    m_holdings = buildPanel(ActionId::ShowHoldings, m_parts.holdings);
     m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
-    parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
-    m_tableAndSide = splitterOf(Qt::Horizontal, { parts.table, m_side }, 0);
+    auto* locks = new QWidget;
+    auto* column = new QVBoxLayout(locks);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_parts.filter->remarks());
+    column->addWidget(m_parts.matches);
+    for (QWidget* list : std::initializer_list<QWidget*> { m_parts.table, m_parts.tree }) {
+        list->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
+        column->addWidget(list, 1);
+    }
+    m_tableAndSide = splitterOf(Qt::Horizontal, { locks, m_side }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
@@ -180,6 +222,14 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
         connect(close, &QToolButton::clicked, action, [action] { action->setChecked(false); });
     auto* header = new QHBoxLayout;
     header->addWidget(title, 1);
+    if (id == ActionId::ShowDetails) {
+        m_rowActions = new QToolButton(panel);
+        m_rowActions->setText(tr("Actions"));
+        m_rowActions->setAutoRaise(true);
+        m_rowActions->setPopupMode(QToolButton::InstantPopup);
+        m_rowActions->setMenu(m_parts.rowMenu);
+        header->addWidget(m_rowActions);
+    }
     header->addWidget(close);
     auto* layout = new QVBoxLayout(panel);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -221,24 +271,61 @@ void LocksPage::showPanels()
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
     m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
     m_side->setVisible(!m_details->isHidden() || !m_holdings->isHidden());
-    sizeMonitor();
 }
 
-// The problems and the groups share one part of the page, so that a new problem takes its room from the groups.
-void LocksPage::sizeMonitor()
+void LocksPage::showTable()
 {
-    const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
-    const bool isShown
-        = m_context.session.deployment() && !m_context.session.past() && height() >= lowestPageWithTrends;
-    const bool isCrowded = !m_side->isHidden() && m_tableAndSide->orientation() == Qt::Vertical;
-    const int room = height() * (isCrowded ? monitorPercentWithPanels : monitorPercent) / 100
-        - m_trends->sizeHint().height() - m_problems->sizeHint().height();
-    const int groups = isShown && isChecked(ActionId::ShowMonitor) ? m_groupTrends->heightFor(room) : 0;
-    m_trends->setVisible(isShown && (!isCrowded || room >= 0));
-    if (groups > m_groupTrends->maximumHeight() && m_problems->isPointerAiming())
-        return m_resize->start(std::chrono::seconds(1));
-    m_groupTrends->setFixedHeight(groups);
-    m_groupTrends->setVisible(groups > 0);
+    m_isTableWanted = true;
+    showView();
+}
+
+void LocksPage::showTree()
+{
+    m_isTableWanted = false;
+    if (m_isFiltered)
+        m_parts.filter->setText({});
+    m_context.registry.action(ActionId::ShowMonitor)->setChecked(true);
+    showView();
+}
+
+// Problems and groups are those of the present. An empty table says why there are no locks.
+void LocksPage::showView()
+{
+    const bool wantsTree = m_context.registry.action(ActionId::ShowMonitor)->isChecked() && !m_isFiltered
+        && !m_isTableWanted && !m_context.session.past();
+    m_treeButton->setEnabled(!m_context.session.past());
+    m_treeButton->setChecked(wantsTree);
+    m_tableButton->setChecked(!wantsTree);
+    colorButtons();
+    const bool isTree = wantsTree && m_parts.tree->topLevelItemCount() > 0;
+    QWidget* shown = isTree ? m_parts.tree : m_parts.table;
+    QWidget* hidden = isTree ? m_parts.table : m_parts.tree;
+    if (hidden->focusProxy() == shown)
+        return;
+    shown->setFocusProxy(nullptr);
+    shown->show();
+    if (window()->focusWidget() == hidden)
+        shown->setFocus(Qt::MouseFocusReason); // selects no row
+    hidden->setFocusProxy(shown); // for everything that leads to the locks
+    hidden->hide();
+    m_rowActions->setVisible(isTree);
+    Q_EMIT viewChanged();
+}
+
+// The style alone hardly marks a checked button in the dark theme.
+void LocksPage::colorButtons()
+{
+    for (QToolButton* button : { m_treeButton, m_tableButton, m_releaseButton }) {
+        QPalette colors;
+        for (const QPalette::ColorGroup group : { QPalette::Active, QPalette::Inactive }) {
+            if (button->isChecked())
+                colors.setColor(group, QPalette::Button, currentColors().infoGround);
+            if (button->isChecked() || button == m_releaseButton)
+                colors.setColor(
+                    group, QPalette::ButtonText, currentColors().tone(button->isChecked() ? Tone::Info : Tone::Danger));
+        }
+        button->setPalette(colors);
+    }
 }
 
 // The parts must not widen the window when bad news adds badges to the toolbar.
@@ -248,8 +335,8 @@ bool LocksPage::event(QEvent* event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
         adaptToWidth();
-    if (m_tableAndSide && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest))
-        sizeMonitor();
+    if (event->type() == QEvent::PaletteChange && m_tableAndSide)
+        colorButtons();
     return QWidget::event(event);
 }
 
@@ -268,7 +355,6 @@ void LocksPage::adaptToWidth()
 {
     if (!m_tableAndSide)
         return;
-    m_problems->setRoom(height());
     const bool isNarrow = width() < (height() < lowLocksPage ? narrowestSideBySide : narrowLocksPage);
     const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
     const int filterRow

@@ -4,13 +4,12 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
-#include "locktable/filterbar.h"
+#include "locktable/locktableview.h"
 #include "monitor/groupdeclarer.h"
-#include "monitor/grouptrendview.h"
+#include "monitor/locktree.h"
 #include "monitor/trendsampler.h"
 #include "monitor/trendstrip.h"
 #include "tab/tablecontrol.h"
-#include "table/filterterms.h"
 
 #include <QPushButton>
 
@@ -20,28 +19,35 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     : QObject(context.window)
     , m_context(context)
     , m_sampler(new TrendSampler(context.session, *table.model(), this))
-    , m_model(new GroupTrendModel(m_sampler->trends(), this))
-    , m_strip(new TrendStrip(m_sampler->trends(), context.registry.action(ActionId::ShowMonitor), context.window))
-    , m_groups(new GroupTrendView(*m_model, context.window))
+    , m_strip(new TrendStrip(m_sampler->trends(), context.window))
+    , m_tree(new LockTree(
+          { context.session.trace().problems().diagnosis(), *table.model(), m_sampler->trends() }, context.window))
     , m_periodStrip(new MessageStrip(context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
-    connect(m_sampler, &TrendSampler::sampled, m_model, &GroupTrendModel::refresh);
+    // The table holds the past while the tab shows it.
+    const auto refreshTree = [this, view = table.view()] {
+        if (!m_context.session.past() && !view->isPaused())
+            m_tree->refresh();
+    };
+    connect(m_sampler, &TrendSampler::sampled, this, refreshTree);
+    connect(&context.session.trace().problems(), &ProblemWatch::changed, this, refreshTree);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);
     connect(m_sampler, &TrendSampler::sampled, this,
         [this] { m_context.session.trace().setQuietSince(m_sampler->trends().activity().quietSinceMs()); });
     connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshStrip);
-    connect(m_groups, &GroupTrendView::normalRequested, m_declarer, &GroupDeclarer::ask);
-    connect(m_groups, &GroupTrendView::groupChosen, this, [filter = table.filterBar()](const QByteArray& pattern) {
-        const QString term = keyPatternTerm(pattern);
-        filter->setText(filter->text() == term ? QString() : term);
+    connect(m_tree, &LockTree::periodSelected, this, &MonitorControl::selectPeriod);
+    connect(&context.session, &Session::deploymentChanged, this, [this] {
+        m_tree->forget();
+        m_tree->refresh();
+        selectPeriod({});
     });
-    connect(m_groups, &GroupTrendView::periodSelected, this, &MonitorControl::selectPeriod);
-    connect(&context.session, &Session::deploymentChanged, this, [this] { selectPeriod({}); });
     QPushButton* clear = m_periodStrip->addButton(tr("Clear period"));
     clear->setObjectName(QStringLiteral("clearPeriod"));
     connect(clear, &QPushButton::clicked, this, [this] { selectPeriod({}); });
 }
+
+const SelectedPeriod& MonitorControl::period() const { return m_tree->period(); }
 
 void MonitorControl::refreshStrip()
 {
@@ -50,7 +56,7 @@ void MonitorControl::refreshStrip()
 
 void MonitorControl::selectPeriod(const SelectedPeriod& period)
 {
-    m_model->setPeriod(period);
+    m_tree->setPeriod(period);
     if (period.isSet())
         m_periodStrip->showMessage(
             Tone::Info, tr("Group rates, the history and the Incidents page show %1.").arg(period.text()));

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "monitor/grouptrendmodel.h"
+#include "common/selectedperiod.h"
 #include "tab/windowcontext.h"
 
 namespace lockscope {
 
 class GroupDeclarer;
-class GroupTrendView;
+class LockTree;
 class TableControl;
 class TrendSampler;
 class TrendStrip;
 
-/// Connects the trend strip and the lock groups to the session and the table, and owns the selected period. GUI thread.
+/// Connects the trend strip and the lock tree to the session, and owns the selected period. GUI thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
@@ -21,12 +21,12 @@ public:
 
     // Widgets for the tab to place.
     [[nodiscard]] TrendStrip* strip() const { return m_strip; }
-    [[nodiscard]] GroupTrendView* groups() const { return m_groups; }
+    [[nodiscard]] LockTree* tree() const { return m_tree; }
     [[nodiscard]] MessageStrip* periodStrip() const { return m_periodStrip; }
 
     [[nodiscard]] TrendSampler& sampler() const { return *m_sampler; }
     [[nodiscard]] GroupDeclarer& declarer() const { return *m_declarer; }
-    [[nodiscard]] const SelectedPeriod& period() const { return m_model->period(); }
+    [[nodiscard]] const SelectedPeriod& period() const;
 
 Q_SIGNALS:
     void periodChanged();
@@ -37,9 +37,8 @@ private:
 
     const WindowContext m_context;
     TrendSampler* m_sampler;
-    GroupTrendModel* m_model;
     TrendStrip* m_strip;
-    GroupTrendView* m_groups;
+    LockTree* m_tree;
     MessageStrip* m_periodStrip;
     GroupDeclarer* m_declarer;
 };

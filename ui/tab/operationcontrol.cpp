@@ -65,6 +65,7 @@ void OperationControl::wireReleases()
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectionCountChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectedLocksChanged, this, &OperationControl::updateActions);
+    connect(&m_table, &TableControl::treeSelectionChanged, this, &OperationControl::updateActions);
     connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
         [this](const QList<ForceReleaseResult>& results) {
@@ -120,7 +121,7 @@ void OperationControl::updateActions()
     const QString refusal = m_forceRelease->refusal();
     // Why a button is grey must be findable: the reason takes the place of the explanation.
     QAction* release = m_context.registry.action(ActionId::ForceRelease);
-    release->setEnabled(refusal.isEmpty() && (m_table.view()->hasLiveSelection() || m_details.unlisted()));
+    release->setEnabled(refusal.isEmpty() && (m_table.hasLiveSelection() || m_details.unlisted()));
     release->setToolTip(!refusal.isEmpty() ? refusal
             : release->isEnabled()         ? tr("Review and force-release the selected locks (%1)")
                                          .arg(release->shortcut().toString(QKeySequence::NativeText))
@@ -136,8 +137,7 @@ void OperationControl::updateActions()
 QList<LockRecord> OperationControl::chosenLocks() const
 {
     const std::optional<LockRecord> unlisted = m_details.unlisted();
-    return unlisted && !m_table.view()->hasLiveSelection() ? QList<LockRecord> { *unlisted }
-                                                           : m_table.view()->selectedLocks();
+    return unlisted && !m_table.hasLiveSelection() ? QList<LockRecord> { *unlisted } : m_table.selectedLocks();
 }
 
 void OperationControl::showLoss(quint64 heldLock)

@@ -87,12 +87,14 @@ void askForIncidentFile(const WindowContext& context, const IncidentExport& want
 
 } // namespace
 
-ProblemControl::ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table)
+ProblemControl::ProblemControl(
+    const WindowContext& context, const Connector& connector, TableControl& table, QWidget* totals)
     : QObject(context.window)
     , m_context(context)
     , m_connector(connector)
     , m_table(table)
-    , m_panel(new ProblemPanel(context.session, context.registry.action(ActionId::ExportIncident), context.window))
+    , m_panel(
+          new ProblemPanel(context.session, totals, context.registry.action(ActionId::ExportIncident), context.window))
 {
     const auto on
         = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
@@ -100,13 +102,7 @@ ProblemControl::ProblemControl(const WindowContext& context, const Connector& co
         m_context.pages.open(ActionId::FocusTable);
         m_panel->askToDiagnose();
     });
-    on(ActionId::FocusProblems, [this] {
-        m_context.pages.open(ActionId::FocusTable);
-        m_panel->focusFirstProblem();
-    });
     on(ActionId::ExportIncident, &ProblemControl::exportPresent);
-    connect(&connector, &Connector::renamed, this,
-        [this] { m_panel->setCommandTarget(commandTarget(m_connector.choice())); });
     connect(&context.session, &Session::deploymentChanged, this, &ProblemControl::followDeployment);
     connect(&context.session, &Session::statusChanged, this, &ProblemControl::followStatus);
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &ProblemControl::followProblems);
@@ -116,13 +112,13 @@ ProblemControl::ProblemControl(const WindowContext& context, const Connector& co
 void ProblemControl::followDeployment()
 {
     const ConnectionChoice& choice = m_connector.choice();
-    m_panel->setCommandTarget(m_context.session.deployment() ? commandTarget(choice) : CommandTarget());
     m_table.view()->setColumnWanted(LockColumn::Waiters, false);
     // The demo's server is private, so its trace needs nobody's consent.
     m_isDemoPending = choice.spec.topology == Topology::Sandbox && choice.spec.sandbox.demoWorkload;
     if (m_isDemoPending && m_context.session.deployment())
         m_context.notice.showMessage(Tone::Info,
-            tr("This is a demo with simulated clients: click History beside a problem, or search for monthly-report."));
+            tr("This is a demo with simulated clients: click Release beside the deadlock, or search for "
+               "monthly-report."));
 }
 
 void ProblemControl::followStatus()

@@ -96,6 +96,7 @@ void RequestControl::show(const LockSubject& subject)
         return m_table.filterBar()->setText(subject.filter);
     if (locks.isEmpty())
         return m_guide.showKey({ subject.locks.constFirst().key }, subject.locks.constFirst().database);
+    Q_EMIT m_table.tableWanted();
     if (locks.size() > 1
         && std::ranges::any_of(locks, [model](const LockRecord& lock) { return model->rowOf(lock.id) < 0; }))
         m_table.filterBar()->setText({});

@@ -42,7 +42,7 @@ StoryControl::StoryControl(
     on(ActionId::ShowLockHistory, [this] { show(selectedLock()); });
     on(ActionId::Trace, [this] {
         // On the page itself, the trace is about the locks that the page shows.
-        const bool isOneLock = m_table.view()->selectedLocks().size() == 1 || m_details.unlisted();
+        const bool isOneLock = m_table.selectedLocks().size() == 1 || m_details.unlisted();
         const bool isShown = m_context.pages.current() == ActionId::ShowHistory;
         if (StoryPage* page = isShown ? m_page : show(isOneLock ? selectedLock() : LockSubject()))
             page->showTrace();

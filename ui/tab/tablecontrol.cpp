@@ -143,8 +143,10 @@ void TableControl::wireViews()
     });
     connect(
         m_context.registry.action(ActionId::OpenViews), &QAction::triggered, m_filterBar, &FilterBar::openViewsMenu);
-    connect(m_context.registry.action(ActionId::ChooseColumns), &QAction::triggered, this,
-        [this] { m_view->columnMenu()->popup(m_view->mapToGlobal(QPoint(0, m_view->height() / 8))); });
+    connect(m_context.registry.action(ActionId::ChooseColumns), &QAction::triggered, this, [this] {
+        Q_EMIT tableWanted();
+        m_view->columnMenu()->popup(m_view->mapToGlobal(QPoint(0, m_view->height() / 8)));
+    });
     connect(&m_savedViews, &SavedViews::notKept, this, [this](const Error& error) {
         m_context.notice.showMessage(Tone::Danger, tr("The change to your views was not saved."), error.detail);
     });
@@ -190,6 +192,8 @@ void TableControl::applyView(const SavedView& view)
     if (view.rankBy)
         m_view->rankBy(*view.rankBy);
     m_filterBar->setText(upgradedFilter(view.filter));
+    if (view.filter.isEmpty() && (view.rankBy || !view.layout.isEmpty()))
+        Q_EMIT tableWanted();
 }
 
 // The rest of the filter would hide some of the holder's locks, so the term replaces it.
@@ -198,6 +202,22 @@ void TableControl::showAllOf(const LockRecord& holder) { m_filterBar->setText(sa
 void TableControl::showOwner(const QString& owner, bool isPart)
 {
     m_filterBar->setText(isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8()));
+}
+
+QList<LockRecord> TableControl::selectedLocks() const
+{
+    return m_view->isHidden() ? m_treeSelection : m_view->selectedLocks();
+}
+
+bool TableControl::hasLiveSelection() const
+{
+    return m_view->isHidden() ? !m_treeSelection.isEmpty() : m_view->hasLiveSelection();
+}
+
+void TableControl::setTreeSelection(const QList<LockRecord>& locks)
+{
+    m_treeSelection = locks;
+    Q_EMIT treeSelectionChanged();
 }
 
 void TableControl::apply(LockDelta&& delta)
@@ -223,7 +243,7 @@ void TableControl::fillMarkMenu()
 
 void TableControl::markSelected(std::optional<KeyMark> mark) const
 {
-    const QList<LockRecord> selected = m_view->selectedLocks();
+    const QList<LockRecord> selected = selectedLocks();
     for (const LockRecord& record : selected) {
         if (!m_session.deployment())
             break;

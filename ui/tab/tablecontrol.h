@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/lockrecord.h"
 #include "locks/names/keymarks.h"
 #include "locktable/savedviews.h"
 #include "tab/windowcontext.h"
@@ -14,7 +15,6 @@ class FilterBar;
 class LockTableModel;
 class LockTableView;
 struct LockDelta;
-struct LockRecord;
 class ViewsMenu;
 
 /// What the table shows, and what it says while it is empty: joins table, filter and saved views to the
@@ -37,6 +37,14 @@ public:
     void showOwner(const QString& owner, bool isPart); ///< all that it has, or all whose owner has that in it
     /// The account of the connection; empty for the default one.
     void setUser(const QString& user) { m_user = user; }
+    /// What the lock actions act on: the selection of the table, or of the tree while the table is hidden.
+    [[nodiscard]] QList<LockRecord> selectedLocks() const;
+    [[nodiscard]] bool hasLiveSelection() const; ///< whether selectedLocks() has any; cheap
+    void setTreeSelection(const QList<LockRecord>& locks);
+
+Q_SIGNALS:
+    void treeSelectionChanged();
+    void tableWanted(); ///< in place of the tree, until the user switches back
 
 private:
     void buildOffers();
@@ -60,6 +68,7 @@ private:
     ViewsMenu* m_viewsMenu;
     QMenu* m_markMenu;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
+    QList<LockRecord> m_treeSelection;
     QString m_user;
     bool m_isNewFilter = false; // and its rows are not there yet
 };

@@ -231,14 +231,14 @@ void SettingsTest::windowRemembersItsLayout()
     {
         TabInShell host(factory, settings, {});
         DeploymentTab& window = host.window;
-        window.registry().action(ActionId::ShowMonitor)->setChecked(false);
+        window.registry().action(ActionId::ShowMonitor)->setChecked(true);
         window.model()->sort(int(LockColumn::Key), Qt::DescendingOrder);
         window.view()->sortByColumn(int(LockColumn::Key), Qt::DescendingOrder);
         window.close();
     }
     TabInShell host(factory, settings, {});
     DeploymentTab& window = host.window;
-    QVERIFY(!window.registry().action(ActionId::ShowMonitor)->isChecked());
+    QVERIFY(window.registry().action(ActionId::ShowMonitor)->isChecked());
     QVERIFY(window.registry().action(ActionId::ShowDetails)->isChecked());
     QCOMPARE(window.model()->sortSpec(), (LockSort { LockColumn::Key, Qt::DescendingOrder }));
 }

@@ -6,15 +6,16 @@
 #include "families/familyfilewatcher.h"
 #include "incidents/incidentstory.h"
 #include "locktable/filterbar.h"
-#include "monitor/grouptrendview.h"
+#include "monitor/groupdeclarer.h"
 #include "monitor/normalgroupdialog.h"
+#include "monitor/trendsampler.h"
 #include "operations/forcereleasecontroller.h"
 #include "problems/problempanel.h"
-#include "problems/problemrow.h"
 #include "shell/deploymenttabbar.h"
 #include "support/contendedlock.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
+#include "ui/treerows.h"
 
 #include <QFileDialog>
 #include <QHeaderView>
@@ -66,7 +67,7 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
     void groupsShowTheirActivity();
-    void aNewProblemDoesNotMoveTheRowUnderThePointer();
+    void theTableNamesTheWorstProblem();
     void aLeaderIsDeclaredAndTheDeclarationIsUndone();
     void everyViewHasTheSameCount();
     void stoppedWorkersAreObvious();
@@ -76,26 +77,21 @@ private Q_SLOTS:
 private:
     static constexpr int patience = 60'000;
 
-    [[nodiscard]] GroupTrendView* groups() const { return m_tab->findChild<GroupTrendView*>(); }
-    [[nodiscard]] QModelIndex indexOf(const QString& group, GroupTrendModel::Column column) const
+    [[nodiscard]] LockTree* groups() const { return treeOf(*m_tab); }
+    /// The row of a group, or of the lead that stands for it.
+    [[nodiscard]] const LockTreeItem* groupRow(const QByteArray& name) const
     {
-        const QAbstractItemModel* model = groups()->model();
-        return model->match(model->index(0, 0), Qt::DisplayRole, group, 1, Qt::MatchExactly)
-            .value(0)
-            .siblingAtColumn(column);
+        return treeRow(*m_tab, [&name](const LockTreeItem& item) {
+            return !item.row.problem && item.group() && item.group()->name() == name;
+        });
     }
-    [[nodiscard]] QString cell(const QString& group, GroupTrendModel::Column column) const
+    [[nodiscard]] QString status(const QByteArray& name) const
     {
-        return indexOf(group, column).data().toString();
+        const LockTreeItem* item = groupRow(name);
+        return item ? item->text(LockTreeItem::Status) : QString();
     }
     [[nodiscard]] QString figure(const char* name) const { return m_fixture->visible(name)->accessibleName(); }
-    [[nodiscard]] ProblemRow* rowOf(const QByteArray& key) const
-    {
-        const QList<ProblemRow*> rows = m_tab->findChildren<ProblemRow*>();
-        const auto found = std::ranges::find_if(
-            rows, [&key](const ProblemRow* row) { return !row->isHidden() && row->problem().keys.contains(key); });
-        return found == rows.end() ? nullptr : *found;
-    }
+    [[nodiscard]] LockTreeItem* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
 
     std::unique_ptr<TraceFixture> m_server;
     std::unique_ptr<HungHolder> m_poller;
@@ -105,7 +101,6 @@ private:
     DeploymentTab* m_tab = nullptr;
     QTimer m_orders;
     int m_order = 0;
-    int m_orderRow = -1;
 };
 
 void MonitorTest::initTestCase()
@@ -138,59 +133,32 @@ void MonitorTest::cleanupTestCase()
 
 void MonitorTest::groupsShowTheirActivity()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(cell(u"lock:order:*"_s, GroupTrendModel::UsualHold).endsWith(u"s"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status("lock:order:*").contains(u"/s \u00b7 usually "), patience);
     QCOMPARE(figure("trendProblems"), u"Problems: Checking…"_s);
-    QVERIFY(cell(u"lock:order:*"_s, GroupTrendModel::Rate).section(u'/', 0, 0).toDouble() > 0);
-    QTRY_COMPARE_WITH_TIMEOUT(cell(u"lock:poller"_s, GroupTrendModel::Held), u"1"_s, patience);
-    m_orderRow = indexOf(u"lock:order:*"_s, GroupTrendModel::Group).row();
-    QTRY_VERIFY(groups()->isVisible() && m_tab->view()->isVisible());
-    const QPoint name = groups()->visualRect(indexOf(u"lock:order:*"_s, GroupTrendModel::Group)).center();
-    for (const bool isFiltered : { true, false }) {
-        QTest::mouseClick(groups()->viewport(), Qt::LeftButton, {}, name);
-        QCOMPARE(m_tab->filterBar()->text().contains(u"lock:order:"), isFiltered);
-    }
-    for (const bool isShown : { false, true }) {
-        QVERIFY(m_fixture->click("groupTrendsButton"));
-        QCOMPARE(groups()->isVisible(), isShown);
-    }
+    QTRY_VERIFY_WITH_TIMEOUT(groupRow("lock:poller") && groupRow("lock:poller")->row.mainLock(), patience);
 }
 
-void MonitorTest::aNewProblemDoesNotMoveTheRowUnderThePointer()
+void MonitorTest::theTableNamesTheWorstProblem()
 {
-    QWidget* table = m_tab->view()->viewport();
-    QCoreApplication::processEvents();
-    QTest::mouseMove(m_fixture->shell->windowHandle(), table->mapTo(m_fixture->shell.get(), QPoint(200, 10)));
-    QTRY_VERIFY(m_tab->view()->underMouse());
-    const QPoint before = table->mapToGlobal(QPoint());
-    const auto* panel = m_tab->findChild<ProblemPanel*>();
     m_poller->startWaiter();
     m_importer->startWaiter();
-    int step = 0;
-    const auto isNamed = [&] {
-        QCursor::setPos(before + QPoint(200 + ++step % 50, 10));
-        return m_tab->summary().tally.problems > 0;
-    };
-    QVERIFY(QTest::qWaitFor(isNamed, patience));
-    QCoreApplication::processEvents();
-    QVERIFY2(allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)));
-    QVERIFY(!rowOf("lock:import") && !rowOf("lock:poller"));
-    QCOMPARE(table->mapToGlobal(QPoint()), before);
-    QCursor::setPos(m_fixture->shell->mapToGlobal(QPoint(2, 2)));
-    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:import") || rowOf("lock:poller"), patience);
+    const auto* panel = m_tab->findChild<ProblemPanel*>();
+    QTRY_VERIFY2_WITH_TIMEOUT(allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)), patience);
+    showTree(*m_tab);
+    QVERIFY2(!allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)));
 }
 
 void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
 {
     QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
-    QCoreApplication::processEvents();
-    QTest::mouseClick(rowOf("lock:poller")->findChild<QToolButton*>(u"declareNormal"_s), Qt::LeftButton);
+    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"This is normal…"_s));
     auto* dialog = m_tab->findChild<NormalGroupDialog*>();
     QVERIFY(dialog && visibleText(*dialog).contains(u"[group lock-poller]\nkey = lock:poller\nrole = leader"));
     QVERIFY(!QFile::exists(m_families->path()));
     keepPicture(*dialog, u"monitor-normal"_s);
     buttonIn(*dialog, u"Declare"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(!rowOf("lock:poller"), patience);
-    QTRY_VERIFY_WITH_TIMEOUT(cell(u"lock:poller"_s, GroupTrendModel::Role).startsWith(u"leader, "), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status("lock:poller").startsWith(u"leader, "), patience);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->recordAt(0)->key, "lock:import", patience);
     keepPicture(*m_fixture->shell, u"monitor-declared"_s);
     QVERIFY(m_fixture->click("undoDeclaration"));
@@ -198,7 +166,7 @@ void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
     QCOMPARE(QFileInfo(m_families->path()).size(), 0);
 
     // The orders are released all the time, which no leader does.
-    Q_EMIT groups()->normalRequested("lock:order:1", LockRole::Leader);
+    m_tab->findChild<GroupDeclarer*>()->ask("lock:order:1", LockRole::Leader);
     dialog = m_tab->findChildren<NormalGroupDialog*>().constLast();
     QVERIFY2(visibleText(*dialog).contains(u"behaves like a mutex"), qPrintable(visibleText(*dialog)));
     QVERIFY(!buttonIn(*dialog, u"Declare"_s)->isEnabled());
@@ -219,7 +187,7 @@ void MonitorTest::everyViewHasTheSameCount()
     QCOMPARE(m_tab->model()->index(0, int(LockColumn::State)).data().toString(), u"possibly blocking"_s);
     QCOMPARE(m_fixture->visible<Badge>("tabAlerts")->text(), u"2"_s);
     QVERIFY(figure("trendProblems").endsWith(u": 2"));
-    QVERIFY(allText(*m_tab->findChild<ProblemPanel*>()).contains(u"2 problems found."));
+    QVERIFY(rowOf("lock:poller") && rowOf("lock:import"));
     keepPicture(*board, u"monitor-board"_s);
     board->close();
     m_fixture->shell->setCurrentTab(nullptr);
@@ -230,13 +198,17 @@ void MonitorTest::everyViewHasTheSameCount()
 
 void MonitorTest::stoppedWorkersAreObvious()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(cell(u"lock:order:*"_s, GroupTrendModel::Status).startsWith(u"Quiet since "), patience);
+    // The last lock of the stopped workers may have turned the group's row into a lead or a problem.
+    const auto isQuiet = [](const GroupTrend& group) {
+        return group.name() == "lock:order:*" && groupRowStatus({}, group, {}, {}).startsWith(u"Quiet since ");
+    };
+    const LockTrends& trends = m_tab->findChild<TrendSampler*>()->trends();
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(trends.groups(), isQuiet), patience);
     QVERIFY2(figure("trendRate").contains(u"none since "), qPrintable(figure("trendRate")));
     QVERIFY(allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "));
     ProblemTally calm = m_tab->summary().tally;
     calm.problems = 0;
     QVERIFY(!tallySentence(calm).contains(u"No problems"));
-    QCOMPARE(indexOf(u"lock:order:*"_s, GroupTrendModel::Group).row(), m_orderRow);
     keepPicture(*m_fixture->shell, u"monitor-quiet"_s);
 
     m_fixture->action(ActionId::WallBoard)->trigger();
@@ -255,7 +227,7 @@ void MonitorTest::stoppedWorkersAreObvious()
 
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
 {
-    rowOf("lock:poller")->findChild<QToolButton*>(u"releaseLocks"_s)->click();
+    clickMainAction(*m_tab, rowOf("lock:poller"));
     ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
     QCoreApplication::processEvents(); // the dialog makes room for what it has read
@@ -300,10 +272,10 @@ void MonitorTest::draggingSelectsAPeriod()
     const auto* list = m_tab->findChild<QTreeWidget*>(u"incidents"_s);
     const int all = list->topLevelItemCount();
     QVERIFY(m_fixture->clickView(ActionId::FocusTable));
-    const QRect timeline = groups()->visualRect(indexOf(u"lock:order:*"_s, GroupTrendModel::Timeline));
+    const QRect timeline = cellRect(groups()->topRow(0), LockTreeItem::Timeline);
     QTest::mousePress(groups()->viewport(), Qt::LeftButton, {}, timeline.center());
     QTest::mouseRelease(groups()->viewport(), Qt::LeftButton, {}, timeline.topRight());
-    const SelectedPeriod period = static_cast<GroupTrendModel*>(groups()->model())->period();
+    const SelectedPeriod period = groups()->period();
     QVERIFY(period.untilMs - period.fromMs >= 25'000);
     QVERIFY(visibleText(*m_tab).contains(period.text()));
     keepPicture(*m_fixture->shell, u"monitor-period"_s);

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
-#include "common/lockactionbar.h"
+#include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
-#include "common/widgets/elidedlabel.h"
 #include "deployment/problemwatch.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -15,7 +14,6 @@
 #include "operations/typedconfirmation.h"
 #include "past/holdspanel.h"
 #include "problems/problempanel.h"
-#include "problems/problemrow.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/tracefixture.h"
@@ -24,6 +22,7 @@
 #include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
 #include "ui/tabinshell.h"
+#include "ui/treerows.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -91,15 +90,6 @@ private:
     int m_steps = 0;
 };
 
-ProblemRow* problemRowOf(const DeploymentTab& tab, ProblemKind kind)
-{
-    for (ProblemRow* row : tab.findChildren<ProblemRow*>()) {
-        if (!row->isHidden() && row->problem().kind == kind)
-            return row;
-    }
-    return nullptr;
-}
-
 QToolButton* actionIn(const QWidget* place, const char* name)
 {
     return place->findChild<QToolButton*>(QString::fromLatin1(name));
@@ -132,7 +122,6 @@ private Q_SLOTS:
     void theReleaseDialogIsShortAndStandsStill();
     void aDeadlockOffersBothLocks();
     void eachReleaseOpensByClickAndByKeyboard();
-    void arrowKeysMoveBetweenProblems();
     void otherPagesHaveTheSameActions();
     void aProblemOpensItsEvidence();
     void historyNamesTheHolder();
@@ -150,7 +139,10 @@ private Q_SLOTS:
     void theDemoDiagnosesItself();
 
 private:
-    [[nodiscard]] ProblemRow* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
+    [[nodiscard]] LockTreeItem* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
+    [[nodiscard]] Problem problem(ProblemKind kind) const { return row(kind) ? *row(kind)->row.problem : Problem(); }
+    void select(ProblemKind kind) const { clickCell(*m_tab, row(kind), LockTreeItem::Status); }
+    void release(ProblemKind kind) const { clickMainAction(*m_tab, row(kind)); }
     [[nodiscard]] TraceFlow& flow() const { return *m_tab->findChild<TraceFlow*>(); }
     [[nodiscard]] ForceReleaseDialog* dialog() const
     {
@@ -170,12 +162,14 @@ private:
 
 void ProblemPanelTest::initTestCase()
 {
+    installTranslations(*qApp, QLocale(QLocale::English)); // for the plurals in the manual's pictures
     applyTheme(ThemeMode::Light);
     m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
     m_incident = std::make_unique<StagedIncident>(*m_server);
     m_fixture = std::make_unique<ShellFixture>();
     m_tab = m_fixture->shell->openSaved(
         m_fixture->save(u"orders"_s, m_server->server->tcpSpec(), Environment::Production));
+    showTree(*m_tab);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), stagedChunks + 3, incidentPatience);
 }
 
@@ -184,6 +178,7 @@ void ProblemPanelTest::cleanup()
     Presentation::instance().setOn(false);
     (void)takeDialogKey();
     m_tab->pages().open(ActionId::FocusTable);
+    showTree(*m_tab);
 }
 
 void ProblemPanelTest::cleanupTestCase()
@@ -219,13 +214,13 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 {
     QTRY_VERIFY_WITH_TIMEOUT(row(ProblemKind::Abandoned), incidentPatience);
     QVERIFY(QTest::qWaitForWindowActive(m_fixture->shell.get()));
-    QTest::keyClick(m_tab->view(), Qt::Key_F7);
+    QTest::keyClick(treeOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QCOMPARE(QApplication::focusWidget(), m_fixture->visible("startTrace"));
     keepPicture(*m_fixture->shell, u"problems-consent"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
     QCOMPARE(flow().step(), TraceFlow::Step::Idle);
-    QTest::keyClick(m_tab->view(), Qt::Key_F7);
+    QTest::keyClick(treeOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return); // Cancel
@@ -253,19 +248,19 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
     QTRY_VERIFY_WITH_TIMEOUT(
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 3, incidentPatience); // for the Overview
-    const QString deadlock = namesIn(*row(ProblemKind::Deadlock));
+    const QString deadlock = spokenText(row(ProblemKind::Deadlock));
     QVERIFY2(deadlock.contains(QRegularExpression(u"transfer-[ab] and transfer-[ab] wait for each other"_s)),
         qPrintable(deadlock));
     QVERIFY2(deadlock.contains(u"2 blocked"), qPrintable(deadlock));
-    const QString blocking = namesIn(*row(ProblemKind::Blocking));
+    const QString blocking = spokenText(row(ProblemKind::Blocking));
     QVERIFY2(blocking.contains(u"billing-worker-1 is alive, no handover") && blocking.contains(u"5 blocked"),
         qPrintable(blocking));
-    QCOMPARE(row(ProblemKind::Blocking)->problem().waiters, 5);
-    QVERIFY(row(ProblemKind::Blocking)->accessibleName().startsWith(u"Blocks clients"));
-    QVERIFY(actionIn(row(ProblemKind::Blocking), "releaseLocks")->accessibleName().endsWith(u"lock:billing:run"));
-    QCOMPARE(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks);
-    QVERIFY(
-        row(ProblemKind::Abandoned)->y() > std::max(row(ProblemKind::Deadlock)->y(), row(ProblemKind::Blocking)->y()));
+    QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
+    QVERIFY(blocking.startsWith(u"Blocks clients"));
+    QCOMPARE(row(ProblemKind::Blocking)->text(LockTreeItem::Ttl), u"Release…"_s);
+    QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
+    QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topRow(2), row(ProblemKind::Abandoned), incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topLevelItemCount(), 3, incidentPatience); // no group repeats a problem
 }
 
 void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
@@ -277,9 +272,9 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     QCOMPARE(cell(3, LockColumn::State), u"abandoned"_s);
     QVERIFY(cell(2, LockColumn::Owner).startsWith(u"billing-worker-1"));
     QVERIFY(m_tab->view()->isColumnHidden(int(LockColumn::Family)));
-    actionIn(row(ProblemKind::Abandoned), "showLocks")->click();
+    QVERIFY(triggerRowAction(*m_tab, row(ProblemKind::Abandoned), u"Show in the table"_s));
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
-    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    select(ProblemKind::Blocking);
     QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
     QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
     QVERIFY(m_fixture->visible<QLabel>("signsOfLife")->text().contains(u"is alive"));
@@ -289,7 +284,7 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
 
 void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
 {
-    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    select(ProblemKind::Blocking);
     actionIn(m_tab, "moreDetails")->setChecked(true);
     QString details;
     const auto isReadAndAlive = [this, &details] {
@@ -318,7 +313,7 @@ void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
 
 void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
 {
-    actionIn(row(ProblemKind::Blocking), "releaseLocks")->click();
+    release(ProblemKind::Blocking);
     auto* question = m_tab->findChild<ArmDialog*>();
     QVERIFY(question && !dialog());
     question->findChild<QLineEdit*>()->setText(u"INC-1"_s);
@@ -335,9 +330,9 @@ void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
 {
     for (const auto& [kind, advice] : { std::pair(ProblemKind::Blocking, u"restart the holder"_s),
              std::pair(ProblemKind::Deadlock, u"break the cycle"_s) }) {
-        actionIn(row(kind), "releaseLocks")->click();
-        const QPushButton* release = buttonIn(*dialog(), u"Force-release"_s);
-        const QRect place = release->geometry();
+        release(kind);
+        const QPushButton* button = buttonIn(*dialog(), u"Force-release"_s);
+        const QRect place = button->geometry();
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(advice), incidentPatience);
         dialog()->findChild<QLineEdit*>()->setText(u"INC-1"_s);
         dialog()->findChild<TypedConfirmation*>()->setText(
@@ -348,14 +343,14 @@ void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
             text += u' ' + choice->text();
         keepPicture(*dialog(), u"release-"_s + problemKindName(kind));
         QVERIFY2(text.simplified().split(u' ').size() <= 70, qPrintable(text));
-        QCOMPARE(release->geometry(), place);
+        QCOMPARE(button->geometry(), place);
         QVERIFY(!takeDialogKey().isEmpty());
     }
 }
 
 void ProblemPanelTest::aDeadlockOffersBothLocks()
 {
-    actionIn(row(ProblemKind::Deadlock), "releaseLocks")->click();
+    release(ProblemKind::Deadlock);
     dialog()->findChild<QLineEdit*>()->setText(u"INC-2"_s);
     const auto choice = [this](qsizetype index) { return dialog()->findChildren<QRadioButton*>().value(index); };
     QVERIFY(choice(0) && choice(1));
@@ -374,22 +369,15 @@ void ProblemPanelTest::aDeadlockOffersBothLocks()
 void ProblemPanelTest::eachReleaseOpensByClickAndByKeyboard()
 {
     for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking, ProblemKind::Abandoned }) {
-        QTest::mouseClick(actionIn(row(kind), "releaseLocks"), Qt::LeftButton);
-        QVERIFY(row(kind)->problem().keys.contains(takeDialogKey()));
+        const QByteArrayList keys = problem(kind).keys;
+        release(kind);
+        QVERIFY(keys.contains(takeDialogKey()));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_F7, Qt::ShiftModifier);
-        for (int tabs = 0; tabs < 12 && !row(kind)->isAncestorOf(QApplication::focusWidget()); ++tabs)
-            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        for (int steps = 0; steps < 12 && !row(kind)->isSelected(); ++steps)
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
-        QVERIFY(row(kind)->problem().keys.contains(takeDialogKey()));
+        QVERIFY(keys.contains(takeDialogKey()));
     }
-}
-
-void ProblemPanelTest::arrowKeysMoveBetweenProblems()
-{
-    QTest::keyClick(QApplication::focusWidget(), Qt::Key_F7, Qt::ShiftModifier);
-    for (const Qt::Key key : { Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Up, Qt::Key_Down, Qt::Key_Delete })
-        QTest::keyClick(QApplication::focusWidget(), key);
-    QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
 }
 
 static StoryPage* openTrace(const DeploymentTab& tab)
@@ -402,8 +390,8 @@ static StoryPage* openTrace(const DeploymentTab& tab)
 void ProblemPanelTest::aProblemOpensItsEvidence()
 {
     for (const ProblemKind kind : { ProblemKind::Blocking, ProblemKind::Deadlock }) {
-        const QByteArray key = row(kind)->problem().locks.front()->key;
-        actionIn(row(kind), "historyOfLocks")->click();
+        const QByteArray key = problem(kind).locks.front()->key;
+        QVERIFY(triggerRowAction(*m_tab, row(kind), u"History"_s));
         QCOMPARE(m_tab->pages().current(), ActionId::ShowHistory);
         QCOMPARE(flow().step(), TraceFlow::Step::Idle); // the diagnosis already has the evidence
         QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().startsWith(problemKindTitle(kind)));
@@ -412,7 +400,7 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QVERIFY(std::ranges::any_of(shown.story,
             [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
         keepPicture(*m_fixture->shell, u"story-"_s + problemKindName(kind));
-        QVERIFY(m_fixture->click("leaveStory") && m_tab->view()->isVisible());
+        QVERIFY(m_fixture->click("leaveStory") && treeOf(*m_tab)->isVisible());
     }
     const QString page = visibleText(*openTrace(*m_tab));
     QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
@@ -469,9 +457,7 @@ void ProblemPanelTest::historyNamesTheHolder()
 
 void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
 {
-    QMenu* copy = actionIn(row(ProblemKind::Abandoned), "copyLocks")->menu();
-    Q_EMIT copy->aboutToShow();
-    copy->actions().constLast()->trigger();
+    QVERIFY(triggerRowAction(*m_tab, row(ProblemKind::Abandoned), u"Copy suggested commands"_s));
     QCOMPARE(QGuiApplication::clipboard()->text().count(u"lockscope-cli force-release"), 3);
 
     const QByteArray text = exportedIncident();
@@ -481,11 +467,15 @@ void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
 
 void ProblemPanelTest::presentationModeHidesClients()
 {
-    actionIn(row(ProblemKind::Deadlock), "showLocks")->click();
+    select(ProblemKind::Deadlock);
     actionIn(m_tab, "moreDetails")->setChecked(true);
     Presentation::instance().setOn(true);
     QVERIFY(row(ProblemKind::Deadlock));
-    const QString shown = namesIn(*m_tab);
+    QString shown = namesIn(*m_tab);
+    for (QTreeWidgetItemIterator item(treeOf(*m_tab)); *item; ++item) {
+        for (int column = 0; column < LockTreeItem::ColumnCount; ++column)
+            shown += u'\n' + (*item)->text(column) + u'\n' + (*item)->toolTip(column);
+    }
     actionIn(m_tab, "moreDetails")->setChecked(false);
     const QStringList leaks
         = shown.split(u'\n').filter(QRegularExpression(uR"(transfer-|billing-worker|127\.0\.0\.1)"_s));
@@ -495,7 +485,7 @@ void ProblemPanelTest::presentationModeHidesClients()
 void ProblemPanelTest::nothingOverlaps()
 {
     ShellWindow& shell = *m_fixture->shell;
-    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    select(ProblemKind::Blocking);
     m_fixture->action(ActionId::CopyLink)->trigger();
     for (const QSize size : { QSize(720, 640), QSize(960, 500), QSize(1280, 800) }) {
         shell.resize(size);
@@ -508,16 +498,9 @@ void ProblemPanelTest::nothingOverlaps()
             QTRY_VERIFY2(overlapsIn(shell).isEmpty(), qPrintable(overlapsIn(shell).join(u'\n')));
             keepPicture(shell, u"problems-%1-%2"_s.arg(size.width()).arg(int(isAsking)));
             QCOMPARE(shell.size(), size);
-            // The clients' names must not be cut off.
-            for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking }) {
-                const auto* headline = row(kind) ? row(kind)->findChild<ElidedLabel*>() : nullptr;
-                QTRY_VERIFY(isAsking
-                    || headline->width()
-                        >= headline->fontMetrics().horizontalAdvance(headline->text().section(u',', 0, 0)));
-            }
+            const QRect rows = treeOf(*m_tab)->viewport()->visibleRegion().boundingRect();
             QVERIFY(isAsking
-                || m_tab->view()->viewport()->visibleRegion().boundingRect().height()
-                    >= 2 * m_tab->view()->rowHeight(0));
+                || rows.height() >= 2 * LockTreeItem::heightOf(OutlineRow::Kind::Problem, shell.fontMetrics()));
         }
         flow().cancel();
     }
@@ -525,8 +508,8 @@ void ProblemPanelTest::nothingOverlaps()
 
 void ProblemPanelTest::aBatchNeedsItsConfirmation()
 {
-    QCOMPARE(actionIn(row(ProblemKind::Abandoned), "releaseLocks")->text(), u"Release 30…"_s);
-    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->click();
+    QCOMPARE(row(ProblemKind::Abandoned)->text(LockTreeItem::Ttl), u"Release 30…"_s);
+    release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QCOMPARE(dialog()->review().count(), 10); // the safety limit
     QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(u"Recommendation: release only if"), incidentPatience);
@@ -541,7 +524,7 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     QVERIFY(list->headerItem()->text(4) == u"Waiting" && list->topLevelItem(0)->text(4) == u"0"); // as the trace saw
     QTest::keyClick(reason, Qt::Key_Escape);
     QVERIFY(!dialog());
-    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->click();
+    release(ProblemKind::Abandoned);
     QCOMPARE(dialog()->entries().order.reason, u"importer crashed"_s);
 }
 
@@ -556,7 +539,7 @@ void ProblemPanelTest::theExportedTimelineHasReleasedLocks()
     buttonIn(*dialog(), u"Force-release"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), incidentPatience);
     QCOMPARE(takeDialogKey(), "lock:import:chunk:7");
-    QTRY_COMPARE_WITH_TIMEOUT(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks - 1, incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(problem(ProblemKind::Abandoned).keys.size(), stagedChunks - 1, incidentPatience);
     const QString text = QString::fromUtf8(exportedIncident());
     QVERIFY2(text.section(u"## Timeline"_s, 1).section(u"## Actions"_s, 0, 0).contains(u"lock:import:chunk:7"),
         qPrintable(text));
@@ -564,11 +547,11 @@ void ProblemPanelTest::theExportedTimelineHasReleasedLocks()
 
 void ProblemPanelTest::theFocusFollowsItsProblem()
 {
-    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->setFocus();
+    select(ProblemKind::Abandoned);
     m_incident.reset();
     m_server->client.run({ "DEL", "lock:billing:run" });
     QTRY_VERIFY_WITH_TIMEOUT(!row(ProblemKind::Blocking), incidentPatience);
-    QCOMPARE(QApplication::focusWidget(), actionIn(row(ProblemKind::Abandoned), "releaseLocks"));
+    QCOMPARE(treeOf(*m_tab)->selectedRow(), row(ProblemKind::Abandoned));
 }
 
 void ProblemPanelTest::anOldFindingSparesTheNextHolder()
@@ -592,7 +575,7 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     QTRY_COMPARE_WITH_TIMEOUT(tab->model()->rowCount(), 1, incidentPatience);
     const auto* panel = tab->findChild<ProblemPanel*>();
     QTRY_VERIFY2_WITH_TIMEOUT(namesIn(*panel).contains(u"Checking…"), qPrintable(namesIn(*panel)), incidentPatience);
-    QVERIFY(panel->height() < 2 * panel->fontMetrics().height());
+    QVERIFY(panel->height() < 3 * panel->fontMetrics().height());
     keepPicture(*other.shell, u"problems-none"_s);
 
     // Without a trace, the Overview cannot know that there is no deadlock.
@@ -614,11 +597,12 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
     server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10800" });
     const ShellFixture other;
-    const auto* panel = other.shell->openAddress({ server.server->spec() })->findChild<ProblemPanel*>();
+    const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
+    showTree(*tab);
     QTRY_VERIFY2_WITH_TIMEOUT(
-        namesIn(*panel).contains(u"Unverified: lock:cron:export. The lock has been held for at least 3 h"),
-        qPrintable(namesIn(*panel)), incidentPatience);
-    QVERIFY(!namesIn(*panel).contains(u"No problems found"));
+        spokenTree(*tab).contains(u"Unverified\nlock:cron:export\nThe lock has been held for at least 3 h"),
+        qPrintable(spokenTree(*tab)), incidentPatience);
+    QVERIFY(!namesIn(*tab).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
 
     const QByteArray longKey = "lock:" + QByteArray(400, 'w');
@@ -626,11 +610,10 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     unread.client.run({ "RESTORE", longKey, "64800000", dump, "IDLETIME", "20000" });
     const ShellFixture small;
     small.shell->resize(800, 480);
-    panel = small.shell->openAddress({ unread.server->spec() })->findChild<ProblemPanel*>();
+    tab = small.shell->openAddress({ unread.server->spec() });
+    showTree(*tab);
     QTRY_VERIFY2_WITH_TIMEOUT(
-        namesIn(*panel).contains(u"Unverified: lock:www"), qPrintable(namesIn(*panel)), incidentPatience);
-    for (const QList<QWidget*> lines = panel->findChildren<QWidget*>(u"leadFacts"_s); const QWidget* facts : lines)
-        QTRY_VERIFY(!facts->isVisible() || facts->width() > panel->width() / 3);
+        spokenTree(*tab).contains(u"Unverified\nlock:www"), qPrintable(spokenTree(*tab)), incidentPatience);
     keepPicture(*small.shell, u"problems-lead-small"_s);
 }
 
@@ -644,9 +627,9 @@ void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
     server.cli.setEnvironment(u"XDG_DATA_HOME"_s, qEnvironmentVariable("XDG_DATA_HOME"));
     QCOMPARE(server.cli.run({ u"list"_s }).status, 0);
     server.client.run({ "SET", "lock:cron:export", "another", "NX" }); // a refusal resets the idle time
-    const auto* panel = other.shell->openAddress({ server.server->tcpSpec() })->findChild<ProblemPanel*>();
+    const DeploymentTab* tab = other.shell->openAddress({ server.server->tcpSpec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        namesIn(*panel).contains(u"held for at least 3 h"), qPrintable(namesIn(*panel)), incidentPatience);
+        spokenTree(*tab).contains(u"held for at least 3 h"), qPrintable(spokenTree(*tab)), incidentPatience);
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
@@ -655,30 +638,9 @@ void ProblemPanelTest::onlyAStuckLockOffersARelease()
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);
-    ProblemRow* row = problemRowOf(*tab, ProblemKind::Failing);
-    QVERIFY(row->accessibleName().contains(u"refuses writes") && !actionIn(row, "releaseLocks")->isEnabled());
-
-    for (const TraceSeverity severity : { TraceSeverity::Warning, TraceSeverity::Info }) {
-        Problem leader = Problem::of(Rule::NoHandover, severity, TraceCertainty::Observed);
-        leader.keys = { "cron:leader" };
-        leader.locks = { LockRecord() };
-        row->showProblem(leader, steadyNow(), false);
-        QCOMPARE(actionIn(row, "releaseLocks")->isEnabled(), severity == TraceSeverity::Warning);
-        QCOMPARE(actionIn(row, "releaseLocks")->isHidden(), severity == TraceSeverity::Info);
-        QCOMPARE(row->accessibleName().startsWith(u"Worth checking"), severity == TraceSeverity::Info);
-    }
-
-    // The single line of a remark names its lock, also if the holder is known.
-    HoldEvidence evidence;
-    evidence.holders.emplace_back().client.name = "indexer";
-    LockRecord lock;
-    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
-    Problem remark = Problem::of(Rule::NoHandover, TraceSeverity::Info, TraceCertainty::Observed);
-    remark.keys = { "lock:reindex" };
-    remark.locks = { lock };
-    remark.verdict.liveness = Liveness::Alive;
-    row->showProblem(remark, steadyNow(), false);
-    QVERIFY2(row->accessibleName().contains(u"lock:reindex: indexer"), qPrintable(row->accessibleName()));
+    const LockTreeItem* failing = problemRowOf(*tab, ProblemKind::Failing);
+    QVERIFY(spokenText(failing).contains(u"refuses writes"));
+    QCOMPARE(failing->text(LockTreeItem::Ttl), u"History"_s);
 }
 
 void ProblemPanelTest::theDemoDiagnosesItself()
@@ -696,10 +658,10 @@ void ProblemPanelTest::theDemoDiagnosesItself()
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
         },
         settings);
+    showTree(host.window);
     host.window.connectTo({ *parseConnectionUri(u"sandbox:?workload=demo"_s), false, {} });
     const auto says = [&host](QStringView text) {
-        const ProblemRow* shown = problemRowOf(host.window, ProblemKind::Deadlock);
-        return shown && namesIn(*shown).contains(text);
+        return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
     QVERIFY(visibleText(host.window).contains(u"This is a demo"));
@@ -724,7 +686,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
             group.name().constData());
     }
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
-    host.window.findChild<ProblemRow*>()->findChild<QAbstractButton*>(u"historyOfLocks"_s)->click();
+    QVERIFY(triggerRowAction(host.window, problemRowOf(host.window, ProblemKind::Deadlock), u"History"_s));
     const QWidget* trace = host.window.findChild<StoryPage*>();
     QTRY_VERIFY(trace->findChild<StoryView*>()->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(namesIn(*trace).contains(u"transfer-a"), incidentPatience);

@@ -3,14 +3,12 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "past/recordingkeeper.h"
 #include "problems/problempanel.h"
-#include "problems/problemrow.h"
 #include "recording/incidentfile.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
-
-#include <QToolButton>
+#include "ui/treerows.h"
 
 using namespace Qt::StringLiterals;
 
@@ -34,13 +32,13 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     DeploymentTab* tab = window.shell->openAddress({ server.server->tcpSpec() });
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, patience);
     tab->findChild<ProblemPanel*>()->diagnoseNow();
-    const auto* row = tab->findChild<ProblemRow*>();
-    QTRY_COMPARE_WITH_TIMEOUT(row->problem().rule, Rule::NoFreePermit, patience);
+    const auto row = [tab] { return problemRowOf(*tab, "uploads"); };
+    QTRY_VERIFY_WITH_TIMEOUT(row() && row()->row.problem->rule == Rule::NoFreePermit, patience);
     tab->findChild<TraceFlow*>()->finishEarly();
     const QString incidents = incidentFileOf(tab->findChild<RecordingKeeper*>()->file());
     QTRY_COMPARE_WITH_TIMEOUT(readIncidents(incidents).value().value(0).keys, QByteArrayList { "uploads" }, patience);
 
-    row->findChild<QToolButton*>(u"showLocks"_s)->click();
+    QVERIFY(triggerRowAction(*tab, row(), u"Show in the table"_s));
     QTRY_VERIFY_WITH_TIMEOUT(tab->details()->unlisted(), patience);
     server.client.run({ "SET", "lock:other", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
     QTRY_COMPARE_WITH_TIMEOUT(tab->model()->totalCount(), 1, patience);
@@ -50,7 +48,7 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     QTRY_VERIFY_WITH_TIMEOUT(tab->details()->lock().value_or(LockRecord()).firstSeen > firstSeen, patience);
     keepPicture(*window.shell, u"semaphore-row"_s);
 
-    row->findChild<QToolButton*>(u"historyOfLocks"_s)->click();
+    clickMainAction(*tab, row());
     QTRY_VERIFY(tab->findChild<TraceFindingCard*>());
     QCOMPARE(tab->findChild<TraceFindingCard*>()->accessibleName(), u"Blocking"_s);
     keepPicture(*window.shell, u"semaphore-evidence"_s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "problems/problempanel.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
+#include "ui/treerows.h"
 
 #include <QTreeWidget>
 
@@ -20,16 +20,16 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
 {
     LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
     QVERIFY(live.waitForScan());
-    const auto panelText = [&live] { return allText(*live.part<ProblemPanel>()); };
-    const QString lead = u"Unverified: lock:export. 1 of 1 hold"_s;
+    const auto treeText = [&live] { return spokenTree(*live.window); };
+    const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
     live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "700" });
-    QTRY_VERIFY2_WITH_TIMEOUT(panelText().contains(lead), qPrintable(panelText()), LiveWindow::patienceMs);
+    QTRY_VERIFY2_WITH_TIMEOUT(treeText().contains(lead), qPrintable(treeText()), LiveWindow::patienceMs);
 
     ConnectionChoice choice;
     choice.spec = live.cli.server().spec();
     live.window->connectTo(choice);
-    QTRY_VERIFY(!panelText().contains(lead));
-    QTRY_VERIFY2_WITH_TIMEOUT(panelText().contains(lead), qPrintable(panelText()), LiveWindow::patienceMs);
+    QTRY_VERIFY(!treeText().contains(lead));
+    QTRY_VERIFY2_WITH_TIMEOUT(treeText().contains(lead), qPrintable(treeText()), LiveWindow::patienceMs);
     live.action(ActionId::ShowIncidents)->trigger();
     QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(3), u"unverified"_s);
 }

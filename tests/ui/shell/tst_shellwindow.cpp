@@ -228,6 +228,7 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
         old.addDockWidget(Qt::LeftDockWidgetArea, dock);
         dock->setVisible(isShown);
     }
+    fixture.settings.setValue(Setting::Panels, QByteArray());
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
     fixture.openFake(QStringLiteral("orders"));
     QVERIFY(fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());

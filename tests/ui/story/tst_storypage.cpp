@@ -11,6 +11,7 @@
 #include "tab/pastcontrol.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
+#include "ui/treerows.h"
 
 #include <QLineEdit>
 #include <QListWidget>
@@ -152,7 +153,8 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
     m_tab->findChild<ProblemPanel*>()->diagnoseNow();
     QVERIFY(m_server->waitUntilMonitored());
     runTwice();
-    QVERIFY(QTest::qWaitFor([this] { return m_window->click("historyOfLocks"); }, patience));
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, QByteArray(key)), patience);
+    QVERIFY(triggerRowAction(*m_tab, problemRowOf(*m_tab, QByteArray(key)), u"History"_s));
     QTRY_VERIFY_WITH_TIMEOUT(draws(StorySpan::Kind::Unprotected), patience);
     m_tab->findChild<TraceFlow*>()->finishEarly();
     QTRY_VERIFY_WITH_TIMEOUT(

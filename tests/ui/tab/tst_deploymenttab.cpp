@@ -17,10 +17,10 @@
 #include "operations/heldlocksquestion.h"
 #include "operations/holdingspanel.h"
 #include "problems/problempanel.h"
-#include "problems/problemrow.h"
 #include "server/serverpage.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
+#include "ui/treerows.h"
 #include "ui/windowfixture.h"
 
 #include <QClipboard>
@@ -604,10 +604,9 @@ void DeploymentTabTest::theTableBeginsNearTheTop()
 void DeploymentTabTest::stuckLocksAreOneClickAway()
 {
     WindowFixture fixture;
-    auto* show = fixture.window.findChild<ProblemRow*>()->findChild<QToolButton*>(QStringLiteral("showLocks"));
-    QTRY_VERIFY(show->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(fixture.window, "migrations:lock"), 30'000);
     QTRY_COMPARE(fixture.window.model()->recordAt(0)->key, QByteArray("migrations:lock")); // first, too
-    show->click();
+    clickCell(fixture.window, problemRowOf(fixture.window, "migrations:lock"), LockTreeItem::Status);
     QCOMPARE(fixture.window.details()->lock()->key, QByteArray("migrations:lock"));
 }
 
