@@ -400,7 +400,10 @@ AlertFileContents parseAlertFile(const QByteArray& text) { return AlertFileParse
 // Each line that begins with "#" and no blank is an example: taking the "#" away makes it work (a test does).
 QByteArray alertFileTemplate()
 {
-    return R"(# Custom alert rules for Lockscope. Lines that begin with # are comments.
+    // The name alone would start the system's `mail`.
+    const QString folder = bundledHookFolder();
+    const QByteArray mail = (folder.isEmpty() ? QByteArray("PREFIX/share/lockscope/hooks") : folder.toUtf8()) + "/mail";
+    QByteArray text = R"(# Custom alert rules for Lockscope. Lines that begin with # are comments.
 # Lockscope reloads this file whenever it changes. For all keys, see docs/alerts.md.
 
 # A lock that is held for too long. The filter has the same syntax as in the window.
@@ -429,9 +432,10 @@ QByteArray alertFileTemplate()
 # "lockscope-cli help alerts" shows where the bundled hooks are installed.
 
 #[hook mail]
-#command = /usr/share/lockscope/hooks/mail oncall@example.org
+#command = MAIL_HOOK oncall@example.org
 #severity = warning
 )";
+    return text.replace("MAIL_HOOK", mail.contains(' ') ? QByteArray('"' + mail + '"') : mail);
 }
 
 } // namespace lockscope

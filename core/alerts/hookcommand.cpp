@@ -2,6 +2,7 @@
 #include "alerts/hookcommand.h"
 
 #include "alerts/alerttext.h"
+#include "base/files/sharedfolder.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -50,11 +51,7 @@ QString hookProgramText(const AlertHook& hook)
     return hook.command.value(0).replace(httpUrlPattern(), QStringLiteral("[URL]"));
 }
 
-QString bundledHookFolder()
-{
-    const QFileInfo folder(QCoreApplication::applicationDirPath() + QStringLiteral("/../share/lockscope/hooks"));
-    return folder.isDir() ? folder.canonicalFilePath() : QString();
-}
+QString bundledHookFolder() { return sharedFolder(u"hooks"); }
 
 QString hookProgram(const AlertHook& hook)
 {

@@ -21,19 +21,26 @@ QString usualLengthText(qint64 ms)
 
 } // namespace
 
-QString usualHoldComparison(const LockRecord& lock, const ProblemReport& report)
+QString usualHoldText(const LockRecord& lock, const ProblemReport& report)
 {
-    const QString held = evidenceAgeText(assess(lock, report.takenAt).heldFor);
     const QByteArray pattern = groupPatternOf(lock.key);
     for (const GroupSummary& group : report.groups) {
         if (group.database == lock.database && group.glob == pattern && group.holdP50Ms >= 0)
-            return DecisionText::tr("held ≥ %1; usually %2").arg(held, usualLengthText(group.holdP50Ms));
+            return usualLengthText(group.holdP50Ms);
     }
     // Earlier sessions have left only a percentile.
     const LockDoubts* doubts = lock.extras->doubts.get();
     if (doubts && doubts->holdLength() == HoldLength::LongerThanPeers)
-        return DecisionText::tr("held ≥ %1; usually at most %2").arg(held, usualLengthText(doubts->usualHoldMs));
+        return DecisionText::tr("at most %1").arg(usualLengthText(doubts->usualHoldMs));
     return {};
+}
+
+QString usualHoldComparison(const LockRecord& lock, const ProblemReport& report)
+{
+    const QString usual = usualHoldText(lock, report);
+    return usual.isEmpty()
+        ? usual
+        : DecisionText::tr("held ≥ %1; usually %2").arg(evidenceAgeText(assess(lock, report.takenAt).heldFor), usual);
 }
 
 QString roleContradiction(const QByteArray& key, LockRole role, const ProblemReport& report)
@@ -52,20 +59,19 @@ QString roleContradiction(const QByteArray& key, LockRole role, const ProblemRep
     return {};
 }
 
-ForceReleaseResult withNamedNextHolder(ForceReleaseResult result, const std::optional<TraceReport>& trace)
+QString tracedHolderName(const QByteArray& token, const std::optional<TraceReport>& trace)
 {
-    if (!trace || !result.next || result.next->kind != NextHolder::Kind::Other)
-        return result;
-    NextHolder& next = *result.next;
-    const quint64 token = traceTokenId(next.token);
+    if (!trace)
+        return {};
+    const quint64 id = traceTokenId(token);
     for (const TracedLock& lock : trace->locks) {
-        const auto holder = std::ranges::find(lock.holders, token, &TracedHolder::tokenId);
-        if (holder != lock.holders.end() && holder->certainty == TraceCertainty::Observed) {
-            next.token = shortClientName(holder->client).toUtf8();
-            next.owner.clear();
-        }
+        const auto holder = std::ranges::find(lock.holders, id, &TracedHolder::tokenId);
+        if (holder != lock.holders.end() && holder->certainty == TraceCertainty::Observed)
+            return shortClientName(holder->client);
     }
-    return result;
+    // A short hold may have ended before the report was made.
+    const auto acquired = std::ranges::find(trace->story, id, &StoryEvent::tokenId);
+    return acquired == trace->story.end() ? QString() : acquired->client;
 }
 
 } // namespace lockscope

@@ -155,6 +155,21 @@ std::pair<bool, qint64> weightOfStoryLane(const StoryLane& lane, qint64 focusMs)
     return weight;
 }
 
+/// Removes and returns the waits that began while the client held another lock.
+QList<StorySpan> takeWaitsDuringHolds(StoryLane& lane, const LockStory& story)
+{
+    const QList<StorySpan> all = std::exchange(lane.spans, {});
+    QList<StorySpan> waits;
+    for (const StorySpan& span : all) {
+        const auto covers = [&](const StorySpan& hold) {
+            return hold.kind == StorySpanKind::Holding && hold.fromMs <= span.fromMs && span.fromMs < hold.untilMs
+                && story[hold.event].key != story[span.event].key;
+        };
+        (span.kind == StorySpanKind::Waiting && std::ranges::any_of(all, covers) ? waits : lane.spans) += span;
+    }
+    return waits;
+}
+
 } // namespace
 
 QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs, bool expectsRelease)
@@ -168,6 +183,10 @@ QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs
             others.spans += lanes.takeLast().spans;
     }
     std::ranges::stable_sort(lanes, {}, startOfStoryLane);
+    for (qsizetype i = lanes.size() - 1; i >= 0; --i) {
+        if (const QList<StorySpan> waits = takeWaitsDuringHolds(lanes[i], story); !waits.isEmpty())
+            lanes.insert(i + 1, { .client = lanes.at(i).client, .spans = waits, .isWaitsOnly = true });
+    }
     if (others.clients > 0)
         lanes.append(others);
     for (StoryLane& lane : lanes)

@@ -28,9 +28,11 @@ struct StoryLane {
     QString client {}; ///< as in the story; empty if unknown
     qsizetype clients = 1; ///< more if the lane combines clients; `client` is then empty
     QList<StorySpan> spans {}; ///< in the order of their kinds
+    /// A second lane of the previous lane's client, for waits that its hold of another lock would cover.
+    bool isWaitsOnly = false;
 };
 
-/// Beyond this number, the least notable clients share the last lane.
+/// Beyond this number of clients, the least notable clients share the last lane.
 inline constexpr qsizetype mostStoryLanes = 8;
 
 /// A hold without an ending lasts until `endMs`. Clients near `focusMs` keep their own lanes. With `expectsRelease`,

@@ -2,7 +2,6 @@
 #include "activity/activitymodel.h"
 
 #include "base/durationtext.h"
-#include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
 #include "common/widgets/bytesview.h"

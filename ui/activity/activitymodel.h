@@ -17,7 +17,6 @@ enum class ActivityColumn : quint8 { Time, Event };
 struct ActivityFilter {
     QByteArray key;
     qint32 database = 0;
-    quint16 node = 0;
 
     friend bool operator==(const ActivityFilter&, const ActivityFilter&) = default;
 };

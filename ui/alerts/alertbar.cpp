@@ -2,11 +2,12 @@
 #include "alerts/alertbar.h"
 
 #include "base/platform/desktop/notificationservice.h"
+#include "common/presentation.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/alertwatch.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -50,14 +51,8 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
     rules->setObjectName(QStringLiteral("alertRules"));
     connect(silences, &QPushButton::clicked, this, &AlertBar::silencesWanted);
     connect(rules, &QPushButton::clicked, this, &AlertBar::rulesWanted);
-    auto* bar = new QHBoxLayout;
-    bar->addWidget(m_summary, 1);
-    bar->addWidget(silences);
-    bar->addWidget(rules);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(bar);
-    layout->addWidget(m_remarks);
+    auto* bar = addParts(new QHBoxLayout, { { m_summary, 1 }, silences, rules });
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { bar, m_remarks });
     if (!NotificationService::isSupported()) {
         QLabel* note
             = textLabel(tr("Desktop notifications are unavailable because this build has no D-Bus support."), this);
@@ -66,22 +61,27 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
     }
     layout->addWidget(m_trouble);
     connect(&alerts, &AlertWatch::changed, this, &AlertBar::refresh);
+    connect(&Presentation::instance(), &Presentation::changed, this, &AlertBar::refresh);
     refresh();
 }
 
 void AlertBar::refresh()
 {
+    // Rules, silences, remarks and errors name servers, commands and people.
+    const bool isPresenting = Presentation::isOn();
+    for (const QList<QPushButton*> buttons = findChildren<QPushButton*>(); QPushButton * button : buttons)
+        button->setHidden(isPresenting);
     m_summary->setText(alertSummary(m_alerts));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
     // Firing alerts get the room.
     const bool qualifiesSummary = m_alerts.firingCount() == 0 || !m_alerts.remarks().coverage.isComplete();
-    m_remarks->setVisible(qualifiesSummary && !m_alerts.remarks().lines.isEmpty());
+    m_remarks->setVisible(!isPresenting && qualifiesSummary && !m_alerts.remarks().lines.isEmpty());
     if (m_alerts.trouble().isEmpty())
         m_trouble->clear();
     else
         m_trouble->showMessage(Tone::Warning,
             tr("The alert rules or silences have errors. The last valid rules and silences remain in effect."),
-            m_alerts.trouble());
+            isPresenting ? QString() : m_alerts.trouble());
 }
 
 } // namespace lockscope

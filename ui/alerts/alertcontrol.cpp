@@ -5,6 +5,7 @@
 #include "alerts/presentablenotice.h"
 #include "alerts/silencesdialog.h"
 #include "common/presentation.h"
+#include "common/widgets/plaindialog.h"
 
 #include <QWidget>
 
@@ -26,9 +27,7 @@ AlertControl::AlertControl(QWidget* window)
 
 void AlertControl::openSilences(const QString& noticeId)
 {
-    auto* dialog = new SilencesDialog(m_alerts, m_alerts.find(noticeId), m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->show();
+    deletedOnClose(new SilencesDialog(m_alerts, m_alerts.find(noticeId), m_window))->show();
 }
 
 void AlertControl::openRules(const QString& newFilter)

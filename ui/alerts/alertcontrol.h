@@ -18,10 +18,6 @@ public:
     [[nodiscard]] const AlertWatch& watch() const { return m_alerts; }
     [[nodiscard]] AlertWatch& watch() { return m_alerts; } ///< for the WatchSession to feed
 
-    /// The table's filter, which can become a rule.
-    void setFilter(const QString& text) { m_filter = text.trimmed(); }
-    /// Opens the rule form with a new rule for that filter.
-    void alertOnFilter() { openRules(m_filter); }
     void openSilences(const QString& noticeId); ///< empty: for no alert in particular
     void openRules(const QString& newFilter); ///< empty: without a new rule
 
@@ -35,7 +31,6 @@ private:
     QWidget* m_window;
     AlertWatch m_alerts;
     DesktopNotifier m_desktop;
-    QString m_filter;
 };
 
 } // namespace lockscope

@@ -6,10 +6,11 @@
 #include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
 #include "common/locktext.h"
+#include "common/presentation.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
@@ -35,7 +36,8 @@ QString lockLine(const NoticedLock& lock)
     if (lock.heldMs > 0)
         facts += AlertDetails::tr("held %1").arg(heldText(Milliseconds(lock.heldMs), lock.heldBound));
     if (lock.waiters > 0)
-        facts += (lock.isWaiterCountExact ? u"" : u"\u2265") + AlertDetails::tr("%Ln waiting", nullptr, lock.waiters);
+        facts += boundsInWords(
+            (lock.isWaiterCountExact ? u"" : u"≥ ") + AlertDetails::tr("%Ln waiting", nullptr, lock.waiters));
     return facts.join(QStringLiteral(" · "));
 }
 
@@ -66,23 +68,15 @@ AlertDetails::AlertDetails(QWidget* parent)
     , m_actions(new LockActionBar(this))
     , m_silence(new QPushButton(tr("&Silence this…"), this))
 {
-    QFont bold = m_cause->font();
-    bold.setBold(true);
-    m_cause->setFont(bold);
+    makeBold(m_cause);
     m_locks->setObjectName(QStringLiteral("noticedLocks"));
     m_locks->setAccessibleName(tr("Locks"));
     m_locks->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_locks->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_silence->setObjectName(QStringLiteral("silenceNotice"));
-    auto* top = new QHBoxLayout;
-    top->addWidget(m_cause, 1);
-    top->addWidget(m_silence, 0, Qt::AlignTop);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 8, 0, 0);
-    layout->addLayout(top);
-    layout->addWidget(m_evidence);
-    layout->addWidget(m_actions, 0, Qt::AlignLeading);
-    layout->addWidget(m_locks);
+    auto* top = addParts(new QHBoxLayout, { { m_cause, 1 }, { m_silence, 0, Qt::AlignTop } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }),
+        { top, m_evidence, { m_actions, 0, Qt::AlignLeading }, m_locks });
     m_actions->setCommands([this] {
         return QList<LockActionBar::Command> { { tr("Command to inspect"), m_notice.look },
             { tr("Command to diagnose"), m_notice.diagnose }, { tr("Command to trace"), m_notice.trace },
@@ -136,7 +130,8 @@ void AlertDetails::showNotice(const Notice& notice)
     m_locks->setVisible(!notice.locks.isEmpty());
     if (m_locks->count() > 0)
         m_locks->setFixedHeight(m_locks->count() * m_locks->sizeHintForRow(0) + 2 * m_locks->frameWidth());
-    m_silence->setVisible(notice.state != NoticeState::Resolved && notice.rule != QLatin1StringView("blind"));
+    m_silence->setVisible(
+        !Presentation::isOn() && notice.state != NoticeState::Resolved && notice.rule != QLatin1StringView("blind"));
 }
 
 } // namespace lockscope

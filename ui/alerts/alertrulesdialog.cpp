@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
@@ -22,7 +23,6 @@
 #include <QSplitter>
 #include <QTabWidget>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -113,9 +113,7 @@ QWidget* AlertRulesDialog::buildEditors()
     path->setElideMode(Qt::ElideMiddle);
     path->setText(m_alerts.rulesFile());
     auto* file = new QWidget(this);
-    auto* layout = new QVBoxLayout(file);
-    layout->addWidget(path);
-    layout->addWidget(m_editor, 1);
+    addParts(new QVBoxLayout(file), { path, { m_editor, 1 } });
     m_tabs->setObjectName(QStringLiteral("ruleTabs"));
     m_tabs->addTab(m_form, tr("Rules"));
     m_tabs->addTab(file, tr("File and hooks"));
@@ -144,15 +142,9 @@ void AlertRulesDialog::build()
     m_preview->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     m_save->setObjectName(QStringLiteral("saveRules"));
     auto* writing = new QWidget(this);
-    auto* above = new QVBoxLayout(writing);
-    above->setContentsMargins(0, 0, 0, 0);
-    above->addWidget(buildEditors(), 1);
-    above->addWidget(m_faults);
+    addParts(flushLayout<QVBoxLayout>(writing), { { buildEditors(), 1 }, m_faults });
     auto* showing = new QWidget(this);
-    auto* below = new QVBoxLayout(showing);
-    below->setContentsMargins(0, 0, 0, 0);
-    below->addWidget(m_previewTitle);
-    below->addWidget(m_preview, 1);
+    addParts(flushLayout<QVBoxLayout>(showing), { m_previewTitle, { m_preview, 1 } });
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->addWidget(writing);
     splitter->addWidget(showing);
@@ -168,10 +160,7 @@ void AlertRulesDialog::build()
         button->setAutoDefault(false); // Enter belongs to the editor
         buttons->addWidget(button);
     }
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_message);
-    layout->addWidget(splitter, 1);
-    layout->addLayout(buttons);
+    addParts(new QVBoxLayout(this), { m_message, { splitter, 1 }, buttons });
 }
 
 void AlertRulesDialog::readFile()

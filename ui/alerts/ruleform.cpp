@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ruleform.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/taborder.h"
@@ -83,13 +84,9 @@ RuleForm::RuleForm(QWidget* parent)
     m_filter->setPlaceholderText(tr("All locks, or a filter such as lock:invoice:* held>10m"));
     m_wait->setToolTip(tr("How long the condition must be true before the alert fires, such as 30s or 5m"));
     m_severity->addItems({ tr("Info"), tr("Warning"), tr("Critical") });
-    auto* name = new QHBoxLayout;
-    name->addWidget(m_name, 1);
-    name->addWidget(m_enabled);
+    auto* name = addParts(new QHBoxLayout, { { m_name, 1 }, m_enabled });
     auto* timing = new QHBoxLayout;
-    timing->addWidget(m_wait, 1);
-    timing->addWidget(new QLabel(tr("Severity:"), this));
-    timing->addWidget(m_severity, 1);
+    addParts(timing, { { m_wait, 1 }, new QLabel(tr("Severity:"), this), { m_severity, 1 } });
     auto* form = new QFormLayout(this);
     form->addRow(tr("Rule:"), buildChoice());
     form->addRow(tr("Name:"), name);
@@ -130,10 +127,7 @@ QLayout* RuleForm::buildCondition()
         m_condition->addItem(tr(choice.title));
     m_condition->setMaxVisibleItems(alertConditionCount);
     m_number->setRange(0, 1'000'000'000);
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_condition, 1);
-    row->addWidget(m_number);
-    return row;
+    return addParts(new QHBoxLayout, { { m_condition, 1 }, m_number });
 }
 
 void RuleForm::wire()

@@ -3,6 +3,7 @@
 
 #include "common/locktext.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
@@ -18,7 +19,6 @@
 #include <QPushButton>
 #include <QSysInfo>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -139,17 +139,10 @@ void SilencesDialog::build()
     form->addRow(tr("&For:"), m_time);
     form->addRow(tr("&Reason (required):"), m_reason);
     form->addRow(QString(), m_add);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_end);
-    buttons->addStretch();
-    buttons->addWidget(m_close);
-    auto* layout = new QVBoxLayout(this);
-    layout->addLayout(form);
-    layout->addWidget(m_message);
+    auto* buttons = addParts(new QHBoxLayout, { m_end, boxStretch(), m_close });
+    auto* layout = addParts(new QVBoxLayout(this), { form, m_message });
     layout->addSpacing(layout->spacing());
-    layout->addWidget(m_listTitle);
-    layout->addWidget(m_list, 1);
-    layout->addLayout(buttons);
+    addParts(layout, { m_listTitle, { m_list, 1 }, buttons });
 }
 
 void SilencesDialog::add()

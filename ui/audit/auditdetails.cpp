@@ -5,11 +5,12 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
+#include "common/widgets/labels.h"
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -57,7 +58,7 @@ QString nodesText(const AuditEntry& entry)
     return lines.join(QLatin1Char('\n'));
 }
 
-QString aftermathText(const AuditEntry& entry)
+QString aftermathText(const AuditEntry& entry, const NextHolders& names)
 {
     if (!entry.aftermath)
         return {};
@@ -66,7 +67,9 @@ QString aftermathText(const AuditEntry& entry)
     // Hand-overs take milliseconds, which a countdown's text would round away.
     const qint64 after = entry.aftermath->afterMs;
     const QString delay = after < 1000 ? QStringLiteral("%1 ms").arg(after) : durationText(Milliseconds(after));
-    return AuditDetails::tr("%1 after %2").arg(entry.aftermath->nextFingerprint, delay);
+    const QString& print = entry.aftermath->nextFingerprint;
+    const QString name = names.nameOf(print);
+    return AuditDetails::tr("%1 after %2").arg(name.isEmpty() ? print : QString(name + u" (" + print + u')'), delay);
 }
 
 QString relatedText(const AuditEntry& entry)
@@ -89,9 +92,7 @@ AuditDetails::AuditDetails(QWidget* parent)
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Entry"));
-    m_nothing->setForegroundRole(QPalette::PlaceholderText);
-    m_nothing->setAlignment(Qt::AlignCenter);
-    m_nothing->setWordWrap(true);
+    makePlaceholder(m_nothing);
     // A grid: QFormLayout of Qt 6.4 writes beyond its arrays when rows with wrapped text are hidden.
     auto* grid = new QGridLayout(m_facts);
     grid->setContentsMargins(4, 4, 4, 4);
@@ -101,9 +102,7 @@ AuditDetails::AuditDetails(QWidget* parent)
         { tr("Entry:"), tr("Time:"), tr("Action:"), tr("Key:"), tr("Library:"), tr("Fingerprint:"), tr("Outcome:"),
             tr("Error:"), tr("Per node:"), tr("Next holder:"), tr("Reason:"), tr("Ticket:"), tr("Who:"),
             tr("Redis user:"), tr("Server:"), tr("Environment:"), tr("Before:"), tr("Related:") }) {
-        auto* value = new QLabel(m_facts);
-        value->setTextFormat(Qt::PlainText);
-        value->setWordWrap(true);
+        QLabel* value = textLabel({}, m_facts);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
         value->setAccessibleName(title);
         auto* label = new QLabel(title, m_facts);
@@ -114,22 +113,12 @@ AuditDetails::AuditDetails(QWidget* parent)
         m_values.push_back(value);
     }
     auto* content = new QWidget(this);
-    auto* layout = new QVBoxLayout(content);
-    layout->addWidget(m_nothing);
-    layout->addWidget(m_facts);
-    layout->addStretch();
+    addParts(new QVBoxLayout(content), { m_nothing, m_facts, boxStretch() });
     setWidget(content);
-    showEntry(nullptr);
+    m_facts->hide();
 }
 
-void AuditDetails::set(size_t line, const QString& text)
-{
-    m_values[line]->setText(text);
-    m_titles[line]->setVisible(!text.isEmpty());
-    m_values[line]->setVisible(!text.isEmpty());
-}
-
-void AuditDetails::showEntry(const AuditEntry* entry)
+void AuditDetails::showEntry(const AuditEntry* entry, const NextHolders& names)
 {
     m_nothing->setVisible(!entry);
     m_facts->setVisible(entry);
@@ -138,12 +127,15 @@ void AuditDetails::showEntry(const AuditEntry* entry)
     size_t line = 0;
     for (const QString& text : { QString::number(entry->id), wallTimeText(entry->atMs), auditActionTitle(entry->action),
              displayText(entry->key), entry->family, fingerprints(*entry), auditOutcomeTitle(entry->outcome),
-             shown(entry->error), nodesText(*entry), aftermathText(*entry), shown(entry->reason), shown(entry->ticket),
-             shown(entry->osUser + QLatin1Char('@') + entry->host), shown(entry->redisUser),
+             shown(entry->error), nodesText(*entry), aftermathText(*entry, names), shown(entry->reason),
+             shown(entry->ticket), shown(entry->osUser + QLatin1Char('@') + entry->host), shown(entry->redisUser),
              QStringLiteral("%1, db %2").arg(shown(entry->server)).arg(entry->database),
              environmentWord(environmentByName(entry->environment).value_or(Environment::Unspecified)),
-             oldValueText(*entry), relatedText(*entry) })
-        set(line++, text);
+             oldValueText(*entry), relatedText(*entry) }) {
+        m_values[line]->setText(text);
+        m_values[line]->setHidden(text.isEmpty());
+        m_titles[line++]->setHidden(text.isEmpty());
+    }
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "audit/auditentry.h"
+#include "common/nextholders.h"
 
 #include <QScrollArea>
 
@@ -16,11 +17,9 @@ class AuditDetails final : public QScrollArea {
     Q_OBJECT
 public:
     explicit AuditDetails(QWidget* parent = nullptr);
-    void showEntry(const AuditEntry* entry); ///< null: nothing is selected
+    void showEntry(const AuditEntry* entry, const NextHolders& names); ///< null: nothing is selected
 
 private:
-    void set(size_t line, const QString& text);
-
     QLabel* m_nothing;
     QWidget* m_facts;
     std::vector<QLabel*> m_titles;

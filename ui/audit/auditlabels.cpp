@@ -23,44 +23,41 @@ Tone auditOutcomeTone(const QString& outcome)
 
 namespace {
 
+struct AuditLabelWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Audit)
+};
+
 QString bareRestoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
         return result.ttlMs < 0
-            ? QCoreApplication::translate("lockscope::Audit", "Restored without a TTL, like the original lock.")
-            : QCoreApplication::translate("lockscope::Audit", "Restored. The lock expires in %1.")
-                  .arg(durationText(Milliseconds(result.ttlMs)));
+            ? AuditLabelWords::tr("Restored without a TTL, like the original lock.")
+            : AuditLabelWords::tr("Restored. The lock expires in %1.").arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::Possible:
         if (result.isTtlChange)
-            return QCoreApplication::translate(
-                "lockscope::Audit", "The lock is unchanged, so its previous TTL can be restored.");
+            return AuditLabelWords::tr("The lock is unchanged, so its previous TTL can be restored.");
         if (result.isOneHolder)
-            return QCoreApplication::translate(
-                "lockscope::Audit", "This holder's lock can be restored without affecting the other holders.");
-        return result.ttlMs < 0 ? QCoreApplication::translate(
-                   "lockscope::Audit", "The key is free. The lock will be restored without a TTL.")
-                                : QCoreApplication::translate(
-                                    "lockscope::Audit", "The key is free. The lock will be restored with a TTL of %1.")
+            return AuditLabelWords::tr("This holder's lock can be restored without affecting the other holders.");
+        return result.ttlMs < 0 ? AuditLabelWords::tr("The key is free. The lock will be restored without a TTL.")
+                                : AuditLabelWords::tr("The key is free. The lock will be restored with a TTL of %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::KeyExists:
         if (result.isTtlChange)
-            return QCoreApplication::translate(
-                "lockscope::Audit", "The lock has been renewed, released or acquired again since its TTL was changed.");
+            return AuditLabelWords::tr(
+                "The lock has been renewed, released or acquired again since its TTL was changed.");
         if (result.isOneHolder)
-            return QCoreApplication::translate("lockscope::Audit",
+            return AuditLabelWords::tr(
                 "The lock was acquired again after its release, so it cannot be restored for this holder.");
-        return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
+        return AuditLabelWords::tr("The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
-        return QCoreApplication::translate(
-            "lockscope::Audit", "The lock would already have expired, so there is nothing to restore.");
+        return AuditLabelWords::tr("The lock would already have expired, so there is nothing to restore.");
     case RestoreOutcome::Refused:
-        return QCoreApplication::translate("lockscope::Audit", "Refused; nothing was changed.");
+        return AuditLabelWords::tr("Refused; nothing was changed.");
     case RestoreOutcome::OutcomeUnknown:
         break;
     }
-    return QCoreApplication::translate(
-        "lockscope::Audit", "Outcome unknown: the reply was lost, and the command is not retried. Check the lock.");
+    return AuditLabelWords::tr("Outcome unknown: the reply was lost, and the command is not retried. Check the lock.");
 }
 
 } // namespace
@@ -73,30 +70,29 @@ QString restoreOutcomeText(const RestoreResult& result)
 
 QString undoReason(const QString& reason)
 {
-    return reason.isEmpty() ? QString() : QCoreApplication::translate("lockscope::Audit", "undo: %1").arg(reason);
+    return reason.isEmpty() ? QString() : AuditLabelWords::tr("undo: %1").arg(reason);
 }
 
 QString whyNoRestore(const AuditEntry& entry)
 {
     if (entry.action == QLatin1StringView(auditaction::writeArmed))
-        return QCoreApplication::translate("lockscope::Audit", "This action did not delete anything");
+        return AuditLabelWords::tr("This action did not delete anything");
     if (entry.restoredBy > 0)
-        return QCoreApplication::translate("lockscope::Audit", "Already restored (see entry %1)").arg(entry.restoredBy);
+        return AuditLabelWords::tr("Already restored (see entry %1)").arg(entry.restoredBy);
     switch (entry.oldValueState) {
     case OldValueState::None:
-        return QCoreApplication::translate("lockscope::Audit", "The entry has no saved value");
+        return AuditLabelWords::tr("The entry has no saved value");
     case OldValueState::TooLarge:
-        return QCoreApplication::translate("lockscope::Audit", "The previous value was too large to save");
+        return AuditLabelWords::tr("The previous value was too large to save");
     case OldValueState::Unreadable:
-        return QCoreApplication::translate(
-            "lockscope::Audit", "The previous value could not be read before the action");
+        return AuditLabelWords::tr("The previous value could not be read before the action");
     case OldValueState::Kept:
         break;
     }
     const bool mayHaveEnded = entry.outcome.isEmpty() || entry.outcome == QLatin1StringView("outcome_unknown");
     if (mayHaveEnded || auditOutcomeTone(entry.outcome) == Tone::Positive)
         return {};
-    return QCoreApplication::translate("lockscope::Audit", "The action did not change anything");
+    return AuditLabelWords::tr("The action did not change anything");
 }
 
 } // namespace lockscope

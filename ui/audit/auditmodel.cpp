@@ -111,25 +111,9 @@ QVariant AuditModel::headerData(int section, Qt::Orientation orientation, int ro
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (AuditColumn(section)) {
-    case AuditColumn::Time:
-        return tr("Time");
-    case AuditColumn::Who:
-        return tr("Who");
-    case AuditColumn::Action:
-        return tr("Action");
-    case AuditColumn::Key:
-        return tr("Key");
-    case AuditColumn::Token:
-        return tr("Fingerprint");
-    case AuditColumn::Outcome:
-        return tr("Outcome");
-    case AuditColumn::Reason:
-        return tr("Reason");
-    case AuditColumn::Server:
-        return tr("Server");
-    }
-    return {};
+    return QStringList { tr("Time"), tr("Who"), tr("Action"), tr("Key"), tr("Fingerprint"), tr("Outcome"), tr("Reason"),
+        tr("Server") }
+        .value(section);
 }
 
 bool AuditModel::canFetchMore(const QModelIndex& parent) const

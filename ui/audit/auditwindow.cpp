@@ -8,11 +8,14 @@
 #include "base/text/plural.h"
 #include "common/sentacts.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/style/characterwidth.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 
 #include <QComboBox>
@@ -25,7 +28,6 @@
 #include <QSplitter>
 #include <QTableView>
 #include <QTimer>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -73,11 +75,7 @@ void AuditWindow::build()
     m_splitter->addWidget(m_view);
     m_splitter->addWidget(m_details);
     m_splitter->setChildrenCollapsible(false);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(buildFilters());
-    layout->addWidget(m_message);
-    layout->addWidget(m_splitter, 1);
-    layout->addWidget(buildButtons());
+    addParts(new QVBoxLayout(this), { buildFilters(), m_message, { m_splitter, 1 }, buildButtons() });
 }
 
 void AuditWindow::setPeriod(const SelectedPeriod& period)
@@ -139,8 +137,7 @@ QWidget* AuditWindow::buildFilters()
     m_since->addItem(tr("Last 30 days"), 30 * 24 * hourMs);
     m_since->setAccessibleName(tr("Time"));
     auto* box = new QWidget(this);
-    auto* layout = new QHBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QHBoxLayout>(box);
     layout->addWidget(m_text, 1);
     for (QComboBox* combo : { m_action, m_outcome, m_since })
         layout->addWidget(combo);
@@ -150,17 +147,14 @@ QWidget* AuditWindow::buildFilters()
 QWidget* AuditWindow::buildButtons()
 {
     auto* box = new QWidget(this);
-    auto* layout = new QHBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QHBoxLayout>(box);
     m_verify->setToolTip(tr("Check whether any entries were changed, removed, reordered or inserted"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     for (QPushButton* button : { m_verify, m_export, m_restore, m_reload }) {
         button->setAutoDefault(false);
         layout->addWidget(button);
     }
-    layout->addStretch();
-    layout->addWidget(m_scope);
-    layout->addWidget(m_count);
+    addParts(layout, { boxStretch(), m_scope, m_count });
     return box;
 }
 
@@ -168,17 +162,10 @@ void AuditWindow::buildView()
 {
     m_view->setModel(m_model);
     m_view->setAccessibleName(tr("Entries"));
-    m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpTable(m_view);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_view->setAlternatingRowColors(true);
-    m_view->setShowGrid(false);
-    m_view->setWordWrap(false);
-    m_view->setTabKeyNavigation(false);
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_view->verticalHeader()->hide();
-    m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 7);
     QHeaderView* header = m_view->horizontalHeader();
-    header->setHighlightSections(false);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     const int character = characterWidth(m_view->fontMetrics());
     for (const auto& [column, characters] :
@@ -189,8 +176,7 @@ void AuditWindow::buildView()
     header->setStretchLastSection(true);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
-    auto* layout = new QVBoxLayout(m_view->viewport());
-    layout->addWidget(m_empty);
+    (new QVBoxLayout(m_view->viewport()))->addWidget(m_empty);
 }
 
 void AuditWindow::wire()
@@ -206,6 +192,7 @@ void AuditWindow::wire()
     connect(m_model, &AuditModel::modelReset, this, &AuditWindow::updateSelection);
     connect(m_model, &AuditModel::failed, this, [this](const Error& error) { m_message->showError(error); });
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &AuditWindow::updateSelection);
+    connect(&m_session.trace().nextHolders(), &NextHolders::changed, this, &AuditWindow::updateSelection);
     connect(m_verify, &QPushButton::clicked, this, &AuditWindow::verify);
     connect(m_export, &QPushButton::clicked, this, &AuditWindow::chooseExport);
     connect(m_restore, &QPushButton::clicked, this, &AuditWindow::openRestore);
@@ -353,7 +340,7 @@ void AuditWindow::updateState()
 void AuditWindow::updateSelection()
 {
     const AuditEntry* entry = m_model->entryAt(m_view->currentIndex().row());
-    m_details->showEntry(entry);
+    m_details->showEntry(entry, m_session.trace().nextHolders());
     QString refusal = entry ? whyNoRestore(*entry) : tr("Select an entry first");
     if (refusal.isEmpty() && !m_session.deployment())
         refusal = tr("Not connected");

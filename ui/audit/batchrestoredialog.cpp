@@ -8,10 +8,12 @@
 #include "base/text/plural.h"
 #include "common/session.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 
 #include <QFormLayout>
 #include <QHeaderView>
@@ -56,10 +58,7 @@ BatchRestoreDialog::BatchRestoreDialog(const Session& session, const QList<Resto
 void BatchRestoreDialog::build()
 {
     setWindowTitle(tr("Restore %n locks", nullptr, int(m_locks.size())));
-    m_list->setAccessibleName(tr("Locks to restore"));
-    m_list->setHeaderLabels({ tr("Key"), tr("State") });
-    m_list->setRootIsDecorated(false);
-    m_list->setUniformRowHeights(true);
+    setUpList(m_list, tr("Locks to restore"), { tr("Key"), tr("State") });
     m_list->setAlternatingRowColors(true);
     m_list->header()->resizeSection(0, batchRestoreSize.width() / 3);
     for (const RestorableLock& lock : m_locks)
@@ -72,24 +71,16 @@ void BatchRestoreDialog::build()
     m_close->setDefault(true);
     auto* form = new QFormLayout;
     form->addRow(tr("&Reason (required):"), m_reason);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_obstacle, 1);
-    buttons->addWidget(m_restore);
-    buttons->addWidget(m_close);
+    auto* buttons = addParts(new QHBoxLayout, { { m_obstacle, 1 }, m_restore, m_close });
     QLabel* server = textLabel(tr("Server: %1").arg(m_session.deployment()->title()), this);
-    QFont bold = server->font();
-    bold.setBold(true);
-    server->setFont(bold);
+    makeBold(server);
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(server);
     layout->addWidget(
         textLabel(tr("Restores each lock with its previous value and remaining TTL, unless another client has acquired "
                      "the lock. The original holders are not notified and may no longer be running."),
             this));
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_message);
-    layout->addLayout(form);
-    layout->addLayout(buttons);
+    addParts(layout, { { m_list, 1 }, m_message, form, buttons });
     m_reason->setFocus();
     resize(fitToScreen(*this, batchRestoreSize));
 }
@@ -165,9 +156,7 @@ QString BatchRestoreDialog::obstacle() const
         return deployment && deployment->writeAccess().needsArming()
             ? tr("This production connection is read-only. Enable writes first.")
             : tr("This connection is read-only");
-    if (!m_outcomes.contains(RestoreOutcome::Possible))
-        return tr("Nothing to restore");
-    return m_reason->text().trimmed().isEmpty() ? tr("A reason is required") : QString();
+    return m_outcomes.contains(RestoreOutcome::Possible) ? QString() : tr("Nothing to restore");
 }
 
 void BatchRestoreDialog::refresh()
@@ -176,7 +165,7 @@ void BatchRestoreDialog::refresh()
     if (m_step == Step::Checking || m_step == Step::Deciding)
         m_restore->setText(tr("Re&store %n locks", nullptr, int(m_outcomes.count(RestoreOutcome::Possible))));
     m_reason->setEnabled(m_step == Step::Checking || m_step == Step::Deciding);
-    m_restore->setEnabled(why.isEmpty());
+    m_restore->setEnabled(why.isEmpty() && !m_reason->text().trimmed().isEmpty());
     m_restore->setVisible(!isFinished());
     m_obstacle->setText(isFinished() ? QString() : why);
     m_close->setText(isFinished() ? tr("&Close") : tr("&Cancel"));

@@ -9,6 +9,7 @@
 #include "common/sentacts.h"
 #include "common/session.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -21,7 +22,6 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QTimer>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -68,11 +68,10 @@ void RestoreDialog::build(const AuditEntry& entry)
     setWindowTitle(tr("Restore a lock"));
     setMinimumWidth(restoreDialogWidth);
     m_strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation
-        = new QLabel(tr("Restores the lock with its previous value and remaining TTL, unless another client has "
-                        "acquired the lock. The original holder is not notified and may no longer be running."),
+    QLabel* explanation
+        = textLabel(tr("Restores the lock with its previous value and remaining TTL, unless another client has "
+                       "acquired the lock. The original holder is not notified and may no longer be running."),
             this);
-    explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));
     m_reason->setPlaceholderText(tr("for example: the worker was still running"));
     m_reason->setText(undoReason(entry.reason));
@@ -92,18 +91,8 @@ void RestoreDialog::build(const AuditEntry& entry)
     form->addRow(tr("Server:"),
         textLabel(QStringLiteral("%1, db %2").arg(displayText(entry.server.toUtf8())).arg(entry.database), this));
     form->addRow(tr("&Reason (required):"), m_reason);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_missing, 1);
-    buttons->addWidget(m_restore);
-    buttons->addWidget(m_close);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_strip);
-    layout->addWidget(explanation);
-    layout->addLayout(form);
-    layout->addWidget(m_message);
-    layout->addWidget(m_elsewhere);
-    layout->addStretch();
-    layout->addLayout(buttons);
+    auto* buttons = addParts(new QHBoxLayout, { { m_missing, 1 }, m_restore, m_close });
+    addParts(new QVBoxLayout(this), { m_strip, explanation, form, m_message, m_elsewhere, boxStretch(), buttons });
     m_reason->setFocus();
 }
 
@@ -204,8 +193,6 @@ void RestoreDialog::updateButtons()
         missing = tr("This production connection is read-only. Enable writes first.");
     else if (refused)
         missing = tr("This connection is read-only");
-    else if (m_possible && !reasoned)
-        missing = tr("A reason is required");
     m_missing->setText(m_finished ? QString() : missing);
     m_close->setText(m_finished ? tr("&Close") : tr("&Cancel"));
 }

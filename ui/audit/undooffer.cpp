@@ -6,6 +6,7 @@
 #include "common/sentacts.h"
 #include "common/session.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 
 #include <QPushButton>
 
@@ -77,9 +78,7 @@ void UndoOffer::take()
         return;
     if (m_locks.size() == 1)
         return Q_EMIT taken(m_locks.constFirst().auditId);
-    auto* dialog = new BatchRestoreDialog(m_session, m_locks, m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    deletedOnClose(new BatchRestoreDialog(m_session, m_locks, m_window))->open();
 }
 
 void UndoOffer::withdraw()

@@ -4,19 +4,18 @@
 #include "assessment/problemtext.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
-#include "base/text/bytetext.h"
 #include "board/boardfigure.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
 #include "common/sessiontrace.h"
 #include "common/urgencytone.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "locks/status/coverage.h"
 #include "locks/status/health.h"
-#include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 
-#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
@@ -30,7 +29,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto boardPause = 1s;
-constexpr int longestBoardKey = 80;
 
 QString number(quint64 count) { return QLocale().toString(qulonglong(count)); }
 
@@ -45,8 +43,7 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     , m_held(new BoardFigure(tr("Locks held"), this))
     , m_problems(new BoardFigure(tr("Problems"), this))
     , m_blocked(new BoardFigure(tr("Blocked clients"), this))
-    , m_oldest(new BoardFigure(tr("Held longest"), this))
-    , m_picture(new BoardFigure(tr("Gaps"), this))
+    , m_picture(new BoardFigure(tr("Status"), this))
 {
     setObjectName(QStringLiteral("wallBoard"));
     setWindowTitle(tr("Wall board"));
@@ -56,32 +53,16 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     m_held->setObjectName(QStringLiteral("boardHeld"));
     m_problems->setObjectName(QStringLiteral("boardProblems"));
     m_blocked->setObjectName(QStringLiteral("boardBlocked"));
-    m_oldest->setObjectName(QStringLiteral("boardOldest"));
-    m_picture->setObjectName(QStringLiteral("boardGaps"));
+    m_picture->setObjectName(QStringLiteral("boardStatus"));
     for (QLabel* line : { m_title, m_clock }) {
         line->setTextFormat(Qt::PlainText);
         line->setForegroundRole(QPalette::PlaceholderText);
-        QFont font = line->font();
-        font.setPointSizeF(font.pointSizeF() * 2);
-        line->setFont(font);
+        scaleFont(line, 2);
     }
     m_title->setMinimumWidth(1);
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(24, 16, 24, 24);
-    grid->setSpacing(24);
-    grid->addWidget(m_title, 0, 0, 1, 5);
-    grid->addWidget(m_clock, 0, 5, Qt::AlignTrailing);
-    grid->addWidget(m_problems, 1, 0, 1, 2);
-    grid->addWidget(m_blocked, 1, 2, 1, 2);
-    grid->addWidget(m_held, 1, 4, 1, 2);
-    grid->addWidget(m_oldest, 2, 0, 1, 3);
-    grid->addWidget(m_picture, 2, 3, 1, 3);
-    for (const int row : { 1, 2 })
-        grid->setRowStretch(row, 1);
-    for (int column = 0; column < 6; ++column) {
-        grid->setColumnStretch(column, 1);
-        grid->setColumnMinimumWidth(column, 1);
-    }
+    auto* header = addParts(new QHBoxLayout, { { m_title, 1 }, m_clock });
+    auto* figures = addParts(new QHBoxLayout, { { m_blocked, 1 }, { m_held, 1 }, { m_picture, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 24, 16, 24, 24 }, 24), { header, { m_problems, 1 }, { figures, 1 } });
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &WallBoard::count);
     connect(&session, &Session::statusChanged, this, &WallBoard::showPicture);
@@ -115,21 +96,15 @@ void WallBoard::showFigures(const LockFigures& figures)
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm:ss")));
     // What was true before the link was lost is no figure of now.
     const Health health = healthOf(status);
-    if (!isCurrent(health)) {
-        for (BoardFigure* figure : { m_held, m_oldest })
-            figure->show(QStringLiteral("?"), Tone::Neutral);
-        return;
-    }
-    const QString remark = health == Health::Live ? QString() : tr("so far");
+    if (!isCurrent(health))
+        return m_held->show(QStringLiteral("?"), Tone::Neutral);
+    const QString remark = health != Health::Live ? tr("so far")
+        : status.sampledOut > 0                   ? tr("large groups of similar keys were sampled")
+                                                  : QString();
     if (const qint64 quietSinceMs = m_session.trace().tally().quietSinceMs; quietSinceMs != 0)
         m_held->show(number(figures.locks), Tone::Warning, tr("quiet since %1").arg(wallSecondText(quietSinceMs)));
     else
         m_held->show(number(figures.locks), Tone::Neutral, remark);
-    if (figures.oldestLock)
-        m_oldest->show(lockCellText(*figures.oldestLock, LockColumn::Held, m_model.now()), Tone::Neutral,
-            displayText(figures.oldestLock->key, longestBoardKey));
-    else
-        m_oldest->show(QStringLiteral("–"), Tone::Neutral);
 }
 
 void WallBoard::showProblems()
@@ -153,7 +128,9 @@ void WallBoard::showPicture()
     const Deployment* deployment = m_session.deployment();
     m_title->setText(deployment ? presentable(deployment->title()) : QString());
     const QString since = status.gapSinceMs > 0 ? wallTimeText(status.gapSinceMs).section(u'.', 0, 0) : QString();
-    switch (deployment ? healthOf(status) : Health::Disconnected) {
+    const Health health = deployment ? healthOf(status) : Health::Disconnected;
+    m_picture->setHidden(health == Health::Live);
+    switch (health) {
     case Health::Silent:
         return m_picture->show(tr("No reply"), Tone::Danger,
             tr("the data is %1 old").arg(durationText(silenceOf(status, SystemClock::instance().now()))));
@@ -166,8 +143,7 @@ void WallBoard::showPicture()
         return m_picture->show(tr("Incomplete"), Tone::Warning,
             Presentation::isOn() ? tr("some keys cannot be read") : coverageOf(status).summary());
     case Health::Live:
-        return m_picture->show(tr("None"), Tone::Neutral,
-            status.sampledOut > 0 ? tr("large groups of similar keys were sampled") : tr("the list is complete"));
+        return;
     default:
         m_picture->show(tr("No connection"), Tone::Danger, since.isEmpty() ? QString() : tr("since %1").arg(since));
     }

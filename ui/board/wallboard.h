@@ -14,7 +14,7 @@ namespace lockscope {
 class BoardFigure;
 class LockTableModel;
 
-/// What a team looks at from five metres, over the whole screen: how many locks, how old, how many problems and blocked
+/// What a team looks at from five metres, over the whole screen: how many locks, how many problems and blocked
 /// clients, and whether anything may have been missed. Says nothing as if it were true now that is not. Escape closes
 /// it.
 class WallBoard final : public QWidget {
@@ -39,7 +39,6 @@ private:
     BoardFigure* m_held;
     BoardFigure* m_problems;
     BoardFigure* m_blocked;
-    BoardFigure* m_oldest;
     BoardFigure* m_picture;
     QTimer m_next;
 };

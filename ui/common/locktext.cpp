@@ -20,6 +20,10 @@ namespace lockscope {
 
 namespace {
 
+struct LockWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::LockText)
+};
+
 QString ageText(SteadyTime since, SteadyTime now)
 {
     return durationText(std::chrono::duration_cast<Milliseconds>(now - since));
@@ -29,7 +33,7 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
-    return QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 (full TTL: %2).")
+    return LockWords::tr("The key exists. Its remaining TTL is %1 (full TTL: %2).")
         .arg(durationText(record.remaining(now)), durationText(record.lease));
 }
 
@@ -40,19 +44,18 @@ QString votesReason(const LockRecord& record)
     const LockVotes& votes = *record.extras->votes;
     const auto masters = qsizetype(votes.byNode.size());
     if (record.state == LockState::Quorum)
-        return QCoreApplication::translate(
-            "lockscope::LockText", "%1 of %2 masters report this holder; the quorum is %3.")
+        return LockWords::tr("%1 of %2 masters report this holder; the quorum is %3.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
     if (record.state == LockState::Stale)
-        return QCoreApplication::translate("lockscope::LockText",
+        return LockWords::tr(
             "Some masters are unreachable, so it is unknown whether the lock is held. At the last check, %1 of %2 "
             "masters reported this holder; the quorum is %3.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
-    const QString tooFew = QCoreApplication::translate("lockscope::LockText",
+    const QString tooFew = LockWords::tr(
         "Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client "
         "believes that it holds the lock.")
                                .arg(votes.winning)
@@ -61,7 +64,7 @@ QString votesReason(const LockRecord& record)
     if (!votes.isSplit)
         return tooFew;
     return tooFew + QLatin1Char(' ')
-        + QCoreApplication::translate("lockscope::LockText",
+        + LockWords::tr(
             "Other masters report a different holder. No holder has a majority, and no client can acquire the lock "
             "until some of the keys expire or are released.");
 }
@@ -99,7 +102,9 @@ LockStanding lockStanding(const LockRecord& record)
     } else if (const std::vector<Suspicion> suspicions
                = standing.tone == Tone::Info ? std::vector<Suspicion>() : suspicionsOf(record);
                !suspicions.empty()) {
-        standing.word = suspicionTitle(suspicions.front().kind);
+        // A long hold is the evidence for "abandoned", and must not read as a second verdict beside it.
+        const SuspicionKind kind = suspicions.front().kind;
+        standing.word = kind == SuspicionKind::HeldLong ? LockWords::tr("possibly stuck") : suspicionTitle(kind);
         standing.icon = QStringLiteral("warning");
     }
     if (record.extras->votes) // of independent masters
@@ -118,10 +123,10 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
     case LockState::Minority:
         return votesReason(record);
     case LockState::NoTtl:
-        return QCoreApplication::translate("lockscope::LockText",
+        return LockWords::tr(
             "The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.");
     case LockState::Due:
-        return QCoreApplication::translate("lockscope::LockText",
+        return LockWords::tr(
             "According to this machine's clock, the lock expired %1 ago. Waiting for the server to confirm.")
             .arg(ageText(record.deadline, now));
     case LockState::Stale:
@@ -131,11 +136,11 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
         return votesReason(record);
     const QString since = ageText(record.verifiedAt, now);
     if (link == LinkState::Ready)
-        return QCoreApplication::translate("lockscope::LockText",
+        return LockWords::tr(
             "The server last confirmed this lock %1 ago. After that, the connection was interrupted or the server "
             "became unavailable. Checking again.")
             .arg(since);
-    return QCoreApplication::translate("lockscope::LockText",
+    return LockWords::tr(
         "The connection is lost. The server last confirmed this lock %1 ago, so the lock may be gone or have a new "
         "holder.")
         .arg(since);
@@ -150,19 +155,16 @@ bool isLockDoubtful(const LockRecord& record)
 QString lockConfidenceText(const LockRecord& record)
 {
     if (record.family == FamilyId::None)
-        return QCoreApplication::translate("lockscope::LockText",
-            "No lock library was recognized. The key is listed because it matches your pattern.");
-    const QString sure
-        = QCoreApplication::translate("lockscope::LockText", "This is probably a %1 lock (%2% confidence).")
-              .arg(FamilyRegistry::instance().name(record.family))
-              .arg(qRound(record.confidence * 100));
+        return LockWords::tr("No lock library was recognized. The key is listed because it matches your pattern.");
+    const QString sure = LockWords::tr("This is probably a %1 lock (%2% confidence).")
+                             .arg(FamilyRegistry::instance().name(record.family))
+                             .arg(qRound(record.confidence * 100));
     if (const QString doubt = doubtText(record); !doubt.isEmpty())
-        return sure + QLatin1Char(' ')
-            + QCoreApplication::translate("lockscope::LockText", "This key may not be a lock: %1.").arg(doubt);
+        return sure + QLatin1Char(' ') + LockWords::tr("This key may not be a lock: %1.").arg(doubt);
     if (!isLockDoubtful(record))
         return sure;
     return sure + QLatin1Char(' ')
-        + QCoreApplication::translate("lockscope::LockText",
+        + LockWords::tr(
             "This is inferred from the key's name and value. To confirm that the key is a lock, open the row's menu "
             "and choose Mark as › A lock.");
 }
@@ -171,17 +173,17 @@ QString suspicionTitle(SuspicionKind kind)
 {
     switch (kind) {
     case SuspicionKind::NoTtl:
-        return QCoreApplication::translate("lockscope::LockText", "no TTL");
+        return LockWords::tr("no TTL");
     case SuspicionKind::RenewedWithoutHolder:
-        return QCoreApplication::translate("lockscope::LockText", "renewed without holder");
+        return LockWords::tr("renewed without holder");
     case SuspicionKind::HolderGone:
-        return QCoreApplication::translate("lockscope::LockText", "connection gone");
+        return LockWords::tr("connection gone");
     case SuspicionKind::HeldLong:
-        return QCoreApplication::translate("lockscope::LockText", "held very long");
+        return LockWords::tr("held very long");
     case SuspicionKind::MissedBeats:
         break;
     }
-    return QCoreApplication::translate("lockscope::LockText", "renewals missing");
+    return LockWords::tr("renewals missing");
 }
 
 QString suspicionText(const LockRecord& record, SteadyTime now)
@@ -190,8 +192,8 @@ QString suspicionText(const LockRecord& record, SteadyTime now)
     for (const Suspicion& suspicion : suspicionsOf(record))
         lines += suspicionEvidence(record, suspicion.kind, now);
     if (lines.isEmpty())
-        return QCoreApplication::translate("lockscope::LockText", "There is no evidence that this lock is stuck.");
-    lines += QCoreApplication::translate("lockscope::LockText",
+        return LockWords::tr("There is no evidence that this lock is stuck.");
+    lines += LockWords::tr(
         "This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.");
     return lines.join(QLatin1Char('\n'));
 }
@@ -199,13 +201,12 @@ QString suspicionText(const LockRecord& record, SteadyTime now)
 QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
 {
     QStringList lines { lockStateReason(record, link, now) };
-    lines += QCoreApplication::translate("lockscope::LockText", "The server confirmed the token and TTL %1 ago.")
-                 .arg(ageText(record.verifiedAt, now));
+    lines += LockWords::tr("The server confirmed the token and TTL %1 ago.").arg(ageText(record.verifiedAt, now));
     const Assessment verdict = assess(record, now);
     if (verdict.problem)
-        lines.prepend(QCoreApplication::translate("lockscope::LockText", "%1: %2", "kind of problem and its evidence")
+        lines.prepend(LockWords::tr("%1: %2", "kind of problem and its evidence")
                           .arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)));
-    lines += QCoreApplication::translate("lockscope::LockText", "Held for %1.").arg(heldText(record, now));
+    lines += LockWords::tr("Held for %1.").arg(heldText(record, now));
     lines += livenessText(record, verdict, now);
     lines += lockConfidenceText(record);
     return lines.join(QLatin1Char('\n'));
@@ -220,7 +221,7 @@ QString calmDurationText(Milliseconds duration)
 QString remainingText(const LockRecord& record, SteadyTime now)
 {
     if (!record.hasDeadline())
-        return QCoreApplication::translate("lockscope::LockText", "never expires");
+        return LockWords::tr("never expires");
     if (record.hasUnknownEnd(now))
         return unknownFigure();
     return durationText(record.remaining(now));
@@ -247,8 +248,13 @@ QString heldText(Milliseconds held, HeldBound bound)
     if (bound == HeldBound::Exact)
         return age;
     if (bound == HeldBound::AtMost)
-        return QCoreApplication::translate("lockscope::LockText", "at most %1").arg(age);
-    return QCoreApplication::translate("lockscope::LockText", "at least %1").arg(age);
+        return LockWords::tr("at most %1").arg(age);
+    return LockWords::tr("at least %1").arg(age);
+}
+
+QString boundsInWords(QString text)
+{
+    return text.replace(QStringLiteral("≥ "), LockWords::tr("at least %1").arg(QString()));
 }
 
 QString tokenText(const QByteArray& token, int maxCharacters)
@@ -259,38 +265,36 @@ QString tokenText(const QByteArray& token, int maxCharacters)
 QString lockEventTitle(const LockEvent& event)
 {
     if (holdEndOf(event) == HoldEnd::Forced)
-        return QCoreApplication::translate("lockscope::LockText", "Force-released");
+        return LockWords::tr("Force-released");
     if (event.loss != LossCause::None && (isLoss(event) || event.kind == LockEventKind::Released)) {
         QString loss = lossText(event.loss);
         if (!isLoss(event))
-            return QCoreApplication::translate("lockscope::LockText", "Released, or %1").arg(loss);
+            return LockWords::tr("Released, or %1").arg(loss);
         return loss.replace(0, 1, loss.at(0).toUpper());
     }
     switch (event.kind) {
     case LockEventKind::Found:
-        return QCoreApplication::translate("lockscope::LockText", "Found");
+        return LockWords::tr("Found");
     case LockEventKind::Acquired:
-        return QCoreApplication::translate("lockscope::LockText", "Acquired");
+        return LockWords::tr("Acquired");
     case LockEventKind::Renewed:
-        return QCoreApplication::translate("lockscope::LockText", "Renewed");
+        return LockWords::tr("Renewed");
     case LockEventKind::HolderChanged:
-        return QCoreApplication::translate("lockscope::LockText", "Holder changed");
+        return LockWords::tr("Holder changed");
     case LockEventKind::Released:
-        return event.certain ? QCoreApplication::translate("lockscope::LockText", "Released")
-                             : QCoreApplication::translate("lockscope::LockText", "Probably released");
+        return event.certain ? LockWords::tr("Released") : LockWords::tr("Probably released");
     case LockEventKind::Expired:
-        return event.certain ? QCoreApplication::translate("lockscope::LockText", "Expired")
-                             : QCoreApplication::translate("lockscope::LockText", "Probably expired");
+        return event.certain ? LockWords::tr("Expired") : LockWords::tr("Probably expired");
     case LockEventKind::Evicted:
-        return QCoreApplication::translate("lockscope::LockText", "Evicted");
+        return LockWords::tr("Evicted");
     case LockEventKind::LostTtl:
-        return QCoreApplication::translate("lockscope::LockText", "Lost its TTL");
+        return LockWords::tr("Lost its TTL");
     case LockEventKind::Forgotten:
-        return QCoreApplication::translate("lockscope::LockText", "Lost on the server");
+        return LockWords::tr("Lost on the server");
     case LockEventKind::Gap:
         break;
     }
-    return QCoreApplication::translate("lockscope::LockText", "Gap");
+    return LockWords::tr("Gap");
 }
 
 Tone lockEventTone(LockEventKind kind)

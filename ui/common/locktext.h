@@ -47,6 +47,8 @@ struct LockStanding {
 /// `12.3 s`, or `at least 12.3 s` where the acquire itself was not seen.
 [[nodiscard]] QString heldText(const LockRecord& record, SteadyTime now);
 [[nodiscard]] QString heldText(Milliseconds held, HeldBound bound);
+/// Spells out the sign of a lower bound. `text` must not contain keys or names.
+[[nodiscard]] QString boundsInWords(QString text);
 /// A token for people; empty without one.
 [[nodiscard]] QString tokenText(const QByteArray& token, int maxCharacters = 0);
 [[nodiscard]] QString lockEventTitle(const LockEvent& event);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/sessiontrace.h"
 
+#include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/session.h"
 
@@ -11,6 +12,7 @@ SessionTrace::SessionTrace(Session* session)
     , m_session(*session)
     , m_flow(new TraceFlow(this))
     , m_problems(new ProblemWatch(*m_flow, this))
+    , m_nextHolders(new NextHolders(m_flow))
 {
     connect(session, &Session::deploymentChanged, this, [this] {
         m_flow->setDeployment(m_session.deployment());

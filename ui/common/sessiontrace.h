@@ -6,6 +6,7 @@
 
 namespace lockscope {
 
+class NextHolders;
 class Session;
 
 /// The trace and the problems of one tab. GUI thread.
@@ -17,6 +18,7 @@ public:
 
     [[nodiscard]] TraceFlow& flow() const { return *m_flow; }
     [[nodiscard]] ProblemWatch& problems() const { return *m_problems; }
+    [[nodiscard]] NextHolders& nextHolders() const { return *m_nextHolders; }
     /// The count that every part of the window shows. It is always about the present.
     [[nodiscard]] const ProblemTally& tally() const { return m_tally; }
     void setQuietSince(qint64 wallMs); ///< see ProblemTally::quietSinceMs
@@ -42,6 +44,7 @@ private:
     const Session& m_session;
     TraceFlow* m_flow;
     ProblemWatch* m_problems;
+    NextHolders* m_nextHolders;
     std::function<const LockRecord*(LockId)> m_findLock;
     QString m_refusal;
     ProblemCounter m_counter;

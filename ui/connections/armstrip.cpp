@@ -3,7 +3,6 @@
 
 #include <QAction>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QTimer>
 #include <QToolButton>

@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
 #include "locks/status/coverage.h"
 #include "locks/status/health.h"
@@ -12,9 +13,7 @@
 #include "locks/status/omissiontext.h"
 #include "locks/status/scantext.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
-#include <QLocale>
 #include <QProgressBar>
 #include <QTimer>
 #include <QToolButton>
@@ -97,15 +96,11 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
     m_paused->setToolTip(tr("The number of locks that have changed since you paused the table. To resume, focus the "
                             "table and press Space."));
     m_paused->hide();
+    m_listening->setState(Tone::Warning, QStringLiteral("refresh"), tr("Polling"));
     m_enable->setDefaultAction(enableAction);
     m_enable->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_enable->setAutoRaise(true);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*> { m_paused, m_badge, m_calm, m_progress, m_listening, m_enable })
-        layout->addWidget(widget);
+    addParts(flushLayout<QHBoxLayout>(this, 8), { m_paused, m_badge, m_calm, m_progress, m_listening, m_enable });
     connect(&session, &Session::statusChanged, this, &CompletenessStrip::refresh);
     connect(m_timer, &QTimer::timeout, this, &CompletenessStrip::refresh);
     m_timer->setInterval(std::chrono::seconds(1));
@@ -150,12 +145,9 @@ void CompletenessStrip::refresh()
         m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Partial"));
     m_badge->setVisible(health != Health::Live && completeness.pass > 0);
     m_calm->setVisible(health == Health::Live);
-    const bool isPushed = status.listening == ListenMode::Notifications;
-    if (status.sampledOut > 0)
-        m_calm->setText(isPushed ? tr("sampled, live") : tr("sampled"));
-    else
-        m_calm->setText(isPushed ? tr("complete, live") : tr("complete"));
-    showListening(status);
+    m_calm->setText(status.sampledOut > 0 ? tr("Similar keys sampled") : tr("Scan finished"));
+    m_listening->setVisible(status.link == LinkState::Ready && status.listening == ListenMode::Polling);
+    m_enable->setVisible(status.canAskForNotifications());
     QStringList lines;
     if (health == Health::Silent)
         lines += tr("The server is not responding. The data shown is %1 old.").arg(silentFor);
@@ -165,7 +157,9 @@ void CompletenessStrip::refresh()
     lines += omissionTexts(status, m_user);
     lines += sampledOutText(status);
     lines += scanTexts(status);
-    lines += m_listening->isHidden() ? QStringList() : QStringList { listenText(status), listenReason(status) };
+    if (status.link == LinkState::Ready
+        && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling))
+        lines += { listenText(status), listenReason(status) };
     lines += blindSpotTexts(status);
     lines.removeAll(QString());
     setToolTip(plainTip(lines.join(QLatin1Char('\n'))));
@@ -175,18 +169,6 @@ void CompletenessStrip::refresh()
     if (completeness.keysExpected > 0)
         m_progress->setValue(int(qMin<quint64>(
             scanProgressSteps, completeness.keysScanned * scanProgressSteps / completeness.keysExpected)));
-}
-
-// Only where changes are not simply told.
-void CompletenessStrip::showListening(const WatchStatus& status)
-{
-    const bool isTracking = status.listening == ListenMode::Tracking;
-    m_listening->setVisible(status.link == LinkState::Ready && (isTracking || status.listening == ListenMode::Polling));
-    m_enable->setVisible(status.canAskForNotifications());
-    if (isTracking)
-        m_listening->setState(Tone::Info, QStringLiteral("tracking"), tr("Tracking"));
-    else
-        m_listening->setState(Tone::Warning, QStringLiteral("refresh"), tr("Polling"));
 }
 
 } // namespace lockscope

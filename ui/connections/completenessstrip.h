@@ -35,7 +35,6 @@ protected:
 
 private:
     void refresh(); // the age moves on by itself
-    void showListening(const WatchStatus& status);
 
     const Session& m_session;
     QString m_user;

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectioneditor.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "common/widgets/windowframe.h"
 #include "connections/connectionfields.h"
 #include "connections/connectiontest.h"
@@ -29,7 +32,6 @@
 #include <QPushButton>
 #include <QTimer>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -138,8 +140,7 @@ void ConnectionEditor::build(const QStringList& groups)
     m_refresh->setPlaceholderText(tr("for example: 10m, or off"));
     m_refresh->setToolTip(
         tr("How often the password command is rerun. Open connections reauthenticate with the new password."));
-    m_sourceNote->setWordWrap(true);
-    m_sourceNote->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(m_sourceNote);
 }
 
 void ConnectionEditor::buildScope()
@@ -148,9 +149,7 @@ void ConnectionEditor::buildScope()
     m_databases->setPlaceholderText(tr("for example: 0,3-5 or all; default: the database above"));
     m_matches->setObjectName(QStringLiteral("matches"));
     m_matches->setPlaceholderText(tr("for example: lock:* jobs:*; default: detect locks automatically"));
-    m_matchesNote->setTextFormat(Qt::PlainText);
-    m_matchesNote->setWordWrap(true);
-    m_matchesNote->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(m_matchesNote);
     const auto add = [this](ListenChoice choice, const QString& text, const QString& tip) {
         m_listen->addItem(text, int(choice));
         m_listen->setItemData(m_listen->count() - 1, tip, Qt::ToolTipRole);
@@ -175,13 +174,9 @@ void ConnectionEditor::layOutFields()
 {
     m_passwordLabel = new QLabel(tr("Pass&word:"), this);
     m_passwordLabel->setBuddy(m_password);
-    auto* password = new QHBoxLayout;
-    password->addWidget(m_passwordLabel);
-    password->addWidget(m_password, 1);
+    auto* password = addParts(new QHBoxLayout, { m_passwordLabel, { m_password, 1 } });
     m_fields->placePasswords(password, m_masterPasswords);
-    auto* protection = new QHBoxLayout;
-    protection->addWidget(m_environment, 1);
-    protection->addWidget(m_readOnly, 1);
+    auto* protection = addParts(new QHBoxLayout, { { m_environment, 1 }, { m_readOnly, 1 } });
     auto* environment = new QLabel(tr("En&vironment:"), this);
     environment->setBuddy(m_environment);
     auto* head = new QFormLayout;
@@ -198,15 +193,10 @@ void ConnectionEditor::layOutFields()
         auto* note = new QLabel(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
                                    "the password when you connect, or use a password command."),
             this);
-        note->setWordWrap(true);
-        note->setForegroundRole(QPalette::PlaceholderText);
+        makeNote(note);
         body->addWidget(note);
     }
-    body->addLayout(head);
-    body->addWidget(m_more, 0, Qt::AlignLeading);
-    body->addWidget(advanced);
-    body->addStretch(0);
-    body->addWidget(m_test, 1);
+    addParts(body, { head, { m_more, 0, Qt::AlignLeading }, advanced, boxStretch(0), { m_test, 1 } });
     alignLabels({ head, qobject_cast<QFormLayout*>(m_fields->layout()),
                     qobject_cast<QFormLayout*>(m_fields->advanced()->layout()), m_foot },
         m_area->widget());
@@ -221,8 +211,7 @@ QWidget* ConnectionEditor::layOutAdvanced()
     // In one row: hidden ones of their own would keep the room between them.
     auto* secret = new QVBoxLayout;
     secret->setSpacing(roomBetween);
-    secret->addWidget(m_command);
-    secret->addWidget(m_sourceNote);
+    addParts(secret, { m_command, m_sourceNote });
     m_foot->addRow(QString(), secret);
     m_foot->addRow(tr("Refresh interval:"), m_refresh);
     m_foot->addRow(tr("Databases to watch:"), m_databases);
@@ -233,24 +222,11 @@ QWidget* ConnectionEditor::layOutAdvanced()
     m_foot->addRow(tr("&Group:"), m_group);
     m_foot->addRow(tr("N&ote:"), m_note);
     auto* advanced = new QWidget(this);
-    auto* column = new QVBoxLayout(advanced);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(roomBetween);
-    column->addWidget(m_fields->advanced());
-    column->addLayout(m_foot);
-    advanced->hide();
+    addParts(flushLayout<QVBoxLayout>(advanced, roomBetween), { m_fields->advanced(), m_foot });
     m_more = new QToolButton(this);
     m_more->setObjectName(QStringLiteral("moreOptions"));
-    m_more->setText(tr("More options"));
-    m_more->setCheckable(true);
-    m_more->setAutoRaise(true);
-    m_more->setArrowType(Qt::RightArrow);
-    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    connect(m_more, &QToolButton::toggled, this, [this, advanced](bool isOpen) {
-        m_more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-        advanced->setVisible(isOpen);
-        m_area->makeRoom();
-    });
+    setUpFold(m_more, tr("More options"), advanced);
+    connect(m_more, &QToolButton::toggled, m_area, &FormArea::makeRoom);
     return advanced;
 }
 
@@ -275,14 +251,8 @@ void ConnectionEditor::layOut()
     auto* end = new QVBoxLayout;
     end->setSpacing(roomBetween);
     end->setContentsMargins(12, roomBetween, 12, 12);
-    end->addWidget(m_message);
-    end->addWidget(buttons);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_strip);
-    layout->addWidget(m_area, 1);
-    layout->addLayout(end);
+    addParts(end, { m_message, buttons });
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { m_area, 1 }, end });
     orderTabs(layout);
     connect(buttons, &QDialogButtonBox::accepted, this, &ConnectionEditor::save);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -3,6 +3,7 @@
 
 #include "common/settings.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
@@ -13,7 +14,6 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -57,8 +57,7 @@ Result<QList<ConnectionSpec>> parsed(const QString& text)
 QWidget* row(std::initializer_list<QWidget*> widgets)
 {
     auto* holder = new QWidget;
-    auto* layout = new QHBoxLayout(holder);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QHBoxLayout>(holder);
     for (QWidget* widget : widgets)
         layout->addWidget(widget, qobject_cast<QLineEdit*>(widget) ? 1 : 0);
     return holder;
@@ -181,8 +180,7 @@ void ConnectionFields::addAdvancedRows()
     m_sshNote->setText(tr("Uses this machine's ssh client, your SSH agent and ~/.ssh/config."));
     m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH. The SSH login must work without interactive prompts. "
                                   "Host names and addresses are resolved on the SSH host.")));
-    m_sshNote->setWordWrap(true);
-    m_sshNote->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(m_sshNote);
     m_scan->setObjectName(QStringLiteral("scan"));
     m_scan->setToolTip(tr("Locks found on a replica are confirmed on the master before they are shown. If the replica "
                           "is unreachable or lagging, Lockscope notifies you and scans the master instead."));
@@ -208,9 +206,7 @@ bool ConnectionFields::hasAdvancedValues() const
 
 void ConnectionFields::placePasswords(QLayout* beside, QWidget* below)
 {
-    auto* line = new QHBoxLayout;
-    line->addWidget(m_user, 2);
-    line->addLayout(beside, 3);
+    auto* line = addParts(new QHBoxLayout, { { m_user, 2 }, { beside, 3 } });
     auto* column = static_cast<QVBoxLayout*>(m_userRow->layout());
     column->addLayout(line);
     column->addWidget(below);

@@ -2,9 +2,11 @@
 #include "connections/connectionsdialog.h"
 
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/windowframe.h"
 #include "connections/commandpasswordprovider.h"
@@ -19,12 +21,10 @@
 #include <QApplication>
 #include <QDateTime>
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <memory>
 #include <utility>
@@ -93,22 +93,12 @@ void ConnectionsDialog::build()
 
     auto* middle = new QHBoxLayout;
     middle->setSpacing(roomBetween);
-    middle->addWidget(m_tree, 1);
-    middle->addLayout(buildSide());
+    addParts(middle, { { m_tree, 1 }, buildSide() });
     auto* body = new QVBoxLayout;
     body->setSpacing(roomBetween);
     body->setContentsMargins(12, 12, 12, 12);
-    body->addWidget(m_fault);
-    body->addWidget(m_search);
-    body->addLayout(middle, 2);
-    body->addWidget(m_test, 1);
-    body->addWidget(m_notice);
-    body->addLayout(buildBottom());
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_strip);
-    layout->addLayout(body, 1);
+    addParts(body, { m_fault, m_search, { middle, 2 }, { m_test, 1 }, m_notice, buildBottom() });
+    addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { body, 1 } });
 }
 
 QLayout* ConnectionsDialog::buildSide()
@@ -291,8 +281,7 @@ void ConnectionsDialog::edit()
 void ConnectionsDialog::openEditor(const SavedConnection& connection)
 {
     m_test->stop();
-    m_editor = new ConnectionEditor(connection, m_book.groups(), m_secrets, this);
-    m_editor->setAttribute(Qt::WA_DeleteOnClose);
+    m_editor = deletedOnClose(new ConnectionEditor(connection, m_book.groups(), m_secrets, this));
     connect(m_editor, &ConnectionEditor::saveRequested, this, [this](const SavedConnection& edited) {
         change([edited](SavedConnections& book) { book.put(edited); },
             [this, id = edited.id, editor = m_editor](bool isSaved) {
@@ -494,8 +483,7 @@ void ConnectionsDialog::test()
 
 void ConnectionsDialog::chooseImport()
 {
-    auto* dialog = new QFileDialog(this, tr("Import connections"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new QFileDialog(this, tr("Import connections")));
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({ tr("Exports (*.json *.ano *.yaml *.yml *.zip)"), tr("All files (*)") });
     connect(dialog, &QFileDialog::fileSelected, this, &ConnectionsDialog::importFile);
@@ -504,8 +492,7 @@ void ConnectionsDialog::chooseImport()
 
 void ConnectionsDialog::importFile(const QString& path)
 {
-    auto* dialog = new ImportDialog(path, m_book, m_secrets, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new ImportDialog(path, m_book, m_secrets, this));
     connect(
         dialog, &ImportDialog::imported, this, [this](const QList<SavedConnection>& connections, const QString& note) {
             const auto add = [connections](SavedConnections& book) {

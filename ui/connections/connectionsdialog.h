@@ -8,7 +8,6 @@
 #include <QElapsedTimer>
 #include <QPointer>
 
-class QLabel;
 class QLineEdit;
 class QPushButton;
 class QTimer;

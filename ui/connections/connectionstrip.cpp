@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionstrip.h"
 
-#include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/plural.h"
 #include "common/presentation.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
 
 #include <QFileInfo>
-#include <QHBoxLayout>
 
 namespace lockscope {
 
@@ -112,12 +111,7 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     m_insecure->setToolTip(tr("The certificate is not verified, so traffic can be intercepted and modified."));
     m_insecure->setObjectName(QStringLiteral("insecureBadge"));
     m_insecure->hide();
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*> { m_link, m_nodes, m_sandbox, m_insecure, m_readOnly, m_title })
-        layout->addWidget(widget);
+    addParts(flushLayout<QHBoxLayout>(this, 8), { m_link, m_nodes, m_sandbox, m_insecure, m_readOnly, m_title });
     connect(&session, &Session::statusChanged, this, &ConnectionStrip::refresh);
     refresh();
 }

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "connections/kubeaccess.h"
@@ -11,7 +12,6 @@
 
 #include <QHeaderView>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -95,10 +95,7 @@ ConnectionTest::ConnectionTest(QWidget* parent)
     m_steps->header()->setSectionResizeMode(TimeColumn, QHeaderView::ResizeToContents);
     m_steps->setMinimumHeight(170);
     m_steps->setItemDelegate(new WrappingDelegate(m_steps));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_verdict);
-    layout->addWidget(m_steps, 1);
+    addParts(flushLayout<QVBoxLayout>(this), { m_verdict, { m_steps, 1 } });
     hide();
 }
 

@@ -5,7 +5,6 @@
 
 #include <QFrame>
 
-class QLabel;
 class QTreeWidget;
 
 namespace lockscope {

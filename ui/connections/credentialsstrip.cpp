@@ -2,13 +2,12 @@
 #include "connections/credentialsstrip.h"
 
 #include "base/errortext.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -30,16 +29,10 @@ CredentialsStrip::CredentialsStrip(QWidget* parent)
 
     auto* row = new QHBoxLayout;
     row->setContentsMargins(42, 6, 10, 8);
-    for (QWidget* widget :
+    addParts(row,
         { static_cast<QWidget*>(userLabel), static_cast<QWidget*>(m_user), static_cast<QWidget*>(passwordLabel),
-            static_cast<QWidget*>(m_password), static_cast<QWidget*>(connectButton) })
-        row->addWidget(widget);
-    row->addStretch();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_strip);
-    layout->addLayout(row);
+            static_cast<QWidget*>(m_password), static_cast<QWidget*>(connectButton), boxStretch() });
+    addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, row });
     connect(connectButton, &QPushButton::clicked, this, &CredentialsStrip::submit);
     connect(m_password, &QLineEdit::returnPressed, this, &CredentialsStrip::submit);
     hide();

@@ -2,6 +2,7 @@
 #include "connections/importdialog.h"
 
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
@@ -14,7 +15,6 @@
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -50,11 +50,7 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     m_take = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);
     m_take->setDefault(true);
     buttons->addButton(QDialogButtonBox::Cancel);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_message);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_withPasswords);
-    layout->addWidget(buttons);
+    addParts(new QVBoxLayout(this), { m_message, { m_list, 1 }, m_withPasswords, buttons });
     setMinimumSize(smallestSize);
     resize(fitToScreen(*this, importDialogSize));
     read(file, book);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/notificationquestion.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -13,9 +13,7 @@ NotificationQuestion::NotificationQuestion(const Session& session, QWidget* pare
     , m_session(session)
     , m_strip(new MessageStrip(this))
 {
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_strip);
+    flushLayout<QVBoxLayout>(this)->addWidget(m_strip);
     QPushButton* enable = m_strip->addButton(tr("&Enable for the whole server"));
     QPushButton* decline = m_strip->addButton(tr("&Not now"));
     const auto answer = [this](bool yes) {

@@ -4,9 +4,11 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "discovery/confidencebar.h"
 #include "families/familyregistry.h"
@@ -17,7 +19,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -80,22 +81,14 @@ void FindLocksDialog::build()
     m_watch->setDefault(true);
     m_again->setAutoDefault(false);
     m_close->setAutoDefault(false);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(explanation);
-    layout->addWidget(m_progress);
-    layout->addWidget(m_message);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_summary);
-    layout->addWidget(buttons);
+    addParts(new QVBoxLayout(this), { explanation, m_progress, m_message, { m_list, 1 }, m_summary, buttons });
 }
 
 void FindLocksDialog::buildList()
 {
-    m_list->setAccessibleName(tr("Patterns found"));
-    m_list->setHeaderLabels({ tr("Pattern"), tr("Library"), tr("Locks seen"), tr("Confidence"), tr("Without TTL") });
-    m_list->setRootIsDecorated(false);
+    setUpList(m_list, tr("Patterns found"),
+        { tr("Pattern"), tr("Library"), tr("Locks seen"), tr("Confidence"), tr("Without TTL") });
     m_list->setAlternatingRowColors(true);
-    m_list->setUniformRowHeights(true);
     m_list->setItemDelegateForColumn(ConfidenceColumn, new ConfidenceBar(m_list));
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);

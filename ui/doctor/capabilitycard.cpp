@@ -4,15 +4,14 @@
 #include "base/errortext.h"
 #include "common/style/theme.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "doctor/findingcard.h"
 #include "reports/doctorreporttext.h"
 
-#include <QFontDatabase>
 #include <QGridLayout>
 #include <QLabel>
 #include <QPainter>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -66,11 +65,7 @@ CapabilityCard::CapabilityCard(const NodeCapabilities& node, QWidget* parent)
     QFont font = title->font();
     font.setWeight(QFont::DemiBold);
     title->setFont(font);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(16, 12, 16, 12);
-    layout->setSpacing(10);
-    layout->addWidget(title);
-    layout->addLayout(grid);
+    auto* layout = addParts(paddedLayout<QVBoxLayout>(this, { 16, 12, 16, 12 }, 10), { title, grid });
     QLabel* rest
         = textLabel(tr("Allowed: %1").arg(allowed.isEmpty() ? tr("nothing") : allowed.join(QStringLiteral(", "))));
     rest->setForegroundRole(QPalette::PlaceholderText);

@@ -5,16 +5,17 @@
 #include "common/clipboard.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/viewsetup.h"
 #include "common/widgets/wraplayout.h"
 #include "doctor/capabilitycard.h"
 #include "doctor/findingcard.h"
 #include "reports/doctorjson.h"
 #include "reports/doctorreporttext.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QProgressBar>
@@ -22,7 +23,6 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -41,10 +41,7 @@ DoctorPage::DoctorPage(const Session& session, QWidget* parent)
     , m_area(new QScrollArea(this))
 {
     setObjectName(QStringLiteral("doctorPage"));
-    m_area->setWidgetResizable(true);
-    m_area->setFrameShape(QFrame::NoFrame);
-    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_area->setAccessibleName(tr("Findings"));
+    setUpScrolling(m_area, tr("Findings"));
     m_area->setFocusPolicy(Qt::NoFocus);
     m_pages->addWidget(buildEmpty());
     m_pages->addWidget(m_area);
@@ -52,13 +49,7 @@ DoctorPage::DoctorPage(const Session& session, QWidget* parent)
     m_progress->setMaximumHeight(6);
     m_progress->setAccessibleName(tr("Progress of the checks"));
     m_message->setClosable(true);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(buildHeader());
-    layout->addWidget(m_message);
-    layout->addWidget(m_progress);
-    layout->addWidget(m_pages, 1);
+    addParts(flushLayout<QVBoxLayout>(this, 0), { buildHeader(), m_message, m_progress, { m_pages, 1 } });
     connect(&session, &Session::deploymentChanged, this, &DoctorPage::beginAnew);
     connect(&session, &Session::statusChanged, this, &DoctorPage::followLink);
     beginAnew();
@@ -70,8 +61,7 @@ QWidget* DoctorPage::buildHeader()
     auto* header = new QWidget(this);
     m_verdictIcon = new QLabel(header);
     m_verdict = new QLabel(header);
-    m_verdict->setTextFormat(Qt::PlainText);
-    m_verdict->setWordWrap(true);
+    makeParagraph(m_verdict);
     m_verdict->setAccessibleName(tr("Result"));
     m_again = new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Check &again"), header);
     m_copy = new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Copy as text"), header);
@@ -88,15 +78,9 @@ QWidget* DoctorPage::buildHeader()
         top->addWidget(button);
     auto* verdict = new QHBoxLayout;
     verdict->setSpacing(10);
-    verdict->addWidget(m_verdictIcon, 0, Qt::AlignVCenter);
-    verdict->addWidget(m_verdict, 1);
+    addParts(verdict, { { m_verdictIcon, 0, Qt::AlignVCenter }, { m_verdict, 1 } });
     m_filters = buildFilters();
-    auto* layout = new QVBoxLayout(header);
-    layout->setContentsMargins(12, 0, 12, 10);
-    layout->setSpacing(10);
-    layout->addLayout(top);
-    layout->addLayout(verdict);
-    layout->addWidget(m_filters);
+    addParts(paddedLayout<QVBoxLayout>(header, { 12, 0, 12, 10 }, 10), { top, verdict, m_filters });
     return header;
 }
 
@@ -121,9 +105,7 @@ QWidget* DoctorPage::buildFilters()
 QWidget* DoctorPage::buildEmpty()
 {
     m_emptyText = new QLabel;
-    m_emptyText->setAlignment(Qt::AlignCenter);
-    m_emptyText->setWordWrap(true);
-    m_emptyText->setForegroundRole(QPalette::PlaceholderText);
+    makePlaceholder(m_emptyText);
     m_emptyText->setMargin(40);
     return m_emptyText;
 }
@@ -212,9 +194,7 @@ void DoctorPage::showReport()
     m_cards.clear();
     m_sections.fill(nullptr);
     auto* content = new QWidget;
-    auto* layout = new QVBoxLayout(content);
-    layout->setContentsMargins(12, 0, 12, 12);
-    layout->setSpacing(8);
+    auto* layout = paddedLayout<QVBoxLayout>(content, { 12, 0, 12, 12 }, 8);
     m_area->setWidget(content);
     if (m_report) {
         for (int severity = severityCount - 1; severity >= 0; --severity)
@@ -233,8 +213,7 @@ void DoctorPage::showReport()
 void DoctorPage::addSection(Severity severity)
 {
     auto* section = new QWidget;
-    auto* layout = new QVBoxLayout(section);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QVBoxLayout>(section);
     layout->setSpacing(severity == Severity::Ok ? 4 : 8);
     layout->addWidget(headingLabel(severityTitle(severity)));
     bool any = false;

@@ -4,16 +4,16 @@
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/viewsetup.h"
 #include "reports/doctorreporttext.h"
 
 #include <QFontDatabase>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -88,11 +88,8 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         actions->takeKeysOf(this);
         texts->addWidget(actions, 0, Qt::AlignLeading);
     }
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12);
-    layout->setSpacing(12);
-    layout->addWidget(m_icon, 0, Qt::AlignTop);
-    layout->addLayout(texts, 1);
+    addParts(paddedLayout<QHBoxLayout>(this, { band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12 }, 12),
+        { { m_icon, 0, Qt::AlignTop }, { texts, 1 } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateIcon();
 }
@@ -100,9 +97,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
 QWidget* FindingCard::buildDetails()
 {
     auto* details = new QWidget(this);
-    auto* texts = new QVBoxLayout(details);
-    texts->setContentsMargins(0, 0, 0, 0);
-    texts->setSpacing(6);
+    auto* texts = flushLayout<QVBoxLayout>(details, 6);
     texts->addWidget(textLabel(m_finding.evidence));
     addText(texts, tr("Why it matters"), m_finding.why);
     addText(texts, tr("How to fix it"), m_finding.mend);
@@ -116,20 +111,8 @@ QLayout* FindingCard::buildSummary(QWidget* details)
 {
     auto* more = new QToolButton(this);
     more->setObjectName(QStringLiteral("findingDetails"));
-    more->setText(tr("Details"));
-    more->setCheckable(true);
-    more->setAutoRaise(true);
-    more->setArrowType(Qt::RightArrow);
-    more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    details->hide();
-    connect(more, &QToolButton::toggled, details, [more, details](bool isOpen) {
-        more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-        details->setVisible(isOpen);
-    });
-    auto* row = new QHBoxLayout;
-    row->addWidget(textLabel(m_finding.summary), 1);
-    row->addWidget(more);
-    return row;
+    setUpFold(more, tr("Details"), details);
+    return addParts(new QHBoxLayout, { { textLabel(m_finding.summary), 1 }, more });
 }
 
 QWidget* FindingCard::buildTitle(bool showNodes)
@@ -141,9 +124,7 @@ QWidget* FindingCard::buildTitle(bool showNodes)
     if (!isCompact())
         font.setPointSizeF(font.pointSizeF() * 1.08);
     title->setFont(font);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(12);
+    auto* layout = flushLayout<QHBoxLayout>(row, 12);
     layout->addWidget(title, 3);
     if (showNodes && !m_finding.nodes.isEmpty()) {
         QLabel* nodes = textLabel(m_finding.nodes.join(QStringLiteral(", ")));
@@ -159,18 +140,14 @@ void FindingCard::addText(QVBoxLayout* layout, const QString& heading, const QSt
     if (text.isEmpty())
         return;
     auto* row = new QWidget(this);
-    auto* columns = new QHBoxLayout(row);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(10);
-    auto* label = new QLabel(heading);
-    label->setForegroundRole(QPalette::PlaceholderText);
+    auto* columns = flushLayout<QHBoxLayout>(row, 10);
+    QLabel* label = mutedLabel(heading);
     const QStringList headings { tr("Why it matters"), tr("How to fix it"), tr("Learn more") };
     int width = 0;
     for (const QString& each : headings)
         width = qMax(width, label->fontMetrics().horizontalAdvance(each));
     label->setFixedWidth(width + 4);
-    columns->addWidget(label, 0, Qt::AlignTop);
-    columns->addWidget(textLabel(text), 1);
+    addParts(columns, { { label, 0, Qt::AlignTop }, { textLabel(text), 1 } });
     layout->addWidget(row);
 }
 
@@ -190,10 +167,7 @@ QWidget* FindingCard::buildCommands()
     copy->setToolTip(tr("Copy the commands for use in redis-cli"));
     copy->setAccessibleName(tr("Copy the commands for this finding: %1").arg(m_finding.title));
     connect(copy, &QToolButton::clicked, this, &FindingCard::copyCommands);
-    auto* layout = new QHBoxLayout(box);
-    layout->setContentsMargins(12, 8, 8, 8);
-    layout->addWidget(text, 1);
-    layout->addWidget(copy, 0, Qt::AlignTop);
+    addParts(paddedLayout<QHBoxLayout>(box, { 12, 8, 8, 8 }), { { text, 1 }, { copy, 0, Qt::AlignTop } });
     return box;
 }
 

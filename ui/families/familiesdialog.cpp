@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familiesdialog.h"
 
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "families/declarationeditor.h"
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
@@ -26,7 +27,6 @@
 #include <QSplitter>
 #include <QTabWidget>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -106,10 +106,7 @@ void FamiliesDialog::build()
     buttons->addButton(m_close, QDialogButtonBox::RejectRole);
     for (QPushButton* button : { m_save, m_revert, m_close })
         button->setAutoDefault(false); // Enter belongs to the editor
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_message);
-    layout->addWidget(m_tabs, 1);
-    layout->addWidget(buttons);
+    addParts(new QVBoxLayout(this), { m_message, { m_tabs, 1 }, buttons });
 }
 
 QWidget* FamiliesDialog::buildList()
@@ -118,23 +115,16 @@ QWidget* FamiliesDialog::buildList()
     m_search->setPlaceholderText(tr("Search by library, family name or key"));
     addClearButton(m_search);
     m_search->setAccessibleName(m_search->placeholderText());
-    m_list->setAccessibleName(tr("All libraries"));
-    m_list->setHeaderLabels({ tr("Family"), tr("Source"), tr("Libraries") });
-    m_list->setRootIsDecorated(false);
+    setUpList(m_list, tr("All libraries"), { tr("Family"), tr("Source"), tr("Libraries") });
     m_list->setAlternatingRowColors(true);
-    m_list->setUniformRowHeights(true);
     m_list->header()->setStretchLastSection(true);
     m_list->header()->setSectionResizeMode(FamilyNameColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FromColumn, QHeaderView::ResizeToContents);
-    m_facts->setTextFormat(Qt::PlainText);
-    m_facts->setWordWrap(true);
+    makeParagraph(m_facts);
     m_facts->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_facts->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_facts->setMinimumHeight(fontMetrics().lineSpacing() * 8);
-    auto* layout = new QVBoxLayout(page);
-    layout->addWidget(m_search);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_facts);
+    addParts(new QVBoxLayout(page), { m_search, { m_list, 1 }, m_facts });
     return page;
 }
 
@@ -147,19 +137,14 @@ QWidget* FamiliesDialog::buildEditor()
     m_faults->setIconSize({ faultIconSize, faultIconSize });
     m_faults->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* writing = new QWidget(page);
-    auto* above = new QVBoxLayout(writing);
-    above->setContentsMargins(0, 0, 0, 0);
-    above->addWidget(m_path);
-    above->addWidget(m_editor, 1);
-    above->addWidget(m_faults);
+    addParts(flushLayout<QVBoxLayout>(writing), { m_path, { m_editor, 1 }, m_faults });
     auto* splitter = new QSplitter(Qt::Vertical, page);
     splitter->addWidget(writing);
     splitter->addWidget(m_preview);
     splitter->setStretchFactor(0, 3);
     splitter->setStretchFactor(1, 2);
     splitter->setChildrenCollapsible(false);
-    auto* layout = new QVBoxLayout(page);
-    layout->addWidget(splitter);
+    (new QVBoxLayout(page))->addWidget(splitter);
     return page;
 }
 

@@ -6,18 +6,18 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "families/declared/declaredfamily.h"
 
 #include <QCoreApplication>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -79,11 +79,9 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_again->setAutoDefault(false);
     m_summary->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
-    m_list->setAccessibleName(tr("Keys that the declarations match"));
-    m_list->setHeaderLabels({ tr("Key"), tr("Family"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
-    m_list->setRootIsDecorated(false);
+    setUpList(m_list, tr("Keys that the declarations match"),
+        { tr("Key"), tr("Family"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
     m_list->setAlternatingRowColors(true);
-    m_list->setUniformRowHeights(true);
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::Interactive);
@@ -92,14 +90,8 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     for (const auto& [column, width] : { std::pair { int(FamilyColumn), 100 }, { int(VerdictColumn), 270 },
              { int(TokenColumn), 150 }, { int(OwnerColumn), 130 }, { int(TtlColumn), 70 } })
         m_list->setColumnWidth(column, width);
-    auto* top = new QHBoxLayout;
-    top->addWidget(m_summary, 1);
-    top->addWidget(m_progress);
-    top->addWidget(m_again);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(top);
-    layout->addWidget(m_list, 1);
+    auto* top = addParts(new QHBoxLayout, { { m_summary, 1 }, m_progress, m_again });
+    addParts(flushLayout<QVBoxLayout>(this), { top, { m_list, 1 } });
     m_pause.setSingleShot(true);
     m_pause.setInterval(previewTypingPause);
     connect(&m_pause, &QTimer::timeout, this, &FamilyPreview::look);

@@ -4,18 +4,22 @@
 #include "alerts/alertbar.h"
 #include "alerts/alertcontrol.h"
 #include "alerts/alertdetails.h"
+#include "alerts/presentablenotice.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "common/figure.h"
 #include "common/lockactionbar.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "deployment/incidenthistory.h"
-#include "deployment/problemwatch.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
 #include "problems/problemsubject.h"
@@ -26,7 +30,6 @@
 #include <QScrollArea>
 #include <QSplitter>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -103,28 +106,25 @@ bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
 
 } // namespace
 
-IncidentsPage::IncidentsPage(QString auditFile, const ProblemWatch& problems, AlertControl& alerts, QWidget* parent)
+IncidentsPage::IncidentsPage(QString auditFile, const SessionTrace& trace, AlertControl& alerts, QWidget* parent)
     : QWidget(parent)
     , m_auditFile(std::move(auditFile))
-    , m_problems(problems)
+    , m_problems(trace.problems())
     , m_alerts(alerts.watch())
     , m_message(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_list(new QTreeWidget(this))
-    , m_story(new IncidentStory(this))
+    , m_story(new IncidentStory(trace.nextHolders(), this))
     , m_alert(new AlertDetails(this))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("incidentsPage"));
     m_empty->setText(tr("Reading…"));
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
+    makePlaceholder(m_empty);
     m_list->setObjectName(QStringLiteral("incidents"));
-    m_list->setAccessibleName(tr("Incidents"));
-    m_list->setHeaderLabels({ tr("Started"), tr("Problem"), tr("Duration"), tr("State"), tr("Alerts"), tr("Actions") });
-    m_list->setRootIsDecorated(false);
-    m_list->setUniformRowHeights(true);
+    setUpList(m_list, tr("Incidents"),
+        { tr("Started"), tr("Problem"), tr("Duration"), tr("State"), tr("Alerts"), tr("Actions") });
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(IncidentTitle, QHeaderView::Stretch);
     m_actions->takeKeysOf(m_list);
@@ -139,11 +139,9 @@ IncidentsPage::IncidentsPage(QString auditFile, const ProblemWatch& problems, Al
     connect(alerting, &AlertBar::silencesWanted, &alerts, [&alerts] { alerts.openSilences({}); });
     connect(m_alert, &AlertDetails::silenceWanted, &alerts, &AlertControl::openSilences);
     connect(&m_alerts, &AlertWatch::changed, this, &IncidentsPage::showList);
-    connect(&problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
-    layout->addWidget(alerting);
-    layout->addWidget(m_message);
-    layout->addWidget(m_empty, 1);
-    layout->addWidget(m_splitter, 1);
+    connect(&m_problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
+    connect(&Presentation::instance(), &Presentation::changed, this, &IncidentsPage::showList);
+    addParts(layout, { alerting, m_message, { m_empty, 1 }, { m_splitter, 1 } });
     orderTabs(layout);
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &IncidentsPage::reload);
@@ -155,16 +153,9 @@ QWidget* IncidentsPage::buildStory()
 {
     auto* pane = new QWidget(this);
     auto* area = new QScrollArea(pane);
-    area->setAccessibleName(tr("Selected incident"));
-    area->setFrameShape(QFrame::NoFrame);
-    area->setWidgetResizable(true);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setUpScrolling(area, tr("Selected incident"));
     area->setWidget(new QWidget);
-    auto* column = new QVBoxLayout(area->widget());
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_story);
-    column->addWidget(m_alert);
-    column->addStretch(1);
+    addParts(flushLayout<QVBoxLayout>(area->widget()), { m_story, m_alert, boxStretch(1) });
     auto* visit = new QPushButton(tr("Go to that time"), pane);
     visit->setObjectName(QStringLiteral("visitIncident"));
     visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
@@ -179,15 +170,8 @@ QWidget* IncidentsPage::buildStory()
             Q_EMIT exportRequested(*incident);
     });
     m_incidentButtons = { visit, save };
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_actions);
-    buttons->addStretch();
-    buttons->addWidget(visit);
-    buttons->addWidget(save);
-    auto* layout = new QVBoxLayout(pane);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(area, 1);
-    layout->addLayout(buttons);
+    auto* buttons = addParts(new QHBoxLayout, { m_actions, boxStretch(), visit, save });
+    addParts(flushLayout<QVBoxLayout>(pane), { { area, 1 }, buttons });
     return pane;
 }
 
@@ -248,6 +232,8 @@ void IncidentsPage::showList()
     m_entries.removeIf([this](const ProblemListEntry& entry) {
         return m_period.isSet() && (entry.lead || !m_period.overlaps(entry.startedMs, entry.endedMs));
     });
+    for (ProblemListEntry& entry : m_entries)
+        std::ranges::transform(entry.alerts, entry.alerts.begin(), presentableNotice);
     const QSignalBlocker quiet(m_list);
     while (m_list->topLevelItemCount() > m_entries.size())
         delete m_list->topLevelItem(m_list->topLevelItemCount() - 1);
@@ -290,8 +276,9 @@ void IncidentsPage::showRow(int row)
     item->setText(IncidentTitle, entryTitle(entry, m_problems.diagnosis()));
     item->setIcon(IncidentTitle, tintedListIcon(look.icon, currentColors().tone(look.tone)));
     item->setText(IncidentLength,
-        entry.startedMs == 0 ? unknownFigure()
-                             : QString(u"\u2265 " + wholeSecondsText(Milliseconds(endMs - entry.startedMs))));
+        entry.startedMs == 0 || endMs - entry.startedMs < 1000
+            ? unknownFigure()
+            : tr("at least %1").arg(wholeSecondsText(Milliseconds(endMs - entry.startedMs))));
     item->setText(IncidentEnding, look.word);
     item->setForeground(IncidentEnding, currentColors().tone(entry.endedMs != 0 ? Tone::Neutral : look.tone));
     item->setText(IncidentAlerts, entry.alerts.isEmpty() ? unknownFigure() : noticeLook(entry.alerts.first()).word);
@@ -325,6 +312,7 @@ void IncidentsPage::showStory()
     m_actions->setVisible(!hasAlert); // the alert has the same buttons
     for (QWidget* button : std::as_const(m_incidentButtons))
         button->setVisible(entry.incident.has_value());
+    m_incidentButtons.constLast()->setEnabled(!Presentation::isOn()); // an export names clients
 }
 
 } // namespace lockscope

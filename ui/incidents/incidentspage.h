@@ -21,14 +21,15 @@ class IncidentStory;
 class LockActionBar;
 class MessageStrip;
 class ProblemWatch;
+class SessionTrace;
 
 /// One list of the current problems, the leads and the past incidents, with their alerts and actions. It reads the
 /// incidents in a worker, and only while it is visible. GUI thread.
 class IncidentsPage final : public QWidget {
     Q_OBJECT
 public:
-    /// An empty `auditFile` is the default location. `problems` and `alerts` outlive the page.
-    IncidentsPage(QString auditFile, const ProblemWatch& problems, AlertControl& alerts, QWidget* parent);
+    /// An empty `auditFile` is the default location. `trace` and `alerts` outlive the page.
+    IncidentsPage(QString auditFile, const SessionTrace& trace, AlertControl& alerts, QWidget* parent);
 
     /// Empty: there is no recording. `isRecorded`: new incidents are added to it.
     void setRecording(const QString& file, bool isRecorded);

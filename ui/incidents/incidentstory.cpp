@@ -5,7 +5,11 @@
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
 #include "base/text/bytetext.h"
+#include "common/locktext.h"
+#include "common/nextholders.h"
+#include "common/presentation.h"
 #include "common/selectedperiod.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "families/model/ownerhints.h"
 #include "monitor/recordedtrends.h"
@@ -15,10 +19,8 @@
 #include "reports/diagnosis/storyreport.h"
 #include "trace/deadlockgraph.h"
 
-#include <QDateTime>
 #include <QFormLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -45,8 +47,36 @@ QString incidentHolderName(const IncidentHold& hold)
 {
     if (const QString owner = ownerText(hold.owner); !owner.isEmpty())
         return displayText(owner.toUtf8());
+    if (Presentation::isOn())
+        return Presentation::word();
     return hold.fingerprint.isEmpty() ? IncidentStory::tr("unknown client")
                                       : IncidentStory::tr("unknown client #%1").arg(hold.fingerprint);
+}
+
+/// In a deadlock, the next holder often has the token with which it held the other lock.
+QString nextHolderOfIncident(const RecordedIncident& incident, const QString& fingerprint, const NextHolders& names)
+{
+    const auto known = std::ranges::find(incident.holds, fingerprint, &IncidentHold::fingerprint);
+    const IncidentHold hold
+        = known == incident.holds.end() ? IncidentHold { .key = {}, .fingerprint = fingerprint } : *known;
+    const QString name = hold.client ? shortClientName(*hold.client) : names.nameOf(fingerprint);
+    return name.isEmpty() ? incidentHolderName(hold) : name;
+}
+
+/// In presentation mode, the incident without clients and operators.
+RecordedIncident presentableIncident(RecordedIncident incident)
+{
+    if (!Presentation::isOn())
+        return incident;
+    incident.waiterClients.clear();
+    incident.story.clear();
+    for (IncidentHold& hold : incident.holds)
+        hold = { .key = hold.key, .ending = hold.ending, .endedMs = hold.endedMs };
+    for (AuditEntry& action : incident.actions) {
+        action.osUser = action.host = action.reason = Presentation::word();
+        action.aftermath.reset();
+    }
+    return incident;
 }
 
 QString storyWaitersText(const RecordedIncident& incident)
@@ -57,13 +87,14 @@ QString storyWaitersText(const RecordedIncident& incident)
     QStringList names;
     for (const TracedClient& client : incident.waiterClients)
         names += clientNameText(client);
-    const QString count = waiterCountNumber(incident.waiters, incident.isWaiterCountExact);
+    const QString count
+        = boundsInWords((incident.isWaiterCountExact ? u"" : u"≥ ") + QString::number(incident.waiters));
     if (names.size() > incident.waiters)
         return IncidentStory::tr("%1 at a time, on these connections: %2").arg(count, names.join(u", "));
     return names.isEmpty() ? count : IncidentStory::tr("%1: %2").arg(count, names.join(u", "));
 }
 
-StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>& alerts)
+StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>& alerts, const NextHolders& names)
 {
     StoryEvents events { { incident.startedMs, IncidentStory::tr("The problem began at this time or earlier.") } };
     for (const Notice& alert : alerts) {
@@ -88,6 +119,12 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
             IncidentStory::tr("%1 of %2 by %3@%4 (%5). Reason: %6")
                 .arg(auditActionTitle(entry.action), displayText(entry.key, longestStoryKey), entry.osUser, entry.host,
                     incidentOutcomeText(entry), displayText(entry.reason.toUtf8())) });
+        if (const AuditAftermath next = entry.aftermath.value_or(AuditAftermath()); !next.nextFingerprint.isEmpty()) {
+            events.append({ std::max(entry.atMs, entry.outcomeAtMs) + next.afterMs,
+                IncidentStory::tr("%1 acquired %2.")
+                    .arg(nextHolderOfIncident(incident, next.nextFingerprint, names),
+                        displayText(entry.key, longestStoryKey)) });
+        }
     }
     for (const IncidentHold& hold : incident.holds.mid(0, mostStoryHolds)) {
         const QString ending = incidentEndingText(incident, hold);
@@ -114,7 +151,7 @@ QString entryTitle(const ProblemListEntry& entry, const ProblemReport& report)
         return form.arg(problemTitle(entry.problem->kind, urgencyOf(*entry.problem)), problemSubject(*entry.problem));
     if (entry.lead) {
         const LeadText text = leadText(*entry.lead, report);
-        return form.arg(text.subject, text.facts);
+        return form.arg(text.subject, Presentation::isOn() ? urgencyText(Urgency::WorthChecking) : text.facts);
     }
     if (!entry.incident)
         return entry.alerts.value(0).cause;
@@ -132,41 +169,39 @@ QString incidentEndingText(const RecordedIncident& incident, qint64 nowMs)
                                                                : IncidentStory::tr("no end was recorded");
 }
 
-IncidentStory::IncidentStory(QWidget* parent)
+IncidentStory::IncidentStory(const NextHolders& names, QWidget* parent)
     : QWidget(parent)
+    , m_nextHolders(names)
     , m_title(textLabel({}, this))
     , m_cycle(new DeadlockGraph(this))
     , m_form(new QFormLayout)
 {
-    QFont bold = m_title->font();
-    bold.setBold(true);
-    m_title->setFont(bold);
+    makeBold(m_title);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_form->setHorizontalSpacing(16);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 8, 0, 0);
-    layout->addWidget(m_title);
-    layout->addWidget(m_cycle, 0, Qt::AlignLeading);
-    layout->addLayout(m_form);
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }), { m_title, { m_cycle, 0, Qt::AlignLeading }, m_form });
 }
 
 void IncidentStory::showEntry(const ProblemListEntry& entry, const ProblemReport& report)
 {
     m_title->setText(entryTitle(entry, report));
-    const QList<DeadlockStep> cycle = entry.incident ? storedCycleOf(*entry.incident) : QList<DeadlockStep>();
-    m_cycle->setCycle(cycle);
-    m_cycle->setVisible(!cycle.isEmpty());
-    Lines lines = entry.incident ? linesOf(*entry.incident, entry.alerts) : Lines();
-    if (entry.problem && !entry.problem->hasEnded())
-        lines.append({ tr("Now"), problemSummary(*entry.problem) });
-    if (entry.lead) {
+    const RecordedIncident incident = presentableIncident(entry.incident.value_or(RecordedIncident()));
+    m_cycle->setCycle(storedCycleOf(incident));
+    m_cycle->setVisible(!m_cycle->cycle().isEmpty());
+    Lines lines = entry.incident ? linesOf(incident, entry.alerts) : Lines();
+    if (entry.problem && !entry.problem->hasEnded()) {
+        lines.append({ tr("Now"),
+            Presentation::isOn() ? problemRowText(*entry.problem, report.takenAt, false).headline
+                                 : problemSummary(*entry.problem) });
+    }
+    if (entry.lead && !Presentation::isOn()) {
         const LeadText text = leadText(*entry.lead, report);
         lines += { { tr("May be normal"), text.innocent }, { tr("To decide"), text.decision } };
     }
     showLines(lines);
 }
 
-IncidentStory::Lines IncidentStory::linesOf(const RecordedIncident& incident, const QList<Notice>& alerts)
+IncidentStory::Lines IncidentStory::linesOf(const RecordedIncident& incident, const QList<Notice>& alerts) const
 {
     Lines lines;
     for (const IncidentHold& hold : incident.holds.mid(0, mostStoryHolds)) {
@@ -182,7 +217,7 @@ IncidentStory::Lines IncidentStory::linesOf(const RecordedIncident& incident, co
         lines.append({ tr("Alerts"), displayText(incident.alerts.join(u", ").toUtf8()) });
     if (const QString doubleRun = doubleRunText(incident.story); !doubleRun.isEmpty())
         lines.append({ tr("Result"), doubleRun });
-    for (const StoryEvents events = storyEventsOf(incident, alerts); const auto& [ms, text] : events)
+    for (const StoryEvents events = storyEventsOf(incident, alerts, m_nextHolders); const auto& [ms, text] : events)
         lines.append({ wallSecondText(ms), text });
     return lines;
 }
@@ -194,9 +229,7 @@ void IncidentStory::showLines(const Lines& lines)
     while (m_form->rowCount() > kept)
         m_form->removeRow(kept);
     for (const auto& [subject, text] : lines.mid(kept)) {
-        auto* label = new QLabel(subject, this);
-        label->setForegroundRole(QPalette::PlaceholderText);
-        m_form->addRow(label, textLabel(text, this));
+        m_form->addRow(mutedLabel(subject, this), textLabel(text, this));
     }
     m_lines = lines;
 }

@@ -11,21 +11,24 @@ class QLabel;
 namespace lockscope {
 
 class DeadlockGraph;
+class NextHolders;
 
 /// One problem, lead or incident: the wait graph, the holders and waiters, and its events in order. GUI thread.
 class IncidentStory final : public QWidget {
     Q_OBJECT
 public:
-    explicit IncidentStory(QWidget* parent);
+    /// `names` outlives it.
+    IncidentStory(const NextHolders& names, QWidget* parent);
 
     /// `entry` is from the list of `report`, and is more than an alert.
     void showEntry(const ProblemListEntry& entry, const ProblemReport& report);
 
 private:
     using Lines = QList<std::pair<QString, QString>>;
-    [[nodiscard]] static Lines linesOf(const RecordedIncident& incident, const QList<Notice>& alerts);
+    [[nodiscard]] Lines linesOf(const RecordedIncident& incident, const QList<Notice>& alerts) const;
     void showLines(const Lines& lines);
 
+    const NextHolders& m_nextHolders;
     QLabel* m_title;
     DeadlockGraph* m_cycle;
     QFormLayout* m_form;

@@ -8,6 +8,7 @@
 #include "common/presentation.h"
 #include "common/style/icons.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
 #include "connections/locklink.h"
 #include "locktable/lockcolumns.h"
@@ -18,7 +19,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -95,9 +95,7 @@ JumpDialog::JumpDialog(const Session& session, const LockTableModel& model, QLis
     m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(2, QHeaderView::ResizeToContents);
     m_list->setTextElideMode(Qt::ElideMiddle); // keys differ at both ends
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_edit);
-    layout->addWidget(m_list, 1);
+    addParts(new QVBoxLayout(this), { m_edit, { m_list, 1 } });
     resize(jumpSize.boundedTo(parent ? parent->window()->size() : jumpSize));
     m_serverDelay.setSingleShot(true);
     m_serverDelay.setInterval(150ms);

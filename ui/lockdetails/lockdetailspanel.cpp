@@ -8,19 +8,22 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/style/icons.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/viewsetup.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/locksummary.h"
 #include "lockdetails/rhythmstrip.h"
 #include "locks/status/listentext.h"
+#include "monitor/decisionfacts.h"
 
 #include <QAction>
 #include <QCoreApplication>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QMenu>
@@ -29,7 +32,6 @@
 #include <QTableView>
 #include <QTimer>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -78,9 +80,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
     m_token->setMaximumLines(4);
     m_pages->addWidget(buildEmptyPage());
     m_pages->addWidget(buildPage(actions));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_pages);
+    flushLayout<QVBoxLayout>(this)->addWidget(m_pages);
     setMinimumWidth(280);
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_history->clear();
@@ -102,42 +102,28 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
 QWidget* LockDetailsPanel::buildEmptyPage()
 {
     auto* text = new QLabel(tr("Select a lock to see its holder, age and recent events."), m_pages);
-    text->setWordWrap(true);
-    text->setAlignment(Qt::AlignCenter);
+    makePlaceholder(text);
     text->setMargin(24);
     text->setMinimumWidth(1);
-    text->setForegroundRole(QPalette::PlaceholderText);
     return text;
 }
 
 QWidget* LockDetailsPanel::buildPage(const Actions& actions)
 {
     auto* content = new QWidget;
-    auto* top = new QHBoxLayout;
-    top->addWidget(m_state);
-    top->addStretch();
+    auto* top = addParts(new QHBoxLayout, { m_state, boxStretch() });
     auto* copy = new QToolButton(content);
     copy->setText(tr("Copy as"));
     copy->setIcon(themedIcon(QStringLiteral("copy")));
     copy->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     copy->setPopupMode(QToolButton::InstantPopup);
     copy->setMenu(actions.copyMenu);
-    top->addWidget(makeButton(actions.look, Qt::ToolButtonIconOnly, content));
-    top->addWidget(copy);
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(10, 8, 10, 8);
-    column->addLayout(top);
-    column->addWidget(m_key);
-    column->addWidget(m_summary);
-    column->addWidget(makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content));
-    column->addWidget(m_more);
-    column->addWidget(buildRest(actions));
-    column->addStretch();
+    addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
+    addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
+        { top, m_key, m_summary, makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more,
+            buildRest(actions), boxStretch() });
     auto* area = new QScrollArea;
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setAccessibleName(tr("Details of the selected lock"));
+    setUpScrolling(area, tr("Details of the selected lock"));
     area->setWidget(content);
     return area;
 }
@@ -146,48 +132,26 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
 {
     QWidget* rest = m_rest = new QWidget;
     m_more->setObjectName(QStringLiteral("moreDetails"));
-    m_more->setText(tr("More details"));
-    m_more->setCheckable(true);
-    m_more->setAutoRaise(true);
-    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    const auto fold = [this, rest](bool isOpen) {
-        m_more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-        rest->setVisible(isOpen);
-    };
-    connect(m_more, &QToolButton::toggled, this, fold);
-    fold(false);
-    auto* column = new QVBoxLayout(rest);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_reason);
-    column->addWidget(buildSuspicions());
-    column->addWidget(buildHolder(actions));
-    column->addWidget(buildRhythm());
-    column->addWidget(headingLabel(tr("Lease"), rest));
-    column->addWidget(m_facts);
+    setUpFold(m_more, tr("More details"), rest);
+    auto* column = flushLayout<QVBoxLayout>(rest);
+    addParts(column,
+        { m_reason, buildSuspicions(), buildHolder(actions), buildRhythm(), headingLabel(tr("Lease"), rest), m_facts });
     auto* value = new QHBoxLayout;
-    value->addWidget(makeButton(actions.showValue, Qt::ToolButtonTextBesideIcon, rest));
-    value->addStretch();
-    column->addLayout(value);
-    column->addWidget(headingLabel(tr("Recent events for this lock"), rest));
-    column->addWidget(buildHistory());
+    addParts(value, { makeButton(actions.showValue, Qt::ToolButtonTextBesideIcon, rest), boxStretch() });
+    addParts(column, { value, headingLabel(tr("Recent events for this lock"), rest), buildHistory() });
     return rest;
 }
 
 QWidget* LockDetailsPanel::buildHolder(const Actions& actions)
 {
     auto* box = new QWidget;
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(headingLabel(tr("Holder"), box));
+    auto* layout = flushLayout<QVBoxLayout>(box, 4);
+    layout->addWidget(headingLabel(tr("Token"), box));
     auto* token = new QHBoxLayout;
-    token->addWidget(m_token, 1);
-    token->addWidget(makeButton(actions.showHolder, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop);
-    token->addWidget(makeButton(actions.copyToken, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop);
-    layout->addLayout(token);
-    layout->addWidget(m_fingerprint);
-    layout->addWidget(m_owner);
-    layout->addWidget(m_holders);
+    addParts(token,
+        { { m_token, 1 }, { makeButton(actions.showHolder, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop },
+            { makeButton(actions.copyToken, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop } });
+    addParts(layout, { token, m_fingerprint, m_owner, m_holders });
     m_holders->setAccessibleName(tr("All holders"));
     m_fingerprint->setForegroundRole(QPalette::PlaceholderText);
     return box;
@@ -197,12 +161,7 @@ QWidget* LockDetailsPanel::buildRhythm()
 {
     m_rhythmWords->setAccessibleName(tr("Renewal summary"));
     auto* box = new QWidget;
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(headingLabel(tr("Renewal interval"), box));
-    layout->addWidget(m_rhythm);
-    layout->addWidget(m_rhythmWords);
+    addParts(flushLayout<QVBoxLayout>(box, 4), { headingLabel(tr("Renewal interval"), box), m_rhythm, m_rhythmWords });
     return box;
 }
 
@@ -211,11 +170,8 @@ QWidget* LockDetailsPanel::buildSuspicions()
 {
     m_suspicionBox = new QWidget;
     m_suspicions->setAccessibleName(tr("Evidence that the lock may be stuck"));
-    auto* layout = new QVBoxLayout(m_suspicionBox);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(headingLabel(tr("Evidence"), m_suspicionBox));
-    layout->addWidget(m_suspicions);
+    addParts(
+        flushLayout<QVBoxLayout>(m_suspicionBox, 4), { headingLabel(tr("Evidence"), m_suspicionBox), m_suspicions });
     return m_suspicionBox;
 }
 
@@ -242,10 +198,7 @@ QWidget* LockDetailsPanel::buildHistory()
     m_noHistory->setForegroundRole(QPalette::PlaceholderText);
     m_noHistory->setText(tr("No events since Lockscope started watching."));
     auto* box = new QWidget;
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_noHistory);
-    layout->addWidget(view);
+    addParts(flushLayout<QVBoxLayout>(box), { m_noHistory, view });
     const auto update = [this, view] {
         const bool empty = m_history->rowCount() == 0;
         view->setHidden(empty);
@@ -269,7 +222,7 @@ void LockDetailsPanel::showLock(const LockRecord& record)
     m_record = record;
     m_isRecorded = m_session.past().has_value();
     m_gone = false;
-    m_history->setFilter(ActivityFilter { record.key, record.database, record.node });
+    m_history->setFilter(ActivityFilter { record.key, record.database });
     m_facts->showLook(std::nullopt);
     showOwner({});
     m_pages->setCurrentIndex(1);
@@ -347,7 +300,8 @@ void LockDetailsPanel::refresh()
     if (m_gone)
         m_summary->showGone(goneText());
     else
-        m_summary->show(lock, now);
+        m_summary->show(
+            lock, now, m_isRecorded ? QString() : usualHoldText(lock, m_session.trace().problems().diagnosis()));
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
     // A recorded lock has no meaningful times or token in the live view, nor has a live one in the past.

@@ -12,7 +12,6 @@ class QAction;
 class QLabel;
 class QMenu;
 class QStackedWidget;
-class QTableView;
 class QTimer;
 class QToolButton;
 

@@ -9,6 +9,7 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
 #include "families/familyregistry.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/leasebar.h"
@@ -102,12 +103,8 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
     form->setVerticalSpacing(4);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     for (int row = 0; row < rowCount; ++row) {
-        auto* value = new QLabel(this);
-        value->setTextFormat(Qt::PlainText);
-        value->setWordWrap(true);
-        value->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        QLabel* value = textLabel({}, this);
         value->setAccessibleName(titles[std::size_t(row)]);
-        value->setMinimumWidth(1);
         m_values[std::size_t(row)] = value;
         form->addRow(titles[std::size_t(row)], value);
         if (row == Lease)
@@ -154,10 +151,8 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
 void LockFacts::showLook(const std::optional<LockInspection>& inspection)
 {
     m_rule.clear();
-    set(Value, unknownFigure());
-    set(Idle, unknownFigure());
-    set(Fence, unknownFigure());
-    set(Beside, unknownFigure());
+    for (const Row row : { Value, Idle, Fence, Beside })
+        set(row, unknownFigure());
     m_look = inspection;
     if (!inspection)
         return;

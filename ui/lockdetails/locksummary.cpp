@@ -7,26 +7,26 @@
 #include "base/text/bytetext.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
 #include "table/lockorder.h"
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
 namespace {
 
-constexpr int summaryTokenCharacters = 40;
+constexpr int summaryTokenCharacters = 200;
 
-QString whoText(const LockRecord& lock)
+/// Shows or hides a value together with its title.
+void showSummaryRow(QWidget* value, bool isShown)
 {
-    if (!lock.extras->owner.isEmpty())
-        return lock.extras->owner;
-    return lock.hasToken ? displayText(lock.token, summaryTokenCharacters)
-                         : LockSummary::tr("Cannot identify the holder");
+    const auto* grid = static_cast<QGridLayout*>(value->parentWidget()->layout());
+    grid->itemAt(grid->indexOf(value) - 1)->widget()->setVisible(isShown);
+    value->setVisible(isShown);
 }
 
 QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
@@ -76,6 +76,7 @@ LockSummary::LockSummary(QWidget* parent)
     , m_problem(textLabel({}, this))
     , m_rows(new QWidget(this))
     , m_holder(new ElidedLabel(m_rows))
+    , m_token(new ElidedLabel(m_rows))
     , m_advice(textLabel({}, this))
 {
     QFont font = m_holder->font();
@@ -91,30 +92,28 @@ LockSummary::LockSummary(QWidget* parent)
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
     const auto addRow = [this, grid](int row, const QString& title, QWidget* value) {
-        auto* label = new QLabel(title, m_rows);
-        label->setForegroundRole(QPalette::PlaceholderText);
+        QLabel* label = mutedLabel(title, m_rows);
         grid->addWidget(label, row, 0, Qt::AlignTop);
         grid->addWidget(value, row, 1);
     };
+    m_token->setObjectName(QStringLiteral("token"));
+    m_token->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
     addRow(0, tr("Holder"), m_holder);
-    const std::array<QString, rowCount> titles { tr("Held for"), tr("Remaining"), tr("Waiters"), tr("Signs of life") };
-    constexpr std::array<const char*, rowCount> names { "heldFor", "remaining", "waiters", "signsOfLife" };
+    addRow(1, tr("Token"), m_token);
+    const std::array<QString, rowCount> titles { tr("Held for"), tr("Usual hold"), tr("Remaining"), tr("Waiters"),
+        tr("Signs of life") };
+    constexpr std::array<const char*, rowCount> names { "heldFor", "usualHold", "remaining", "waiters", "signsOfLife" };
     for (size_t row = 0; row < rowCount; ++row) {
         m_values[row] = textLabel({}, m_rows);
         m_values[row]->setObjectName(QString::fromLatin1(names[row]));
         m_values[row]->setAccessibleName(titles[row]);
         m_values[row]->setAlignment(Qt::AlignLeading | Qt::AlignTop);
-        addRow(int(row) + 1, titles[row], m_values[row]);
+        addRow(int(row) + 2, titles[row], m_values[row]);
     }
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 4, 0, 4);
-    layout->setSpacing(8);
-    layout->addWidget(m_problem);
-    layout->addWidget(m_rows);
-    layout->addWidget(m_advice);
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 4, 0, 4 }, 8), { m_problem, m_rows, m_advice });
 }
 
-void LockSummary::show(const LockRecord& lock, SteadyTime now)
+void LockSummary::show(const LockRecord& lock, SteadyTime now, const QString& usualHold)
 {
     const Assessment verdict = assess(lock, now);
     setLiveText(m_problem,
@@ -123,10 +122,15 @@ void LockSummary::show(const LockRecord& lock, SteadyTime now)
                         : QString());
     m_problem->setVisible(verdict.problem.has_value());
     m_rows->show();
-    // A traced holder begins with its name. Tokens differ at both ends.
+    // A traced holder begins with its name.
     const bool isTraced = lock.extras->evidence && !lock.extras->evidence->holders.isEmpty();
     m_holder->setElideMode(isTraced ? Qt::ElideRight : Qt::ElideMiddle);
-    m_holder->setText(whoText(lock));
+    m_holder->setText(lock.extras->owner.isEmpty() ? tr("Cannot identify the holder") : lock.extras->owner);
+    showSummaryRow(m_holder, !lock.extras->owner.isEmpty() || !lock.hasToken);
+    m_token->setText(displayText(lock.token, summaryTokenCharacters));
+    showSummaryRow(m_token, lock.hasToken);
+    setLiveText(m_values[Usual], usualHold);
+    showSummaryRow(m_values[Usual], !usualHold.isEmpty());
     setLiveText(m_values[Held], heldText(lock, now));
     setLiveText(m_values[Remaining], lock.hasDeadline() ? remainingText(lock, now) : tr("no TTL"));
     const QString waiters = lock.state == LockState::Stale ? QString() : waitersText(lock, verdict, now);

@@ -18,17 +18,19 @@ class LockSummary final : public QWidget {
     Q_OBJECT
 public:
     explicit LockSummary(QWidget* parent = nullptr);
-    void show(const LockRecord& lock, SteadyTime now);
+    /// `usualHold` is from usualHoldText(), and may be empty.
+    void show(const LockRecord& lock, SteadyTime now, const QString& usualHold = {});
     /// It is held no more; `how` says what became of it.
     void showGone(const QString& how);
     void forgetSelections();
 
 private:
-    enum Row : quint8 { Held, Remaining, Waiters, Life, rowCount };
+    enum Row : quint8 { Held, Usual, Remaining, Waiters, Life, rowCount };
 
     QLabel* m_problem;
     QWidget* m_rows;
     ElidedLabel* m_holder;
+    ElidedLabel* m_token;
     std::array<QLabel*, rowCount> m_values {};
     QLabel* m_advice;
 };

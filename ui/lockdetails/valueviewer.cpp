@@ -6,14 +6,15 @@
 #include "base/text/plural.h"
 #include "base/text/urlpasswords.h"
 #include "common/clipboard.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "lockdetails/hextext.h"
 
 #include <QDialogButtonBox>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLocale>
@@ -21,7 +22,6 @@
 #include <QStackedWidget>
 #include <QTabWidget>
 #include <QTableWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -93,10 +93,7 @@ ValueViewer::ValueViewer(
     m_facts->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_facts->setWordWrap(true);
     m_facts->setAccessibleName(tr("Type and size"));
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_name);
-    layout->addWidget(m_facts);
-    layout->addWidget(m_message);
+    auto* layout = addParts(new QVBoxLayout(this), { m_name, m_facts, m_message });
     buildPages(layout);
     layout->addWidget(buildButtons());
     resize(fitToScreen(*this, { 760, 520 }));
@@ -119,14 +116,7 @@ void ValueViewer::buildPages(QVBoxLayout* layout)
     m_elements = new QTableWidget(m_pages);
     m_elements->setAccessibleName(tr("Elements"));
     m_elements->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_elements->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_elements->setTabKeyNavigation(false);
-    m_elements->setAlternatingRowColors(true);
-    m_elements->setShowGrid(false);
-    m_elements->setWordWrap(false);
-    m_elements->verticalHeader()->hide();
-    m_elements->verticalHeader()->setDefaultSectionSize(m_elements->fontMetrics().height() + 8);
-    m_elements->horizontalHeader()->setHighlightSections(false);
+    setUpTable(m_elements, 8);
     m_elements->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_elements->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     for (QWidget* widget : std::initializer_list<QWidget*> { m_nothing, m_string, m_elements })
@@ -138,8 +128,7 @@ void ValueViewer::buildPages(QVBoxLayout* layout)
 QWidget* ValueViewer::buildButtons()
 {
     auto* row = new QWidget(this);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QHBoxLayout>(row);
     m_place = new QLabel(row);
     m_place->setAccessibleName(tr("Displayed range"));
     m_fetch = new QPushButton(tr("&Fetch the first part"), row);

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "common/sentacts.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/ownlocks.h"
@@ -16,11 +17,9 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QGroupBox>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <limits>
@@ -78,17 +77,12 @@ void AcquireDialog::build(const Start& start)
     m_waited->setTextFormat(Qt::PlainText);
     m_wait->setObjectName(QStringLiteral("wait"));
     m_stop->setAutoDefault(false);
-    auto* waiting = new QHBoxLayout(m_waiting);
-    waiting->setContentsMargins(0, 0, 0, 0);
-    auto* progress = new QVBoxLayout;
-    progress->addWidget(m_waited);
-    progress->addWidget(m_progress);
-    waiting->addLayout(progress, 1);
-    waiting->addWidget(m_stop);
+    auto* waiting = flushLayout<QHBoxLayout>(m_waiting);
+    auto* progress = addParts(new QVBoxLayout, { m_waited, m_progress });
+    addParts(waiting, { { progress, 1 }, m_stop });
     m_waiting->hide();
     m_grantBox->setTitle(tr("Acquired lock"));
-    auto* grantLayout = new QVBoxLayout(m_grantBox);
-    grantLayout->addWidget(m_grant);
+    (new QVBoxLayout(m_grantBox))->addWidget(m_grant);
     m_grantBox->hide();
     buildForm(start);
     auto* buttons = new QDialogButtonBox(this);
@@ -142,9 +136,7 @@ void AcquireDialog::buildForm(const Start& start)
     form->addRow(QString(), m_renew);
     showFormRow(form, m_family, masters <= 1);
     showFormRow(form, m_database, start.databases.size() > 1 || start.databases.value(0) != 0);
-    auto* box = new QVBoxLayout(this);
-    box->addWidget(explanation);
-    box->addLayout(form);
+    addParts(new QVBoxLayout(this), { explanation, form });
 }
 
 void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)

@@ -2,6 +2,7 @@
 #include "operations/armdialog.h"
 
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/deployment.h"
@@ -11,7 +12,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -58,16 +58,8 @@ void ArmDialog::build()
     auto* form = new QFormLayout;
     form->addRow(tr("&Reason (required):"), m_reason);
     form->addRow(tr("&For:"), m_duration);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addWidget(m_arm);
-    buttons->addWidget(m_cancel);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(strip);
-    layout->addWidget(explanation);
-    layout->addLayout(form);
-    layout->addWidget(m_message);
-    layout->addLayout(buttons);
+    auto* buttons = addParts(new QHBoxLayout, { boxStretch(), m_arm, m_cancel });
+    addParts(new QVBoxLayout(this), { strip, explanation, form, m_message, buttons });
     m_reason->setFocus();
 }
 

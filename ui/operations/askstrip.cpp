@@ -2,9 +2,10 @@
 #include "operations/askstrip.h"
 
 #include "base/errortext.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "deployment/deployment.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QTime>
@@ -24,13 +25,8 @@ AskStrip::AskStrip(Ask ask, const QByteArray& key, const LockLocation& place, QW
                             "can release the lock itself."));
     m_text->setObjectName(QStringLiteral("askedText"));
     m_text->setAccessibleName(tr("Subscribers"));
-    m_text->setTextFormat(Qt::PlainText);
-    m_text->setWordWrap(true);
-    m_text->setForegroundRole(QPalette::PlaceholderText);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_button);
-    row->addWidget(m_text, 1);
+    makeNote(m_text);
+    addParts(flushLayout<QHBoxLayout>(this), { m_button, { m_text, 1 } });
     connect(m_button, &QPushButton::clicked, this, [this] { this->ask(false); });
     this->ask(true);
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/cautionbox.h"
 
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "reports/cautiontext.h"
 
 #include <QCheckBox>
 #include <QLabel>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -20,16 +21,9 @@ CautionBox::CautionBox(ReleaseCaution caution, QWidget* parent)
     setObjectName(isNoLock ? QStringLiteral("cautionNoLock") : QStringLiteral("cautionNoWayBack"));
     m_yes->setText(
         isNoLock ? tr("This key is a lock: release it any&way") : tr("Release even thou&gh this cannot be undone"));
-    m_reason->setWordWrap(true);
-    m_reason->setTextFormat(Qt::PlainText);
-    QFont bold = m_reason->font();
-    bold.setBold(true);
-    m_reason->setFont(bold);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(m_reason);
-    layout->addWidget(m_yes);
+    makeParagraph(m_reason);
+    makeBold(m_reason);
+    addParts(flushLayout<QVBoxLayout>(this, 4), { m_reason, m_yes });
     hide();
     connect(m_yes, &QCheckBox::toggled, this, [this](bool yes) { Q_EMIT accepted(m_caution, yes); });
 }

@@ -4,11 +4,12 @@
 #include "common/addedkey.h"
 #include "common/clipboard.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "deployment/lockrelease.h"
 #include "reports/actshell.h"
+#include "common/widgets/viewsetup.h"
 
-#include <QBoxLayout>
 #include <QPlainTextEdit>
 #include <QToolButton>
 
@@ -29,25 +30,18 @@ QString commandsText(const ReleaseReview& review)
     return commands.join(QLatin1Char('\n'));
 }
 
-QToolButton* commandBoxButton(const QString& text, QWidget* parent)
-{
-    auto* button = new QToolButton(parent);
-    button->setText(text);
-    button->setAutoRaise(true);
-    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    return button;
-}
-
 } // namespace
 
 CommandBox::CommandBox(QWidget* parent)
     : QWidget(parent)
     , m_commands(new QPlainTextEdit(this))
 {
-    QToolButton* toggle = commandBoxButton(withoutAddedKey(tr("Show the e&xact command")), this);
-    toggle->setCheckable(true);
-    toggle->setArrowType(Qt::RightArrow);
-    QToolButton* copy = commandBoxButton(tr("Copy"), this);
+    auto* toggle = new QToolButton(this);
+    setUpFold(toggle, withoutAddedKey(tr("Show the e&xact command")), m_commands);
+    auto* copy = new QToolButton(this);
+    copy->setText(tr("Copy"));
+    copy->setAutoRaise(true);
+    copy->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     copy->setIcon(themedIcon(QStringLiteral("copy")));
     copy->setToolTip(tr("Copy the command for use in a shell"));
     copy->hide();
@@ -56,22 +50,11 @@ CommandBox::CommandBox(QWidget* parent)
     m_commands->setTabChangesFocus(true);
     m_commands->setAccessibleName(tr("Exact command"));
     m_commands->setFixedHeight(m_commands->fontMetrics().lineSpacing() * 7 + 12);
-    m_commands->hide();
-    auto* head = new QHBoxLayout;
-    head->addWidget(toggle);
-    head->addWidget(copy);
-    head->addStretch(1);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(head);
-    layout->addWidget(m_commands);
+    auto* head = addParts(new QHBoxLayout, { toggle, copy, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(this), { head, m_commands });
     connect(copy, &QToolButton::clicked, this, [this] { copyText(m_commands->toPlainText()); });
-    connect(toggle, &QToolButton::toggled, this, [this, toggle, copy](bool isOpen) {
-        toggle->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-        m_commands->setVisible(isOpen);
-        copy->setVisible(isOpen);
-        Q_EMIT toggled(isOpen);
-    });
+    connect(toggle, &QToolButton::toggled, copy, &QWidget::setVisible);
+    connect(toggle, &QToolButton::toggled, this, &CommandBox::toggled);
 }
 
 void CommandBox::showCommands(const ReleaseReview& review)

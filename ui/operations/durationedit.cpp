@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/durationedit.h"
 
+#include "common/widgets/boxlayouts.h"
+
 #include <QComboBox>
 #include <QDoubleSpinBox>
-#include <QHBoxLayout>
 
 #include <cmath>
 
@@ -25,11 +26,7 @@ DurationEdit::DurationEdit(const QString& name, Milliseconds minimum, Millisecon
     m_number->setAccessibleName(name);
     m_unit->addItems({ tr("ms"), tr("s"), tr("min") });
     m_unit->setAccessibleName(tr("Unit of %1").arg(name));
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_number);
-    layout->addWidget(m_unit);
-    layout->addStretch();
+    addParts(flushLayout<QHBoxLayout>(this), { m_number, m_unit, boxStretch() });
     setFocusProxy(m_number);
     setDuration(value);
     connect(m_number, &QDoubleSpinBox::valueChanged, this, &DurationEdit::durationChanged);

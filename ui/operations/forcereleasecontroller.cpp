@@ -3,6 +3,7 @@
 
 #include "base/async/readyfuture.h"
 #include "base/text/bytetext.h"
+#include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
@@ -154,6 +155,7 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
     connect(release, &LockRelease::changed, &m_session.sentActs(), [this, release] {
         m_session.sentActs().set(release, release->keysUnderWay());
         for (const ForceReleaseResult& result : release->review().results()) {
+            m_session.trace().nextHolders().note(result);
             if (result.next && !result.next->token.isEmpty() && !result.target.isOneOfSeveral)
                 Q_EMIT m_session.sentActs().acquiredAgain(result.auditId);
         }

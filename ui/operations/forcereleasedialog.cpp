@@ -2,16 +2,19 @@
 #include "operations/forcereleasedialog.h"
 #include "base/errortext.h"
 #include "common/sessiontrace.h"
-#include "monitor/decisionfacts.h"
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
-#include "common/style/icons.h"
+#include "common/locktext.h"
+#include "common/nextholders.h"
+#include "common/style/themestyle.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "operations/actchoice.h"
 #include "operations/cautionbox.h"
 #include "operations/commandbox.h"
@@ -31,7 +34,6 @@
 #include <QSignalBlocker>
 #include <QTimer>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -90,7 +92,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_tryAgain(new QPushButton(tr("Try aga&in"), this))
     , m_handBack(new QPushButton(tr("Hand &back"), this))
     , m_stop(new QPushButton(tr("S&top"), this))
-    , m_releaseButton(new QPushButton(themedIcon(QStringLiteral("force-release")), {}, this))
+    , m_releaseButton(new QPushButton(this))
     , m_cancel(new QPushButton(tr("&Cancel"), this))
     , m_timer(new QTimer(this))
 {
@@ -117,21 +119,16 @@ void ForceReleaseDialog::build(const Options& options)
     m_progress->setFixedHeight(6);
     m_progress->setAccessibleName(tr("Releasing"));
     m_progress->hide();
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(buildServer(options.server));
-    layout->addWidget(m_warning);
+    auto* layout = addParts(new QVBoxLayout(this), { buildServer(options.server), m_warning });
     m_advice->setObjectName(QStringLiteral("releaseAdvice"));
-    QFont bold = m_advice->font();
-    bold.setBold(true);
-    m_advice->setFont(bold);
+    makeBold(m_advice);
     layout->addWidget(m_advice);
     if (!options.usualHold.isEmpty())
-        layout->addWidget(new QLabel(capitalized(options.usualHold), this));
+        layout->addWidget(new QLabel(capitalized(boundsInWords(options.usualHold)), this));
     m_exits = buildExits(options.deadlockExits);
     layout->addWidget(m_exits);
     buildLimit(options);
-    layout->addWidget(m_limit);
-    layout->addWidget(buildOmissions(options.coverage));
+    addParts(layout, { m_limit, buildOmissions(options.coverage) });
     if (options.trace)
         layout->addWidget((new ReleaseTrace(*options.trace, m_release, this))->warning());
     if (count > 1) {
@@ -147,10 +144,7 @@ void ForceReleaseDialog::build(const Options& options)
     // Never out of sight.
     for (CautionBox* box : std::as_const(m_cautions))
         layout->addWidget(box);
-    layout->addWidget(m_anyWarning);
-    layout->addWidget(m_form);
-    layout->addWidget(m_progress);
-    layout->addLayout(buildButtons());
+    addParts(layout, { m_anyWarning, m_form, m_progress, buildButtons() });
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
@@ -161,8 +155,7 @@ void ForceReleaseDialog::build(const Options& options)
 QWidget* ForceReleaseDialog::buildExits(const QList<DeadlockExit>& exits)
 {
     auto* box = new QWidget(this);
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QVBoxLayout>(box);
     for (const DeadlockExit& choice : exits) {
         auto* button = new QRadioButton(QString(choice.effect).replace(u'&', QStringLiteral("&&")), box);
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // long names must not widen the dialog
@@ -211,9 +204,7 @@ QWidget* ForceReleaseDialog::buildServer(const QString& server)
 {
     QLabel* label = textLabel(tr("Server: %1").arg(server), this);
     label->setObjectName(QStringLiteral("server"));
-    QFont font = label->font();
-    font.setBold(true);
-    label->setFont(font);
+    makeBold(label);
     return label;
 }
 
@@ -258,21 +249,13 @@ void ForceReleaseDialog::fillArea()
 {
     m_area->setAccessibleName(tr("Lock to release"));
     m_area->setMinimumHeight(100);
-    auto* layout = new QVBoxLayout(m_area->widget());
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QVBoxLayout>(m_area->widget());
     layout->addWidget(m_card);
     if (m_ask)
         layout->addWidget(m_ask);
     m_more->setObjectName(QStringLiteral("moreOptions"));
-    m_more->setText(tr("Other actions and details"));
-    m_more->setCheckable(true);
-    m_more->setAutoRaise(true);
-    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    layout->addWidget(m_more);
-    layout->addWidget(m_act);
-    layout->addWidget(m_commandBox);
-    layout->addWidget(m_anyToken);
-    layout->addStretch(1);
+    setUpFold(m_more, tr("Other actions and details"), nullptr);
+    addParts(layout, { m_more, m_act, m_commandBox, m_anyToken, boxStretch(1) });
 }
 
 QLayout* ForceReleaseDialog::buildButtons()
@@ -281,20 +264,19 @@ QLayout* ForceReleaseDialog::buildButtons()
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
+    m_releaseButton->setProperty(ThemeStyle::isDangerous, true);
     m_tryAgain->setToolTip(tr("Rereads the lock and asks for confirmation before making any changes"));
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_missing, 1);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*> { m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel })
-        buttons->addWidget(widget);
-    return buttons;
+    return addParts(
+        new QHBoxLayout, { { m_missing, 1 }, m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel });
 }
 
 void ForceReleaseDialog::wire()
 {
     connect(&m_release, &LockRelease::changed, this, &ForceReleaseDialog::refresh);
+    if (m_trace)
+        connect(&m_trace->nextHolders(), &NextHolders::changed, this, &ForceReleaseDialog::refresh);
     connect(&m_release, &LockRelease::acted, this, &ForceReleaseDialog::showOutcome);
     connect(&m_release, &LockRelease::failed, m_warning, &MessageStrip::showError);
     connect(m_commandBox, &CommandBox::toggled, this, [this](bool shown) {
@@ -427,7 +409,6 @@ void ForceReleaseDialog::refreshOptions()
     if (isRefused && !std::exchange(m_wasExpanded, true))
         m_more->setChecked(true);
     const bool isOpen = m_more->isChecked() && !isFinished;
-    m_more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
     m_more->setVisible(!isFinished);
     m_card->setBrief(!isOpen);
     m_act->setVisible(isOpen || (!isRelease && !isFinished));
@@ -464,7 +445,8 @@ void ForceReleaseDialog::refreshWarning()
 void ForceReleaseDialog::refreshList()
 {
     if (m_list)
-        m_list->show(review(), readValidity(review().count(), m_isConnected));
+        m_list->show(
+            review(), readValidity(review().count(), m_isConnected), m_trace ? &m_trace->nextHolders() : nullptr);
 }
 
 void ForceReleaseDialog::refreshCard()
@@ -472,7 +454,7 @@ void ForceReleaseDialog::refreshCard()
     m_card->setReadValidity(readValidity(review().count(), m_isConnected));
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
-        candidate.result = withNamedNextHolder(*candidate.result, m_trace->flow().report());
+        candidate.result = m_trace->nextHolders().named(*candidate.result);
     m_card->show(candidate, review().anyToken());
     m_card->setBusy(m_release.step() == LockRelease::Step::Checking || m_release.step() == LockRelease::Step::Sending);
 }
@@ -497,7 +479,7 @@ QString ForceReleaseDialog::missing() const
     if (review().lacksYes())
         return tr("Acknowledge the warning above first");
     if (m_form->order().reason.trimmed().isEmpty())
-        return tr("A reason is required");
+        return {}; // the field's label says that it is required
     return m_form->confirms(review()) ? QString() : tr("Type the four confirmation characters");
 }
 

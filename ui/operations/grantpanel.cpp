@@ -7,18 +7,18 @@
 #include "common/clipboard.h"
 #include "common/style/icons.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
+#include "common/widgets/formrow.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 
 #include <QCheckBox>
 #include <QFormLayout>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -63,14 +63,11 @@ GrantPanel::GrantPanel(HeldLocks* locks, QWidget* parent)
     , m_locks(locks)
     , m_badge(new Badge(this))
     , m_key(plainLabel({}, this))
-    , m_databaseTitle(new QLabel(tr("Database:"), this))
     , m_database(plainLabel({}, this))
     , m_token(new BytesView(this))
-    , m_fenceTitle(new QLabel(tr("Fencing token:"), this))
     , m_fence(plainLabel({}, this))
     , m_validity(plainLabel({}, this))
     , m_bar(new QProgressBar(this))
-    , m_nodesTitle(new QLabel(tr("Masters:"), this))
     , m_nodes(new QWidget(this))
     , m_nodeGrid(new QGridLayout(m_nodes))
     , m_renew(new QCheckBox(this))
@@ -106,20 +103,18 @@ void GrantPanel::build()
     m_key->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto* validity = new QVBoxLayout;
     validity->setSpacing(3);
-    validity->addWidget(m_validity);
-    validity->addWidget(m_bar);
-    auto* form = new QFormLayout;
+    addParts(validity, { m_validity, m_bar });
+    QFormLayout* form = m_form = new QFormLayout;
     form->setRowWrapPolicy(QFormLayout::DontWrapRows);
     form->addRow(tr("Key:"), m_key);
-    form->addRow(m_databaseTitle, m_database);
+    form->addRow(tr("Database:"), m_database);
     form->addRow(tr("State:"), m_badge);
     form->addRow(tr("Token:"), m_token);
-    form->addRow(m_fenceTitle, m_fence);
+    form->addRow(tr("Fencing token:"), m_fence);
     form->addRow(tr("Valid for:"), validity);
-    form->addRow(m_nodesTitle, m_nodes);
+    form->addRow(tr("Masters:"), m_nodes);
     form->addRow(QString(), m_renew);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QVBoxLayout>(this);
     layout->addLayout(form);
     buildButtons();
     layout->addWidget(m_message);
@@ -163,8 +158,7 @@ void GrantPanel::showLock()
     const bool isHeld = lock->state == HoldState::Held;
     m_key->setText(displayText(lock->grant.key, keyLimit));
     const int database = lock->grant.place.database;
-    for (QLabel* label : { m_databaseTitle, m_database })
-        label->setVisible(database > 0);
+    showFormRow(m_form, m_database, database > 0);
     m_database->setText(QString::number(database));
     if (isHeld)
         m_badge->setState(Tone::Positive, QStringLiteral("state-held"), tr("Held by you"));
@@ -173,8 +167,7 @@ void GrantPanel::showLock()
     else
         m_badge->setState(Tone::Danger, QStringLiteral("danger"), tr("Lost"));
     m_token->setBytes(lock->grant.token);
-    for (QLabel* label : { m_fenceTitle, m_fence })
-        label->setVisible(lock->grant.fence.has_value());
+    showFormRow(m_form, m_fence, lock->grant.fence.has_value());
     m_fence->setText(QString::number(lock->grant.fence.value_or(0)));
     m_extend->setText(tr("R&eset TTL to %1").arg(durationText(lock->grant.ttl)));
     m_renew->setText(tr("Renew automaticall&y every %1").arg(durationText(lock->grant.ttl / 3)));
@@ -201,8 +194,7 @@ void GrantPanel::showLock()
 void GrantPanel::showNodes(const HeldLock& lock)
 {
     const QList<NodeAnswer>& nodes = lock.grant.nodes;
-    for (QWidget* widget : std::initializer_list<QWidget*> { m_nodesTitle, m_nodes })
-        widget->setVisible(!nodes.isEmpty());
+    showFormRow(m_form, m_nodes, !nodes.isEmpty());
     qDeleteAll(m_nodes->findChildren<QLabel*>(QString(), Qt::FindDirectChildrenOnly));
     m_nodeTimes.clear();
     for (int row = 0; row < nodes.size(); ++row) {

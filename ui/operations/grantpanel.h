@@ -39,14 +39,11 @@ private:
     quint64 m_id = 0;
     Badge* m_badge;
     QLabel* m_key;
-    QLabel* m_databaseTitle;
     QLabel* m_database; ///< where it is not the first one
     BytesView* m_token;
-    QLabel* m_fenceTitle;
     QLabel* m_fence;
     QLabel* m_validity;
     QProgressBar* m_bar;
-    QLabel* m_nodesTitle;
     QWidget* m_nodes;
     QGridLayout* m_nodeGrid;
     QList<QLabel*> m_nodeTimes;
@@ -56,6 +53,7 @@ private:
     QPushButton* m_release;
     MessageStrip* m_message;
     QTimer* m_timer;
+    QFormLayout* m_form = nullptr;
 };
 
 } // namespace lockscope

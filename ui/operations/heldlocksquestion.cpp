@@ -5,12 +5,14 @@
 #include "base/text/bytetext.h"
 #include "common/sentacts.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -41,8 +43,7 @@ void ask(const Make& make, QWidget* window, const std::function<void()>& goOn)
 {
     auto* question = window->findChild<Question*>();
     if (!question || !question->isVisible()) {
-        question = make();
-        question->setAttribute(Qt::WA_DeleteOnClose);
+        question = deletedOnClose(make());
         // From the event loop: whatever goes on may end this window.
         QObject::connect(question, &QDialog::accepted, window, goOn, Qt::QueuedConnection);
         question->open();
@@ -88,11 +89,10 @@ void HeldLocksQuestion::build()
         longest = std::max(longest, left);
     }
     auto* title = new QLabel(tr("You still hold %Ln locks:", nullptr, int(keys.size())), this);
-    auto* explanation = new QLabel(tr("If you release the locks, other clients can acquire them immediately. If you "
-                                      "keep them, they are no longer renewed and will expire within %1.")
-                                       .arg(durationText(longest)),
+    QLabel* explanation = textLabel(tr("If you release the locks, other clients can acquire them immediately. If you "
+                                       "keep them, they are no longer renewed and will expire within %1.")
+                                        .arg(durationText(longest)),
         this);
-    explanation->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(m_release, QDialogButtonBox::AcceptRole);
     buttons->addButton(m_keep, QDialogButtonBox::DestructiveRole);
@@ -101,10 +101,7 @@ void HeldLocksQuestion::build()
     m_cancel->setDefault(true);
     for (QPushButton* button : { m_release, m_keep })
         button->setAutoDefault(false);
-    auto* layout = new QVBoxLayout(this);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*> { title, keyList(keys, this), explanation, m_message, buttons })
-        layout->addWidget(widget);
+    addParts(new QVBoxLayout(this), { title, keyList(keys, this), explanation, m_message, buttons });
     setMinimumWidth(questionWidth);
 }
 
@@ -121,8 +118,7 @@ SentActsQuestion::SentActsQuestion(const SentActs& acts, QWidget* parent)
     setWindowTitle(tr("Waiting for replies"));
     const QList<QByteArray> keys = acts.keys();
     auto* title = new QLabel(tr("Actions on %Ln locks are still in progress:", nullptr, int(keys.size())), this);
-    auto* explanation = new QLabel(tr("If you continue now, you will not see the results."), this);
-    explanation->setWordWrap(true);
+    QLabel* explanation = textLabel(tr("If you continue now, you will not see the results."), this);
     auto* goOn = new QPushButton(tr("C&ontinue anyway"), this);
     auto* wait = new QPushButton(tr("&Wait for the reply"), this);
     auto* buttons = new QDialogButtonBox(this);
@@ -130,9 +126,7 @@ SentActsQuestion::SentActsQuestion(const SentActs& acts, QWidget* parent)
     buttons->addButton(wait, QDialogButtonBox::RejectRole);
     wait->setDefault(true);
     goOn->setAutoDefault(false);
-    auto* layout = new QVBoxLayout(this);
-    for (QWidget* widget : std::initializer_list<QWidget*> { title, keyList(keys, this), explanation, buttons })
-        layout->addWidget(widget);
+    addParts(new QVBoxLayout(this), { title, keyList(keys, this), explanation, buttons });
     setMinimumWidth(questionWidth);
     connect(goOn, &QPushButton::clicked, this, &QDialog::accept);
     connect(wait, &QPushButton::clicked, this, &QDialog::reject);

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
@@ -12,7 +13,6 @@
 #include <QListWidget>
 #include <QSet>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -27,10 +27,7 @@ HolderPicker::HolderPicker(QWidget* parent)
     m_list->setAccessibleName(tr("Holders"));
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_all);
-    layout->addWidget(m_list);
+    addParts(flushLayout<QVBoxLayout>(this), { m_all, m_list });
     connect(m_list, &QListWidget::itemChanged, this, [this] { Q_EMIT selectionChanged(checkedTokens()); });
     connect(m_all, &QCheckBox::clicked, this,
         [this] { Q_EMIT selectionChanged(checkedTokens() == m_tokens ? QByteArrayList() : m_tokens); });

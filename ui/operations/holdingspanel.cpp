@@ -6,16 +6,17 @@
 #include "common/clipboard.h"
 #include "common/style/icons.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/listkeys.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/viewsetup.h"
 #include "operations/grantpanel.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -93,27 +94,15 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
 void HoldingsPanel::build()
 {
     m_list->setColumnCount(columnCount);
-    m_list->setHeaderLabels({ tr("Key"), tr("Valid for"), tr("Fence") });
-    m_list->setRootIsDecorated(false);
-    m_list->setUniformRowHeights(true);
-    m_list->setAccessibleName(tr("Locks held by you"));
+    setUpList(m_list, tr("Locks held by you"), { tr("Key"), tr("Valid for"), tr("Fence") });
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(KeyColumn, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(LeftColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FenceColumn, QHeaderView::ResizeToContents);
-    m_empty->setWordWrap(true);
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addWidget(m_forget);
-    buttons->addWidget(m_releaseAll);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_empty, 1);
-    layout->addWidget(m_list, 1);
-    layout->addLayout(buttons);
-    layout->addWidget(m_grant);
+    makePlaceholder(m_empty);
+    auto* buttons = addParts(new QHBoxLayout, { boxStretch(), m_forget, m_releaseAll });
+    addParts(new QVBoxLayout(this), { { m_empty, 1 }, { m_list, 1 }, buttons, m_grant });
 }
 
 QTreeWidgetItem* HoldingsPanel::itemOf(quint64 id) const

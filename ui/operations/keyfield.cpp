@@ -4,12 +4,13 @@
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -30,18 +31,13 @@ KeyField::KeyField(Deployment* deployment, QWidget* parent)
 {
     m_edit->setAccessibleName(tr("Key"));
     m_edit->setPlaceholderText(tr("for example lock:maintenance"));
-    m_note->setTextFormat(Qt::PlainText);
-    m_note->setWordWrap(true);
-    m_note->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(m_note);
     m_note->setAccessibleName(tr("How the key was interpreted"));
     m_note->hide();
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingPause);
     setFocusProxy(m_edit);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_edit);
-    layout->addWidget(m_note);
+    addParts(flushLayout<QVBoxLayout>(this), { m_edit, m_note });
     connect(m_edit, &QLineEdit::textChanged, this, [this] {
         readText();
         Q_EMIT edited();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaseform.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/formrow.h"
 #include "operations/release/acttext.h"
@@ -49,9 +50,7 @@ void ReleaseForm::addCodeRow()
     m_code->setFixedWidth(m_code->fontMetrics().horizontalAdvance(u'0') * 2 * confirmationLength);
     m_codeHint = new QLabel(this);
     m_codeHint->setWordWrap(true);
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_code);
-    row->addWidget(m_codeHint, 1);
+    auto* row = addParts(new QHBoxLayout, { m_code, { m_codeHint, 1 } });
     auto* title = new QLabel(tr("Co&nfirm:"), this);
     title->setBuddy(m_code);
     m_form->addRow(title, row);

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/viewsetup.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
@@ -40,7 +41,7 @@ QString lookWord(const ReleaseCandidate& candidate, bool isStale)
     case ReleaseCandidate::Look::Same:
         if (isStale)
             return ReleaseList::tr("unconfirmed");
-        return candidate.adopted ? ReleaseList::tr("new holder selected") : ReleaseList::tr("unchanged");
+        return candidate.adopted ? ReleaseList::tr("new holder selected") : ReleaseList::tr("still held");
     case ReleaseCandidate::Look::HolderChanged:
         return ReleaseList::tr("holder changed");
     case ReleaseCandidate::Look::Gone:
@@ -100,7 +101,7 @@ QString candidateWaitersText(const ReleaseCandidate& candidate, SteadyTime now)
     return waiters < 0 ? QString() : QString::number(waiters);
 }
 
-void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds validity)
+void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds validity, const NextHolders* names)
 {
     const LockInspection& found = candidate.found;
     const SteadyTime now = SystemClock::instance().now();
@@ -115,7 +116,7 @@ void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds
     item->setText(StateColumn, stateText(candidate, isStale));
     QStringList told;
     if (candidate.result) {
-        told += releaseResultText(*candidate.result);
+        told += releaseResultText(names ? names->named(*candidate.result) : *candidate.result);
         for (const NodeRelease& node : candidate.result->nodes)
             told += nodeReleaseText(node);
     }
@@ -128,11 +129,8 @@ void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds
 ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
     : QTreeWidget(parent)
 {
-    setAccessibleName(tr("Locks to release. Clear a check box to skip a lock."));
-    setColumnCount(ColumnCount);
-    setHeaderLabels({ tr("Key"), tr("DB"), tr("Holder"), tr("Remaining"), tr("Waiting"), tr("State") });
-    setRootIsDecorated(false);
-    setUniformRowHeights(true);
+    setUpList(this, tr("Locks to release. Clear a check box to skip a lock."),
+        { tr("Key"), tr("DB"), tr("Holder"), tr("Remaining"), tr("Waiting"), tr("State") });
     setAlternatingRowColors(true);
     setTextElideMode(Qt::ElideMiddle);
     header()->setStretchLastSection(false);
@@ -157,11 +155,11 @@ ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
     connect(this, &QTreeWidget::currentItemChanged, this, [this] { Q_EMIT rowChanged(currentRow()); });
 }
 
-void ReleaseList::show(const ReleaseReview& review, Milliseconds validity)
+void ReleaseList::show(const ReleaseReview& review, Milliseconds validity, const NextHolders* names)
 {
     const QSignalBlocker quiet(this);
     for (qsizetype i = 0; i < review.count(); ++i) {
-        fill(topLevelItem(int(i)), review.at(i), validity);
+        fill(topLevelItem(int(i)), review.at(i), validity, names);
         if (!topLevelItem(int(i))->text(WaitingColumn).isEmpty())
             showColumn(WaitingColumn);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/nextholders.h"
 #include "operations/lockconfirmation.h"
 
 #include <QTreeWidget>
@@ -12,8 +13,9 @@ class ReleaseList final : public QTreeWidget {
     Q_OBJECT
 public:
     explicit ReleaseList(const ReleaseReview& review, QWidget* parent = nullptr);
-    /// `validity` is from readValidity().
-    void show(const ReleaseReview& review, Milliseconds validity = usualReadValidity);
+    /// `validity` is from readValidity(). `names` may be null.
+    void show(
+        const ReleaseReview& review, Milliseconds validity = usualReadValidity, const NextHolders* names = nullptr);
     void setBusy(bool busy); ///< nothing can be left out any more
     [[nodiscard]] qsizetype currentRow() const;
 

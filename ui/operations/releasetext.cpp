@@ -15,29 +15,28 @@ namespace lockscope {
 
 namespace {
 
+struct ReleaseWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::ReleaseReview)
+};
+
 constexpr int maximumTokenCharacters = 60;
 
 QString doneText(const ForceReleaseResult& result)
 {
-    const auto text = [](const char* words) { return QCoreApplication::translate("lockscope::ReleaseReview", words); };
     switch (result.target.act) {
     case LockAct::Shorten:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The TTL was shortened to %1."))
-            .arg(durationText(Milliseconds(result.target.ttlMs)));
+        return ReleaseWords::tr("The TTL was shortened to %1.").arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::AddTtl:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock now has a TTL of %1."))
-            .arg(durationText(Milliseconds(result.target.ttlMs)));
+        return ReleaseWords::tr("The lock now has a TTL of %1.").arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::TakeOver:
-        return text(
-            QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                "You hold the lock with the token %2 and a TTL of %1. You can hand the lock back before it expires."))
+        return ReleaseWords::tr(
+            "You hold the lock with the token %2 and a TTL of %1. You can hand the lock back before it expires.")
             .arg(durationText(Milliseconds(result.target.ttlMs)),
                 tokenText(result.target.newToken, maximumTokenCharacters));
     case LockAct::HandBack:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock was returned to its previous holder."));
+        return ReleaseWords::tr("The lock was returned to its previous holder.");
     case LockAct::KillConnection:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                        "The connection %1 was closed. The lock is unchanged, and the client may reconnect."))
+        return ReleaseWords::tr("The connection %1 was closed. The lock is unchanged, and the client may reconnect.")
             .arg(displayText(result.target.clientAddress));
     case LockAct::Release:
         break;
@@ -48,8 +47,8 @@ QString doneText(const ForceReleaseResult& result)
 QString refusedText(const ForceReleaseResult& result)
 {
     const QString text = shownOutcome(result) == ReleaseOutcome::NotSent
-        ? QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: the server is unreachable.")
-        : QCoreApplication::translate("lockscope::ReleaseReview", "Refused; nothing was deleted.");
+        ? ReleaseWords::tr("Not sent: the server is unreachable.")
+        : ReleaseWords::tr("Refused; nothing was deleted.");
     if (!result.error)
         return text;
     return text + QLatin1Char(' ') + errorMessage(*result.error) + QStringLiteral(" (") + errorHint(*result.error)
@@ -59,24 +58,19 @@ QString refusedText(const ForceReleaseResult& result)
 QString unknownText(const ForceReleaseResult& result)
 {
     if (result.metFailover)
-        return QCoreApplication::translate("lockscope::ReleaseReview", "Outcome unknown: %1.")
-            .arg(result.error->detail);
-    QString text = QCoreApplication::translate("lockscope::ReleaseReview",
+        return ReleaseWords::tr("Outcome unknown: %1.").arg(result.error->detail);
+    QString text = ReleaseWords::tr(
         "Outcome unknown: the command was sent, but the reply was lost. The command is not retried.");
     text += QLatin1Char(' ');
     if (!result.afterwards)
         return text
-            + QCoreApplication::translate("lockscope::ReleaseReview",
-                "The key could not be read after the action. Check the key before you continue.");
+            + ReleaseWords::tr("The key could not be read after the action. Check the key before you continue.");
     if (!result.afterwards->exists)
-        return text
-            + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found that the key is gone.");
+        return text + ReleaseWords::tr("A later check found that the key is gone.");
     if (result.afterwards->token == result.target.expectedToken)
-        return text
-            + QCoreApplication::translate(
-                "lockscope::ReleaseReview", "A later check found that the lock was still held with the same token.");
+        return text + ReleaseWords::tr("A later check found that the lock was still held with the same token.");
     return text
-        + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found another holder: %1.")
+        + ReleaseWords::tr("A later check found another holder: %1.")
               .arg(tokenText(result.afterwards->token, maximumTokenCharacters));
 }
 
@@ -84,23 +78,23 @@ QString outcomeWord(ReleaseOutcome outcome)
 {
     switch (outcome) {
     case ReleaseOutcome::Done:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "done");
+        return ReleaseWords::tr("done");
     case ReleaseOutcome::Unneeded:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "nothing to do");
+        return ReleaseWords::tr("nothing to do");
     case ReleaseOutcome::NotSent:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "not sent");
+        return ReleaseWords::tr("not sent");
     case ReleaseOutcome::Released:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "released");
+        return ReleaseWords::tr("released");
     case ReleaseOutcome::AlreadyGone:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "already gone");
+        return ReleaseWords::tr("already gone");
     case ReleaseOutcome::HolderChanged:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "holder changed");
+        return ReleaseWords::tr("holder changed");
     case ReleaseOutcome::Refused:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "refused");
+        return ReleaseWords::tr("refused");
     case ReleaseOutcome::OutcomeUnknown:
         break;
     }
-    return QCoreApplication::translate("lockscope::ReleaseReview", "outcome unknown");
+    return ReleaseWords::tr("outcome unknown");
 }
 
 } // namespace
@@ -112,35 +106,31 @@ ReleaseOutcome shownOutcome(const ForceReleaseResult& result)
     return isUnsent ? ReleaseOutcome::NotSent : result.outcome;
 }
 
+QString afterReleaseText(const ForceReleaseResult& result)
+{
+    if (result.next)
+        return nextHolderText(*result.next);
+    return result.target.isOneOfSeveral ? ReleaseWords::tr("The row remains as long as the lock has other holders.")
+                                        : ReleaseWords::tr("The row disappears when the server confirms the change.");
+}
+
 QString releaseResultText(const ForceReleaseResult& result)
 {
     switch (result.outcome) {
     case ReleaseOutcome::Done:
         return doneText(result);
     case ReleaseOutcome::Unneeded:
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "No change was needed. The lock already has a suitable TTL.");
+        return ReleaseWords::tr("No change was needed. The lock already has a suitable TTL.");
     case ReleaseOutcome::NotSent:
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Not sent: the batch was stopped before it reached this lock.");
+        return ReleaseWords::tr("Not sent: the batch was stopped before it reached this lock.");
     case ReleaseOutcome::Released:
-        if (result.next)
-            return QCoreApplication::translate("lockscope::ReleaseReview", "Released. %1")
-                .arg(nextHolderText(*result.next));
-        if (result.target.isOneOfSeveral)
-            return QCoreApplication::translate(
-                "lockscope::ReleaseReview", "Released. The row remains as long as the lock has other holders.");
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Released. The row disappears when the server confirms the change.");
+        return ReleaseWords::tr("Released. %1").arg(afterReleaseText(result));
     case ReleaseOutcome::AlreadyGone:
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "The lock was already gone; nothing was deleted.");
+        return ReleaseWords::tr("The lock was already gone; nothing was deleted.");
     case ReleaseOutcome::HolderChanged:
         if (result.error)
-            return QCoreApplication::translate("lockscope::ReleaseReview", "Not released: %1.")
-                .arg(result.error->detail);
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Not released: the lock is now held with another token (%1).")
+            return ReleaseWords::tr("Not released: %1.").arg(result.error->detail);
+        return ReleaseWords::tr("Not released: the lock is now held with another token (%1).")
             .arg(tokenText(result.token, maximumTokenCharacters));
     case ReleaseOutcome::Refused:
         return refusedText(result);

@@ -16,4 +16,7 @@ namespace lockscope {
 /// `2 released, 1 holder changed`.
 [[nodiscard]] QString releaseSummary(const QList<ForceReleaseResult>& results);
 
+/// For a released lock: who acquired it next, or what happens to its row.
+[[nodiscard]] QString afterReleaseText(const ForceReleaseResult& result);
+
 } // namespace lockscope

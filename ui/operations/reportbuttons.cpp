@@ -4,11 +4,11 @@
 #include "base/files/savefile.h"
 #include "common/clipboard.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/savedialog.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace lockscope {
@@ -18,8 +18,7 @@ ReportButtons::ReportButtons(QWidget* parent)
 {
     auto* copy = new QPushButton(themedIcon(QStringLiteral("copy")), tr("Cop&y report"), this);
     auto* save = new QPushButton(tr("&Save report\u2026"), this);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QHBoxLayout>(this);
     for (QPushButton* button : { copy, save }) {
         button->setAutoDefault(false);
         layout->addWidget(button);

@@ -7,18 +7,18 @@
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
 #include "families/model/ownerhints.h"
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,12 +28,10 @@ namespace {
 
 constexpr int maximumCardToken = 80;
 
-QLabel* makeValue(QWidget* parent, bool wraps = false)
+QLabel* cardLine(QWidget* parent)
 {
-    auto* label = new QLabel(parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(wraps);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    QLabel* label = textLabel({}, parent);
+    label->setWordWrap(false);
     return label;
 }
 
@@ -95,31 +93,23 @@ bool concernsOneHolder(const ReleaseCandidate& candidate) { return !candidate.ch
 
 void showOutcome(Badge* badge, ReleaseOutcome outcome)
 {
+    badge->setHidden(outcome == ReleaseOutcome::Released); // the dialog's banner says so
     switch (outcome) {
-    case ReleaseOutcome::Done:
-        badge->setState(Tone::Positive, QStringLiteral("check"), TargetCard::tr("Done"));
-        return;
-    case ReleaseOutcome::Unneeded:
-        badge->setState(Tone::Neutral, QStringLiteral("check"), TargetCard::tr("Nothing to do"));
-        return;
-    case ReleaseOutcome::NotSent:
-        badge->setState(Tone::Neutral, QStringLiteral("pause"), TargetCard::tr("Not sent"));
-        return;
     case ReleaseOutcome::Released:
-        badge->setState(Tone::Positive, QStringLiteral("check"), TargetCard::tr("Released"));
-        return;
+    case ReleaseOutcome::Done:
+        return badge->setState(Tone::Positive, QStringLiteral("check"), TargetCard::tr("Done"));
+    case ReleaseOutcome::Unneeded:
+        return badge->setState(Tone::Neutral, QStringLiteral("check"), TargetCard::tr("Nothing to do"));
+    case ReleaseOutcome::NotSent:
+        return badge->setState(Tone::Neutral, QStringLiteral("pause"), TargetCard::tr("Not sent"));
     case ReleaseOutcome::AlreadyGone:
-        badge->setState(Tone::Neutral, QStringLiteral("state-gone"), TargetCard::tr("Already gone"));
-        return;
+        return badge->setState(Tone::Neutral, QStringLiteral("state-gone"), TargetCard::tr("Already gone"));
     case ReleaseOutcome::HolderChanged:
-        badge->setState(Tone::Warning, QStringLiteral("warning"), TargetCard::tr("Holder changed"));
-        return;
+        return badge->setState(Tone::Warning, QStringLiteral("warning"), TargetCard::tr("Holder changed"));
     case ReleaseOutcome::Refused:
-        badge->setState(Tone::Danger, QStringLiteral("danger"), TargetCard::tr("Refused"));
-        return;
+        return badge->setState(Tone::Danger, QStringLiteral("danger"), TargetCard::tr("Refused"));
     case ReleaseOutcome::OutcomeUnknown:
-        badge->setState(Tone::Danger, QStringLiteral("help"), TargetCard::tr("Outcome unknown"));
-        return;
+        return badge->setState(Tone::Danger, QStringLiteral("help"), TargetCard::tr("Outcome unknown"));
     }
 }
 
@@ -138,17 +128,17 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     : QFrame(parent)
     , m_candidate(candidate)
     , m_badge(new Badge(this))
-    , m_note(makeValue(this, true))
+    , m_note(textLabel({}, this))
     , m_key(new BytesView(this))
     , m_token(new BytesView(this))
-    , m_database(makeValue(this))
-    , m_fingerprint(makeValue(this))
-    , m_owner(makeValue(this))
-    , m_held(makeValue(this))
-    , m_remaining(makeValue(this))
+    , m_database(cardLine(this))
+    , m_fingerprint(cardLine(this))
+    , m_owner(cardLine(this))
+    , m_held(cardLine(this))
+    , m_remaining(cardLine(this))
     , m_adopt(new QPushButton(tr("Release the new holder's lock"), this))
     , m_lookAgain(new QPushButton(tr("Check now"), this))
-    , m_difference(makeValue(this, true))
+    , m_difference(textLabel({}, this))
     , m_holders(new HolderPicker(this))
     , m_form(new QFormLayout)
 {
@@ -179,16 +169,10 @@ void TargetCard::build()
     m_difference->setAccessibleName(tr("Changes"));
     m_difference->hide();
 
-    auto* status = new QHBoxLayout;
-    status->addWidget(m_badge, 0, Qt::AlignTop);
-    status->addWidget(m_note, 1, Qt::AlignTop);
-    status->addWidget(m_adopt, 0, Qt::AlignTop);
-    status->addWidget(m_lookAgain, 0, Qt::AlignTop);
-    auto* layout = new QVBoxLayout(this);
-    layout->addLayout(m_form);
-    layout->addLayout(status);
-    layout->addWidget(m_difference);
-    layout->addStretch(1);
+    auto* status = addParts(new QHBoxLayout,
+        { { m_badge, 0, Qt::AlignTop }, { m_note, 1, Qt::AlignTop }, { m_adopt, 0, Qt::AlignTop },
+            { m_lookAgain, 0, Qt::AlignTop } });
+    addParts(new QVBoxLayout(this), { m_form, status, m_difference, boxStretch(1) });
     connect(m_holders, &HolderPicker::selectionChanged, this, &TargetCard::holdersChosen);
     connect(m_adopt, &QPushButton::clicked, this, &TargetCard::adoptRequested);
     connect(m_lookAgain, &QPushButton::clicked, this, &TargetCard::lookRequested);
@@ -239,8 +223,6 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     const bool isOne = concernsOneHolder(candidate);
     showFormRow(m_form, m_token, isOne && candidate.seen.hasToken && (!m_isBrief || m_owner->text().isEmpty()));
     showFormRow(m_form, m_fingerprint, isOne && !(m_isBrief && candidate.seen.hasToken));
-    qobject_cast<QLabel*>(m_form->labelForField(m_token))
-        ->setText(m_owner->text().isEmpty() ? tr("Holder:") : tr("Token:"));
     showFormRow(m_form, m_owner, isOne && !m_owner->text().isEmpty());
     if (!isOffered)
         return;
@@ -261,7 +243,7 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
         lines.append(mastersLine(candidate));
     while (m_impact.size() < lines.size()) {
-        m_impact.append(makeValue(this, true));
+        m_impact.append(textLabel({}, this));
         auto* subject = new QLabel(this);
         subject->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::MinimumExpanding);
         subject->setAlignment(Qt::AlignLeading | Qt::AlignTop); // beside the first line of several
@@ -330,6 +312,7 @@ void TargetCard::showLook()
     const auto age = std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - m_candidate.found.at);
     m_adopt->setVisible(m_candidate.look == Look::HolderChanged && !m_anyToken && m_candidate.found.hasToken);
     m_lookAgain->setVisible(m_candidate.look == Look::Failed);
+    m_badge->setHidden(m_candidate.look == Look::Same && !m_isUnconfirmed && !m_candidate.adopted);
     switch (m_candidate.look) {
     case Look::Pending:
         m_badge->setState(Tone::Info, QStringLiteral("link-connecting"), tr("Checking"));
@@ -342,8 +325,7 @@ void TargetCard::showLook()
                 tr("The server has not replied for %1. The current holder is unknown.").arg(durationText(age)));
             return;
         }
-        m_badge->setState(
-            Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
+        m_badge->setState(Tone::Positive, QStringLiteral("check"), tr("New holder"));
         m_note->setText(m_candidate.adopted ? tr("The lock changed holders after you selected it. If you continue, the "
                                                  "new holder's lock will be released.")
                 : m_isBrief                 ? QString()
@@ -386,7 +368,8 @@ void TargetCard::showResult(const ForceReleaseResult& result)
     QStringList lines { result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards && !result.metFailover
             ? tr("The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock "
                  "as soon as the server responds again.")
-            : releaseResultText(result) };
+            : result.outcome == ReleaseOutcome::Released ? afterReleaseText(result)
+                                                         : releaseResultText(result) };
     if (m_candidate.holderResults.size() > 1) {
         constexpr qsizetype mostHolders = 10;
         for (const ForceReleaseResult& holder : m_candidate.holderResults.mid(0, mostHolders))

@@ -4,13 +4,13 @@
 #include "base/config/typedmoment.h"
 #include "base/durationtext.h"
 #include "common/locktext.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -30,10 +30,7 @@ GoToTimeDialog::GoToTimeDialog(QWidget* parent)
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_go = buttons->addButton(tr("&Go"), QDialogButtonBox::AcceptRole);
     m_go->setDefault(true);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_entry);
-    layout->addWidget(m_meaning, 1);
-    layout->addWidget(buttons);
+    addParts(new QVBoxLayout(this), { m_entry, { m_meaning, 1 }, buttons });
     connect(m_entry, &QLineEdit::textChanged, this, &GoToTimeDialog::interpret);
     connect(buttons, &QDialogButtonBox::accepted, this, &GoToTimeDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &GoToTimeDialog::reject);

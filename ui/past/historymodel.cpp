@@ -30,7 +30,9 @@ template <typename Items, typename Value> void sortBy(Items& items, Qt::SortOrde
 
 QString boundedHeldText(qint64 ms, bool isLowerBound, bool isUncertain = false)
 {
-    return heldSign(isLowerBound ? HeldBound::AtLeast : HeldBound::Exact, isUncertain) + heldForText(ms);
+    if (isUncertain)
+        return HistoryModel::tr("about %1").arg(heldForText(ms));
+    return isLowerBound ? HistoryModel::tr("at least %1").arg(heldForText(ms)) : heldForText(ms);
 }
 
 } // namespace
@@ -185,7 +187,7 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     const LockHistory& history = *m_rows.history;
     switch (column) {
     case From:
-        return (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
+        return held.isFromKnown ? wallTimeText(held.fromMs) : tr("before %1").arg(wallTimeText(held.fromMs));
     case HeldFor:
         return boundedHeldText(held.untilMs - held.fromMs, !held.isFromKnown);
     case Key:

@@ -4,16 +4,17 @@
 #include "base/durationtext.h"
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/listkeys.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "past/pasttext.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHeaderView>
@@ -31,7 +32,7 @@ constexpr std::chrono::milliseconds typingRest { 300 };
 // Column widths, in digits.
 constexpr int narrowestHistoryName = 14;
 constexpr int historyFigureWidth = 7;
-constexpr int historyDurationWidth = 12;
+constexpr int historyDurationWidth = 16;
 constexpr int narrowestHoldTexts = 36; // Key, Holder and Ended together
 constexpr int comfortableHoldTexts = 60;
 
@@ -69,17 +70,11 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     m_message->setClosable(true);
     m_count->setForegroundRole(QPalette::PlaceholderText);
     buildView();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 6, 0, 0);
-    layout->addLayout(buildControls());
-    layout->addWidget(m_message);
-    layout->addWidget(m_view, 1);
-    auto* bottom = new QHBoxLayout;
-    bottom->addWidget(m_actions, 0, Qt::AlignTop);
-    bottom->addWidget(m_coverage, 1);
-    bottom->addWidget(m_count, 0, Qt::AlignTop);
-    layout->addLayout(bottom);
-    layout->addWidget(buildPrefixHint());
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
+    addParts(layout, { buildControls(), m_message, { m_view, 1 } });
+    auto* bottom = addParts(
+        new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 }, { m_count, 0, Qt::AlignTop } });
+    addParts(layout, { bottom, buildPrefixHint() });
     orderTabs(layout);
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingRest);
@@ -126,17 +121,13 @@ QWidget* HoldsPanel::buildPrefixHint()
     m_prefixHint = new QWidget(this);
     auto* text = new QLabel(
         tr("Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above."));
-    text->setWordWrap(true);
-    text->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(text);
     auto* button = new QPushButton(tr("Record token &prefixes…"));
     button->setObjectName(QStringLiteral("historyTokenPrefixes"));
     button->setToolTip(tr("Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets "
                           "you find the token in application logs"));
     connect(button, &QPushButton::clicked, this, &HoldsPanel::preferencesWanted);
-    auto* layout = new QHBoxLayout(m_prefixHint);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(text, 1);
-    layout->addWidget(button);
+    addParts(flushLayout<QHBoxLayout>(m_prefixHint), { { text, 1 }, button });
     return m_prefixHint;
 }
 
@@ -144,17 +135,10 @@ void HoldsPanel::buildView()
 {
     m_view->setModel(m_model);
     m_view->setAccessibleName(tr("Holds"));
-    m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpTable(m_view);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_view->setAlternatingRowColors(true);
-    m_view->setShowGrid(false);
     m_view->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_view->setWordWrap(false);
-    m_view->setTabKeyNavigation(false);
-    m_view->verticalHeader()->hide();
-    m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 7);
     QHeaderView* header = m_view->horizontalHeader();
-    header->setHighlightSections(false);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setSortIndicator(0, Qt::DescendingOrder);
     m_view->setSortingEnabled(true);
@@ -177,13 +161,9 @@ void HoldsPanel::buildView()
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HoldsPanel::showSubject);
     connect(m_model, &QAbstractItemModel::modelReset, this, &HoldsPanel::showSubject);
     m_coverage->setObjectName(QStringLiteral("historyCoverage"));
-    m_coverage->setTextFormat(Qt::PlainText);
-    m_coverage->setWordWrap(true);
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
-    auto* layout = new QVBoxLayout(m_view->viewport());
-    layout->addWidget(m_empty);
+    makeParagraph(m_coverage);
+    makePlaceholder(m_empty);
+    (new QVBoxLayout(m_view->viewport()))->addWidget(m_empty);
 }
 
 void HoldsPanel::showSubject()
@@ -208,7 +188,8 @@ void HoldsPanel::layOutColumns()
     if (history && !history->intervals.empty())
         oldestMs = std::ranges::min(history->intervals, {}, &HeldInterval::fromMs).fromMs;
     // Only a time before today has a date.
-    const int timeWidth = m_view->fontMetrics().horizontalAdvance(QStringLiteral("\u2264 00") + wallTimeText(oldestMs));
+    const int timeWidth
+        = m_view->fontMetrics().horizontalAdvance(HistoryModel::tr("before %1").arg(wallTimeText(oldestMs)) + u"00");
     const bool isSameForm = std::exchange(m_laidOutForm, m_model->form()) == m_model->form();
     if (std::exchange(m_timeWidth, timeWidth) != timeWidth || !isSameForm)
         m_fittedWidth = 0;

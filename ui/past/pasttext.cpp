@@ -35,7 +35,9 @@ QString coverageSentences(const LockHistory& history, qint64 sinceMs)
     lines += gaps.last(std::min(gaps.size(), mostLines));
     if (gaps.size() > mostLines)
         lines += PastText::tr("earlier gaps: %1").arg(gaps.size() - mostLines);
-    const QStringList limits = limitTexts(history);
+    QStringList limits = limitTexts(history);
+    if (Presentation::isOn() && !limits.isEmpty()) // they can name servers and filters
+        limits = QStringList { PastText::tr("the recording is incomplete") };
     lines += limits.last(std::min(limits.size(), mostLines + 1));
     std::transform(lines.begin(), lines.end(), lines.begin(), pastSentence);
     return lines.join(QLatin1Char('\n'));
@@ -70,7 +72,9 @@ QString recordedHolderTip(const HistoryHolder& holder)
 
 QString shownEndText(const LockHistory& history, const HeldInterval& held)
 {
-    return Presentation::isOn() && held.ended == HoldEnd::Forced ? holdEndText(held.ended) : holdEndText(history, held);
+    const QString text
+        = Presentation::isOn() && held.ended == HoldEnd::Forced ? holdEndText(held.ended) : holdEndText(history, held);
+    return text.endsWith(u'?') ? PastText::tr("probably %1").arg(text.chopped(1)) : text;
 }
 
 QString heldForText(qint64 ms) { return ms < 1000 ? PastText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }

@@ -22,8 +22,6 @@ namespace {
 constexpr std::chrono::seconds refreshInterval { 2 };
 constexpr int signIconSize = 14;
 
-QString recordingSizeText(qint64 bytes) { return QLocale().formattedDataSize(bytes, 0, QLocale::DataSizeSIFormat); }
-
 } // namespace
 
 RecordingSign::RecordingSign(RecordingKeeper& keeper, QWidget* parent)
@@ -68,10 +66,10 @@ void RecordingSign::refresh()
             tr("Lock events are not being recorded. Click for recording options."));
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
-        return say(Tone::Neutral, QStringLiteral("recording"),
-            tr("Recording: %1").arg(recordingSizeText(status->fileBytes)),
+        return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording"),
             tr("This window has been recording lock events since %1.").arg(since) + QLatin1Char('\n')
-                + presentable(status->file));
+                + presentable(status->file) + u" ("
+                + QLocale().formattedDataSize(status->fileBytes, 0, QLocale::DataSizeSIFormat) + u')');
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),
             tr("Another window or program is recording this connection. The history shown here comes from that "

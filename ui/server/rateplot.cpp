@@ -2,13 +2,13 @@
 #include "server/rateplot.h"
 
 #include "common/figure.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plotcanvas.h"
 
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <cmath>
@@ -55,20 +55,11 @@ RatePlot::RatePlot(Rate rate, const QString& title, const QString& tip, QWidget*
     , m_plot(new PlotCanvas({ 58, 6, 14, 22 }, this))
 {
     auto* heading = new QLabel(title, this);
-    QFont bold = font();
-    bold.setBold(true);
-    heading->setFont(bold);
+    makeBold(heading);
     m_value->setAccessibleName(title);
     setToolTip(tip);
-    auto* top = new QHBoxLayout;
-    top->addWidget(heading);
-    top->addStretch();
-    top->addWidget(m_value);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(2);
-    layout->addLayout(top);
-    layout->addWidget(m_plot, 1);
+    auto* top = addParts(new QHBoxLayout, { heading, boxStretch(), m_value });
+    addParts(flushLayout<QVBoxLayout>(this, 2), { top, { m_plot, 1 } });
 }
 
 QString RatePlot::valueText(double value) const

@@ -6,8 +6,10 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/viewsetup.h"
 #include "doctor/doctorpage.h"
 #include "server/rateplot.h"
 #include "server/serverfactstext.h"
@@ -16,7 +18,6 @@
 #include <QDateTime>
 #include <QFormLayout>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
@@ -25,7 +26,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -63,22 +63,14 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     m_body->addWidget(buildFacts());
     m_body->addWidget(buildPlots(), 1);
     auto* area = new QScrollArea(this);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setAccessibleName(tr("Server details"));
+    setUpScrolling(area, tr("Server details"));
     area->setWidget(body);
     area->installEventFilter(this);
     m_halves = new QSplitter(this);
     m_halves->setChildrenCollapsible(false);
     m_halves->addWidget(new DoctorPage(session, this));
     m_halves->addWidget(area);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(buildHeader());
-    layout->addWidget(m_message);
-    layout->addWidget(m_halves, 1);
+    addParts(flushLayout<QVBoxLayout>(this, 4), { buildHeader(), m_message, { m_halves, 1 } });
     connect(&m_timer, &QTimer::timeout, this, &ServerPage::tick);
     connect(&session, &Session::deploymentChanged, this, &ServerPage::beginAnew);
     connect(&session, &Session::statusChanged, this, [this] {
@@ -111,11 +103,7 @@ QWidget* ServerPage::buildHeader()
     m_pause->setCheckable(true);
     m_pause->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_pause->setToolTip(tr("Pause the plots without stopping data collection (Space)"));
-    auto* layout = new QHBoxLayout(header);
-    layout->setContentsMargins(12, 10, 12, 2);
-    layout->addWidget(m_title, 1);
-    for (QWidget* widget : std::initializer_list<QWidget*> { m_pausedNote, m_span, m_pause })
-        layout->addWidget(widget);
+    addParts(paddedLayout<QHBoxLayout>(header, { 12, 10, 12, 2 }), { { m_title, 1 }, m_pausedNote, m_span, m_pause });
     connect(m_span, &QComboBox::currentIndexChanged, this, &ServerPage::draw);
     connect(m_pause, &QToolButton::toggled, this, &ServerPage::setPaused);
     return header;
@@ -124,19 +112,14 @@ QWidget* ServerPage::buildHeader()
 QWidget* ServerPage::buildFacts()
 {
     auto* facts = new QWidget;
-    auto* layout = new QVBoxLayout(facts);
-    layout->setContentsMargins(0, 0, 8, 0);
-    layout->setSpacing(2);
-    layout->addWidget(buildSection(tr("Server"), Address, Latency));
-    layout->addWidget(buildSection(tr("Completeness"), Locks, ClientList));
+    auto* layout = paddedLayout<QVBoxLayout>(facts, { 0, 0, 8, 0 }, 2);
+    addParts(
+        layout, { buildSection(tr("Server"), Address, Latency), buildSection(tr("Completeness"), Locks, ClientList) });
     m_progress = new QProgressBar;
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(8);
     m_progress->setAccessibleName(tr("Scan progress"));
-    layout->addWidget(m_progress);
-    layout->addWidget(buildSection(tr("Lockscope load"), Load, Events));
-    layout->addWidget(buildLibraries());
-    layout->addStretch();
+    addParts(layout, { m_progress, buildSection(tr("Lockscope load"), Load, Events), buildLibraries(), boxStretch() });
     return facts;
 }
 
@@ -162,14 +145,11 @@ QWidget* ServerPage::buildLibraries()
 {
     m_libraries = makeValue(tr("Lock libraries that have used this server"));
     auto* section = new QWidget;
-    auto* layout = new QVBoxLayout(section);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(2);
+    auto* layout = flushLayout<QVBoxLayout>(section, 2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
     heading->setToolTip(tr("Libraries are detected from the scripts that the server has cached since it started "
                            "(SCRIPT EXISTS). Library versions cannot be determined this way."));
-    layout->addWidget(heading);
-    layout->addWidget(m_libraries);
+    addParts(layout, { heading, m_libraries });
     return section;
 }
 
@@ -189,9 +169,7 @@ QWidget* ServerPage::buildPlots()
         layout->addWidget(m_plots[size_t(i)], i / 2, i % 2);
     }
     auto* empty = new QLabel(tr("No metrics yet. Metrics appear one second after Lockscope connects."));
-    empty->setAlignment(Qt::AlignCenter);
-    empty->setWordWrap(true);
-    empty->setForegroundRole(QPalette::PlaceholderText);
+    makePlaceholder(empty);
     m_plotPages = new QStackedWidget;
     m_plotPages->addWidget(empty);
     m_plotPages->addWidget(grid);

@@ -2,6 +2,7 @@
 #include "shell/connectiondialogs.h"
 
 #include "common/settings.h"
+#include "common/widgets/plaindialog.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connector.h"
@@ -45,10 +46,9 @@ void ConnectionDialogs::showForm(DeploymentTab* tab)
     Settings* settings = &m_services.settings;
     const Result<SavedConnections> book = m_services.book.load();
     // As a child of its tab, the form cannot outlive the tab.
-    auto* form
-        = new ConnectionEditor(connectionToPropose(tab ? tab->connector().choice() : ConnectionChoice(), *settings),
-            book ? book->groups() : QStringList(), m_services.secrets, tab ? tab : m_shell);
-    form->setAttribute(Qt::WA_DeleteOnClose);
+    auto* form = deletedOnClose(
+        new ConnectionEditor(connectionToPropose(tab ? tab->connector().choice() : ConnectionChoice(), *settings),
+            book ? book->groups() : QStringList(), m_services.secrets, tab ? tab : m_shell));
     form->offerConnect({ settings->recentUris(), m_services.options.alwaysReadOnly, true,
         [settings](const QList<ConnectionSpec>& masters) { return settings->environmentOf(masters); } });
     connect(form, &ConnectionEditor::saveRequested, this,
@@ -82,8 +82,7 @@ ConnectionsDialog* ConnectionDialogs::openSaved()
 {
     // A dialog that was closed may not have been deleted yet.
     if (!m_saved || m_saved->isHidden()) {
-        m_saved = new ConnectionsDialog(m_services.book, m_services.secrets, m_shell);
-        m_saved->setAttribute(Qt::WA_DeleteOnClose);
+        m_saved = deletedOnClose(new ConnectionsDialog(m_services.book, m_services.secrets, m_shell));
         connect(m_saved, &ConnectionsDialog::chosen, this,
             [this](const ConnectionChoice& choice, const QString& note) { m_openTab()->connectNoted(choice, note); });
         connect(m_saved, &ConnectionsDialog::saved, this, [this] {

@@ -4,11 +4,10 @@
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/plaintip.h"
 
-#include <QHBoxLayout>
-#include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QToolButton>
@@ -39,11 +38,7 @@ public:
         closer->setFocusPolicy(Qt::NoFocus);
         closer->setToolTip(DeploymentTabBar::tr("Close tab"));
         closer->setAccessibleName(closer->toolTip());
-        auto* layout = new QHBoxLayout(this);
-        layout->setContentsMargins(0, 0, 0, 0);
-        layout->setSpacing(2);
-        layout->addWidget(alerts);
-        layout->addWidget(closer);
+        addParts(flushLayout<QHBoxLayout>(this, 2), { alerts, closer });
         adjustSize();
     }
 

@@ -5,6 +5,7 @@
 #include "common/style/icons.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "tab/actionregistry.h"
 
 #include <QCoreApplication>
@@ -70,11 +71,9 @@ void showShortcuts(const ActionRegistry& registry, QWidget* parent)
     QDialog* dialog = makePlainDialog(QStringLiteral("shortcutsDialog"),
         QCoreApplication::translate("lockscope::HelpDialogs", "Keyboard shortcuts"), parent);
     auto* tree = new QTreeWidget(dialog);
-    tree->setAccessibleName(dialog->windowTitle());
-    tree->setHeaderLabels({ QCoreApplication::translate("lockscope::HelpDialogs", "Action"),
-        QCoreApplication::translate("lockscope::HelpDialogs", "Keys") });
-    tree->setRootIsDecorated(false);
-    tree->setUniformRowHeights(true);
+    setUpList(tree, dialog->windowTitle(),
+        { QCoreApplication::translate("lockscope::HelpDialogs", "Action"),
+            QCoreApplication::translate("lockscope::HelpDialogs", "Keys") });
     for (int id = 0; id < actionCount; ++id) {
         const QString group = registry.group(ActionId(id));
         if (tree->topLevelItemCount() == 0 || tree->topLevelItem(tree->topLevelItemCount() - 1)->text(0) != group)

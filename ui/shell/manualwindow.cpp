@@ -2,6 +2,7 @@
 #include "shell/manualwindow.h"
 
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/screenroom.h"
 
@@ -15,7 +16,6 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -129,12 +129,8 @@ ManualWindow::ManualWindow(QWidget* parent)
     m_text->setOpenLinks(false);
     m_text->document()->setDocumentMargin(manualMargin);
     m_text->document()->setUndoRedoEnabled(false);
-    auto* side = new QVBoxLayout;
-    side->addWidget(m_search);
-    side->addWidget(m_pages, 1);
-    auto* layout = new QHBoxLayout(this);
-    layout->addLayout(side);
-    layout->addWidget(m_text, 1);
+    auto* side = addParts(new QVBoxLayout, { m_search, { m_pages, 1 } });
+    addParts(new QHBoxLayout(this), { side, { m_text, 1 } });
     listPages();
     connect(m_text, &QTextBrowser::anchorClicked, this, &ManualWindow::followLink);
     connect(m_search, &QLineEdit::textChanged, this, &ManualWindow::search);

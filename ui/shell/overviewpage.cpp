@@ -5,6 +5,7 @@
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -18,7 +19,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -49,10 +49,7 @@ QWidget* overviewSection(const QString& title, QTreeWidget* list)
     list->header()->setMinimumSectionSize(72);
     list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    auto* layout = new QVBoxLayout(section);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(headingLabel(title, section));
-    layout->addWidget(list);
+    addParts(flushLayout<QVBoxLayout>(section), { headingLabel(title, section), list });
     return section;
 }
 
@@ -81,7 +78,10 @@ void showOverviewCount(QTreeWidgetItem* row, int column, std::optional<qsizetype
 {
     const ThemeColors& colors = currentColors();
     const QString number = QLocale().toString(count.value_or(0));
-    row->setText(column, !count ? OverviewPage::tr("unknown") : isExact ? number : QStringLiteral("≥ ") + number);
+    row->setText(column,
+        !count        ? OverviewPage::tr("unknown")
+            : isExact ? number
+                      : OverviewPage::tr("%1 so far").arg(number));
     row->setData(column, Qt::UserRole, count ? QVariant(qlonglong(*count)) : QVariant());
     row->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     const bool isLoud = count > 0 && toneIfAny != Tone::Neutral;
@@ -97,7 +97,8 @@ void showOverviewProblems(QTreeWidgetItem* row, const ProblemTally& tally)
     showOverviewCount(row, OpenProblems, count, true, urgencyTone(tally.worst));
     const bool isOpen = count && tally.state != ProblemTally::State::Complete;
     const QString text = isOpen ? OverviewPage::tr("%1 so far").arg(problemCountText(tally)) : problemCountText(tally);
-    row->setText(OpenProblems, count && tally.quietSinceMs != 0 ? OverviewPage::tr("%1, quiet").arg(text) : text);
+    row->setText(
+        OpenProblems, count && tally.quietSinceMs != 0 ? OverviewPage::tr("%1; no lock activity").arg(text) : text);
 }
 
 } // namespace
@@ -121,22 +122,12 @@ OverviewPage::OverviewPage(
     buildLists();
     auto* column = new QWidget(this);
     column->setMaximumWidth(overviewWidth);
-    auto* layout = new QVBoxLayout(column);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(12);
-    layout->addStretch(1);
-    layout->addLayout(buildHeader());
+    auto* layout = addParts(flushLayout<QVBoxLayout>(column, 12), { boxStretch(1), buildHeader() });
     m_opener = buildOpener();
-    layout->addWidget(m_opener);
-    layout->addWidget(m_notice);
-    layout->addWidget(overviewSection(tr("Open deployments"), m_open), 200);
-    layout->addWidget(overviewSection(tr("Saved and recent connections"), m_known), 100);
-    layout->addStretch(3);
-    auto* centre = new QHBoxLayout(this);
-    centre->setContentsMargins(24, 16, 24, 16);
-    centre->addStretch(1);
-    centre->addWidget(column, 1000);
-    centre->addStretch(1);
+    addParts(layout,
+        { m_opener, m_notice, { overviewSection(tr("Open deployments"), m_open), 200 },
+            { overviewSection(tr("Saved and recent connections"), m_known), 100 }, boxStretch(3) });
+    addParts(paddedLayout<QHBoxLayout>(this, { 24, 16, 24, 16 }), { boxStretch(1), { column, 1000 }, boxStretch(1) });
     connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::followPresentation);
     followPresentation();
     fillDeployments();
@@ -148,20 +139,15 @@ QLayout* OverviewPage::buildHeader()
     logo->setPixmap(
         tintedPixmap(QStringLiteral("lockscope"), currentColors().text, overviewLogoSize, devicePixelRatioF()));
     auto* title = new QLabel(QStringLiteral("Lockscope"), this);
-    QFont font = title->font();
-    font.setBold(true);
-    font.setPointSizeF(font.pointSizeF() * 2);
-    title->setFont(font);
-    auto* motto = new QLabel(tr("Inspect and safely release distributed locks in Redis."), this);
-    motto->setForegroundRole(QPalette::PlaceholderText);
+    makeBold(title);
+    scaleFont(title, 2);
+    QLabel* motto = mutedLabel(tr("Inspect and safely release distributed locks in Redis."), this);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(0);
-    texts->addWidget(title);
-    texts->addWidget(motto);
+    addParts(texts, { title, motto });
     auto* header = new QHBoxLayout;
     header->setContentsMargins(0, 0, 0, 8);
-    header->addWidget(logo);
-    header->addLayout(texts, 1);
+    addParts(header, { logo, { texts, 1 } });
     return header;
 }
 
@@ -183,9 +169,7 @@ QWidget* OverviewPage::buildOpener()
         else
             openTyped(m_uri->text().trimmed());
     });
-    auto* address = new QHBoxLayout;
-    address->addWidget(m_uri, 1);
-    address->addWidget(open);
+    auto* address = addParts(new QHBoxLayout, { { m_uri, 1 }, open });
     auto* others = new QHBoxLayout;
     for (const auto& [id, text] : { std::pair(ActionId::Connect, tr("New connection…")),
              std::pair(ActionId::Connections, tr("Saved connections…")),
@@ -199,9 +183,7 @@ QWidget* OverviewPage::buildOpener()
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
         others->addWidget(button);
     }
-    auto* layout = new QVBoxLayout(opener);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    auto* layout = flushLayout<QVBoxLayout>(opener, 8);
     layout->addLayout(address);
     QLabel* forms = textLabel(tr("Lockscope also accepts host:port, a redis-cli command, and URIs for TLS, Sentinel, "
                                  "Cluster and Unix sockets. Press F1 for the manual."),

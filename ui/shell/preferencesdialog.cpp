@@ -3,6 +3,7 @@
 
 #include "common/settings.h"
 #include "common/style/motion.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -80,19 +81,12 @@ PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
     setObjectName(QStringLiteral("preferencesDialog"));
     setWindowTitle(tr("Preferences"));
     auto* area = new FormArea(this);
-    auto* groups = new QVBoxLayout(area->widget());
-    groups->setContentsMargins(0, 0, 0, 0);
-    groups->addWidget(buildAppearance());
-    groups->addWidget(buildRecording());
-    groups->addWidget(buildServers());
-    groups->addStretch();
+    addParts(flushLayout<QVBoxLayout>(area->widget()),
+        { buildAppearance(), buildRecording(), buildServers(), boxStretch() });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     connect(buttons, &QDialogButtonBox::accepted, this, &PreferencesDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(area, 1);
-    layout->addWidget(m_message);
-    layout->addWidget(buttons);
+    addParts(new QVBoxLayout(this), { { area, 1 }, m_message, buttons });
     resize(fitToScreen(*this, preferencesSize));
     m_applied = values();
     m_language->setFocus();

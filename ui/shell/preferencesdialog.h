@@ -6,7 +6,6 @@
 class QCheckBox;
 class QComboBox;
 class QGroupBox;
-class QLabel;
 class QSpinBox;
 
 namespace lockscope {

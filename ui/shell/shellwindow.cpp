@@ -4,7 +4,9 @@
 #include "common/presentation.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/separatorline.h"
 #include "connections/connectionopener.h"
@@ -35,7 +37,6 @@
 #include <QStackedWidget>
 #include <QTcpSocket>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -105,17 +106,10 @@ void ShellWindow::build()
     auto* row = new QHBoxLayout;
     row->setContentsMargins(4, 2, 4, 0);
     row->setSpacing(2);
-    row->addWidget(m_bar);
-    row->addWidget(add);
-    row->addStretch(1);
+    addParts(row, { m_bar, add, boxStretch(1) });
     m_stack->addWidget(m_overview);
     auto* centre = new QWidget(this);
-    auto* layout = new QVBoxLayout(centre);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(row);
-    layout->addWidget(separatorLine(centre));
-    layout->addWidget(m_stack, 1);
+    addParts(flushLayout<QVBoxLayout>(centre, 0), { row, separatorLine(centre), { m_stack, 1 } });
     setCentralWidget(centre);
 }
 
@@ -400,8 +394,7 @@ void ShellWindow::askForRecording()
 
 void ShellWindow::showPreferences()
 {
-    auto* dialog = new PreferencesDialog(m_settings, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new PreferencesDialog(m_settings, this));
     connect(dialog, &PreferencesDialog::applied, this, [this](bool hasNewBudget) {
         for (DeploymentTab* tab : std::as_const(m_tabs))
             tab->applySettings(hasNewBudget);
@@ -412,8 +405,7 @@ void ShellWindow::showPreferences()
 void ShellWindow::showManual()
 {
     if (!m_manual) {
-        m_manual = new ManualWindow(this);
-        m_manual->setAttribute(Qt::WA_DeleteOnClose);
+        m_manual = deletedOnClose(new ManualWindow(this));
     }
     m_manual->show();
     m_manual->raise();

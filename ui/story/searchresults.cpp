@@ -4,12 +4,12 @@
 #include "base/text/bytetext.h"
 #include "common/session.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "locktable/locktablemodel.h"
 
 #include <QLabel>
 #include <QListWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -27,11 +27,7 @@ SearchResults::SearchResults(const Session& session, const LockTableModel& table
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_places->setForegroundRole(QPalette::PlaceholderText);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 0, 8, 4);
-    layout->setSpacing(2);
-    layout->addWidget(m_list);
-    layout->addWidget(m_places);
+    addParts(paddedLayout<QVBoxLayout>(this, { 8, 0, 8, 4 }, 2), { m_list, m_places });
     m_typing.setSingleShot(true);
     connect(&m_typing, &QTimer::timeout, this, &SearchResults::start);
     connect(&m_progress, &QTimer::timeout, this, &SearchResults::refresh);

@@ -7,11 +7,13 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/urgencytone.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "recording/incidentfile.h"
@@ -27,7 +29,6 @@
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -88,10 +89,7 @@ StoryPage::StoryPage(const Session& session, const QString& auditFile, QWidget* 
     m_tabs->addTab(m_holds, tr("Holds"));
     m_tabs->addTab(m_trace, tr("Trace"));
     auto* layout = new QVBoxLayout(this);
-    layout->addLayout(buildHeader());
-    for (QWidget* part : std::initializer_list<QWidget*> { m_message, m_sentence, m_lanes, m_fix })
-        layout->addWidget(part);
-    layout->addWidget(m_tabs, 1);
+    addParts(layout, { buildHeader(), m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
     orderTabs(layout);
     wireSources();
 }
@@ -101,9 +99,7 @@ QLayout* StoryPage::buildHeader()
     auto* back = new QPushButton(tr("&Back to the locks"), this);
     back->setObjectName(QStringLiteral("leaveStory"));
     connect(back, &QPushButton::clicked, this, &QWidget::hide);
-    QFont bold = m_title->font();
-    bold.setBold(true);
-    m_title->setFont(bold);
+    makeBold(m_title);
     m_title->setElideMode(Qt::ElideMiddle);
     m_since->setAccessibleName(tr("Time"));
     for (const auto& [text, hours] : { std::pair(tr("Last hour"), 1), std::pair(tr("Last 24 hours"), 24),
@@ -131,11 +127,8 @@ QLayout* StoryPage::buildHeader()
 void StoryPage::buildEvents()
 {
     m_events->setObjectName(QStringLiteral("storyEvents"));
-    m_events->setAccessibleName(tr("Events"));
+    setUpList(m_events, tr("Events"), { tr("Time"), tr("Key"), tr("Client"), tr("Event") });
     m_events->setToolTip(tr("Press Enter to show the locks as they were at that time"));
-    m_events->setHeaderLabels({ tr("Time"), tr("Key"), tr("Client"), tr("Event") });
-    m_events->setRootIsDecorated(false);
-    m_events->setUniformRowHeights(true);
     m_events->setAllColumnsShowFocus(true);
     m_events->setTextElideMode(Qt::ElideMiddle);
     const auto currentEvent = [this] { return m_lanes->chronicle().story.value(m_events->currentIndex().row()); };
@@ -160,6 +153,12 @@ void StoryPage::wireSources()
     connect(m_reader, &HistoryReader::arrived, this, &StoryPage::takeHistory);
     connect(m_reader, &HistoryReader::failed, this, [this] { takeHistory(nullptr); });
     connect(&m_session.trace().flow(), &TraceFlow::reportChanged, this, &StoryPage::refresh);
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
+        m_message->clear();
+        m_holds->message()->clear();
+        m_holds->setHolder({});
+        restart();
+    });
     connect(m_lanes, &StoryView::storyLeft, this, &StoryPage::focusOn, Qt::QueuedConnection);
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
     connect(m_holds, &HoldsPanel::holdSelected, this, [this](qint64 ms) {
@@ -175,7 +174,6 @@ void StoryPage::wireSources()
 void StoryPage::setRecording(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
-    m_tabs->setTabVisible(m_tabs->indexOf(m_trace), !isOpened);
     m_reader->setFile(file);
     m_holds->setFile(file, isOpened);
     restart();
@@ -238,6 +236,7 @@ HistoryQuery StoryPage::query() const
 void StoryPage::restart()
 {
     m_reader->setFile(m_reader->file());
+    m_tabs->setTabVisible(m_tabs->indexOf(m_trace), !m_isOpened && !Presentation::isOn());
     m_incidentReader.forget();
     m_history.reset();
     m_incidents.clear();
@@ -278,10 +277,10 @@ void StoryPage::refresh()
     if (!isVisible())
         return;
     const std::optional<TraceReport>& trace = m_session.trace().flow().report();
-    const LockChronicle chronicle = !m_isRead || Presentation::isOn()
+    const LockChronicle chronicle = !m_isRead
         ? LockChronicle { .sentence = tr("Reading…") }
         : lockChronicle({ m_locks, m_history.get(), m_incidents, trace ? &*trace : nullptr,
-            m_isOpened ? nullptr : &m_session.trace().problems().diagnosis(), m_focusMs });
+            m_isOpened ? nullptr : &m_session.trace().problems().diagnosis(), m_focusMs, Presentation::isOn() });
     QString limits;
     if (m_isRead && !m_history)
         limits = tr("This connection has no recording. To start one, click the recording indicator in the status bar.");
@@ -337,7 +336,11 @@ void StoryPage::exportTo(const QString& file)
         m_message->showError(saved.error());
 }
 
-void StoryPage::showEvent(QShowEvent*) { read(); }
+void StoryPage::showEvent(QShowEvent*)
+{
+    refresh(); // presentation mode may have been turned on meanwhile
+    read();
+}
 
 void StoryPage::changeEvent(QEvent* event)
 {

@@ -40,7 +40,8 @@ QString storyLaneName(const StoryLane& lane)
 {
     if (lane.clients > 1)
         return StoryView::tr("Other clients: %1").arg(lane.clients);
-    return lane.client.isEmpty() ? StoryView::tr("unknown client") : displayText(lane.client.toUtf8());
+    const QString name = lane.client.isEmpty() ? StoryView::tr("unknown client") : displayText(lane.client.toUtf8());
+    return lane.isWaitsOnly ? StoryView::tr("Waits of %1").arg(name) : name;
 }
 
 void paintClockRuler(QPainter& painter, const LaneFrame& frame)
@@ -90,13 +91,18 @@ void StoryView::setChronicle(const LockChronicle& chronicle)
     if (!m_isPeriodChosen)
         m_axis.setRange(chronicle.fromMs, chronicle.untilMs);
     // The lanes of a busy group come and go, and the rest of the page must not move with them.
-    const auto lanes = int(chronicle.isExcerpt ? mostStoryLanes : std::max<qsizetype>(chronicle.lanes.size(), 2));
+    const auto lanes = int(std::max<qsizetype>(chronicle.lanes.size(), chronicle.isExcerpt ? mostStoryLanes : 2));
     setFixedHeight(storyMargins.ruler + lanes * LaneFrame::laneHeight + storyMargins.legend + 2 * frameWidth());
     m_axis.setLaneCount(size_t(chronicle.lanes.size()));
-    QStringList names;
-    for (const StoryLane& lane : chronicle.lanes)
-        names += storyLaneName(lane);
-    setAccessibleDescription(names.join(u"; "));
+    QStringList spoken;
+    for (const StoryLane& lane : chronicle.lanes) {
+        QStringList kinds;
+        for (const StorySpan& span : lane.spans)
+            kinds += tr(storySpanLooks.at(size_t(span.kind)).name);
+        kinds.removeDuplicates();
+        spoken += storyLaneName(lane) + u": " + kinds.join(u", ");
+    }
+    setAccessibleDescription(spoken.join(u"; "));
     viewport()->update();
 }
 

@@ -170,23 +170,9 @@ QVariant CompareModel::headerData(int section, Qt::Orientation orientation, int 
         return QVariant(Qt::AlignVCenter | (estimateOf(ComparedStrategy(), column) ? Qt::AlignRight : Qt::AlignLeft));
     if (role != Qt::DisplayRole)
         return {};
-    switch (column) {
-    case CompareColumn::Strategy:
-        return tr("Strategy");
-    case CompareColumn::Origin:
-        return tr("From");
-    case CompareColumn::Throughput:
-        return tr("Sections/s");
-    case CompareColumn::AcquireP99:
-        return tr("Acquire p99, ms");
-    case CompareColumn::Attempts:
-        return tr("Attempts/section");
-    case CompareColumn::Fairness:
-        return tr("Fairness");
-    case CompareColumn::Verdict:
-        break;
-    }
-    return tr("Verdict");
+    return QStringList { tr("Strategy"), tr("Verdict"), tr("Sections/s"), tr("Acquire p99, ms"), tr("Attempts/section"),
+        tr("Fairness"), tr("From") }
+        .value(section);
 }
 
 } // namespace lockscope

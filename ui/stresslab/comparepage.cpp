@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/comparepage.h"
 
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/viewsetup.h"
 #include "stresslab/compareplot.h"
 #include "stresslab/labsetupparts.h"
 
@@ -56,13 +57,8 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
 {
     auto* body = new QHBoxLayout;
     body->setSpacing(18);
-    body->addWidget(buildChoice());
-    body->addWidget(buildResult(), 1);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 8, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(m_message);
-    layout->addLayout(body, 1);
+    addParts(body, { buildChoice(), { buildResult(), 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_message, { body, 1 } });
     wire();
     updateState();
     redraw();
@@ -106,16 +102,9 @@ void ComparePage::buildTable()
 {
     m_table->setModel(m_model);
     m_table->setAccessibleName(tr("Strategies and runs"));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpTable(m_table, 9);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_table->setAlternatingRowColors(true);
-    m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
-    m_table->setTabKeyNavigation(false);
-    m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 9);
     QHeaderView* header = m_table->horizontalHeader();
-    header->setHighlightSections(false);
     header->setSectionResizeMode(QHeaderView::ResizeToContents); // a few rows only
     header->setStretchLastSection(true);
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/compareplot.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/plotcanvas.h"
 
 #include <QLocale>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -16,9 +16,7 @@ ComparePlot::ComparePlot(QWidget* parent)
 {
     setAccessibleName(tr("Comparison"));
     m_plot->setMinimumHeight(150);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_plot);
+    flushLayout<QVBoxLayout>(this)->addWidget(m_plot);
 }
 
 void ComparePlot::draw(const std::vector<ComparedRow>& rows, CompareColumn column)

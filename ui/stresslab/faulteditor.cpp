@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/faulteditor.h"
 
-#include "base/errortext.h"
-#include "common/style/icons.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 
 #include <QComboBox>
-#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -65,10 +64,8 @@ void FaultEditor::build()
 {
     m_list->setAccessibleName(tr("Scheduled faults"));
     m_list->setMaximumHeight(m_list->fontMetrics().height() * shownRows + shownRows * 6 + 6);
-    m_none->setAlignment(Qt::AlignCenter);
-    m_none->setForegroundRole(QPalette::PlaceholderText);
-    auto* overlay = new QVBoxLayout(m_list->viewport());
-    overlay->addWidget(m_none);
+    makePlaceholder(m_none);
+    (new QVBoxLayout(m_list->viewport()))->addWidget(m_none);
     m_name->setAccessibleName(tr("Fault"));
     for (const StressChoice& choice : m_choices) {
         m_name->addItem(QString::fromLatin1(choice.name));
@@ -76,11 +73,8 @@ void FaultEditor::build()
     }
     m_more->setAccessibleName(tr("Additional parameters"));
     for (QLabel* label : { m_hint, m_error }) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-        QFont small = label->font();
-        small.setPointSizeF(small.pointSizeF() * 0.9);
-        label->setFont(small);
+        makeParagraph(label);
+        scaleFont(label, 0.9);
     }
     m_hint->setForegroundRole(QPalette::PlaceholderText);
     m_error->setObjectName(QStringLiteral("faultError"));
@@ -99,18 +93,8 @@ void FaultEditor::build()
     }
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(6);
-    buttons->addWidget(m_more, 1);
-    buttons->addWidget(m_add);
-    buttons->addWidget(m_remove);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(6);
-    layout->addWidget(m_list);
-    layout->addWidget(m_name);
-    layout->addWidget(m_hint);
-    layout->addLayout(times);
-    layout->addLayout(buttons);
-    layout->addWidget(m_error);
+    addParts(buttons, { { m_more, 1 }, m_add, m_remove });
+    addParts(flushLayout<QVBoxLayout>(this, 6), { m_list, m_name, m_hint, times, buttons, m_error });
 }
 
 QList<FaultSpec> FaultEditor::faults() const

@@ -3,12 +3,13 @@
 
 #include "common/figure.h"
 #include "common/livetext.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/wraplayout.h"
 #include "stresslab/labtext.h"
 
 #include <QLabel>
 #include <QLocale>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -40,11 +41,8 @@ LabFigures::LabFigures(QWidget* parent)
     auto* layout = new WrapLayout(this, { 18, 6 });
     layout->setContentsMargins(0, 4, 0, 4);
     for (size_t i = 0; i < figureCount; ++i) {
-        auto* name = new QLabel(names[i]);
-        name->setForegroundRole(QPalette::PlaceholderText);
-        QFont small = font();
-        small.setPointSizeF(small.pointSizeF() * 0.88);
-        name->setFont(small);
+        QLabel* name = mutedLabel(names[i]);
+        scaleFont(name, 0.88);
         m_values[i] = new QLabel;
         QFont large = font();
         large.setPointSizeF(large.pointSizeF() * 1.12);
@@ -55,11 +53,7 @@ LabFigures::LabFigures(QWidget* parent)
         for (QLabel* label : { name, m_values[i] })
             label->setToolTip(tips[i]);
         auto* cell = new QWidget;
-        auto* column = new QVBoxLayout(cell);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(1);
-        column->addWidget(name);
-        column->addWidget(m_values[i]);
+        addParts(flushLayout<QVBoxLayout>(cell, 1), { name, m_values[i] });
         layout->addWidget(cell);
     }
     clear();

@@ -2,13 +2,13 @@
 #include "stresslab/labplot.h"
 
 #include "common/figure.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plotcanvas.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <limits>
@@ -77,9 +77,7 @@ LabPlot::LabPlot(const QString& title, const QString& tip, Scale scale, const QS
     , m_plot(new PlotCanvas({ 48, 6, scale == Scale::TwoLinear ? 48 : 12, 22 }, this))
 {
     auto* heading = new QLabel(title, this);
-    QFont bold = font();
-    bold.setBold(true);
-    heading->setFont(bold);
+    makeBold(heading);
     m_value->setAccessibleName(title);
     setToolTip(tip);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // all as wide as each other
@@ -92,13 +90,8 @@ LabPlot::LabPlot(const QString& title, const QString& tip, Scale scale, const QS
         m_legend.append(new QLabel(this));
         top->addWidget(m_legend.back());
     }
-    top->addStretch();
-    top->addWidget(m_value);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(3);
-    layout->addLayout(top);
-    layout->addWidget(m_plot, 1);
+    addParts(top, { boxStretch(), m_value });
+    addParts(flushLayout<QVBoxLayout>(this, 3), { top, { m_plot, 1 } });
     showLegend();
     clear();
 }

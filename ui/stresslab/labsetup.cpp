@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetup.h"
 
+#include "base/files/sharedfolder.h"
 #include "base/text/urlpasswords.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/viewsetup.h"
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
 
@@ -14,6 +17,7 @@
 #include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMetaProperty>
 #include <QProcess>
 #include <QPushButton>
 #include <QSpinBox>
@@ -28,31 +32,19 @@ namespace {
 constexpr int currentConnection = 0; // instead of a number of masters
 constexpr Milliseconds longestCounted { 3'600'000 }; // with a number of sections the time is a safeguard
 
-void setValue(QWidget* field, const QJsonValue& value)
-{
-    if (auto* number = qobject_cast<QSpinBox*>(field))
-        number->setValue(value.toInt(number->value()));
-    else if (auto* real = qobject_cast<QDoubleSpinBox*>(field))
-        real->setValue(value.toDouble(real->value()));
-    else if (auto* box = qobject_cast<QCheckBox*>(field))
-        box->setChecked(value.toBool(box->isChecked()));
-    else if (auto* edit = qobject_cast<QLineEdit*>(field))
-        edit->setText(value.toString());
-    else if (auto* combo = qobject_cast<QComboBox*>(field))
-        combo->setCurrentIndex(std::max(0, combo->findData(value.toVariant())));
-}
-
+/// Any field but a combo box has its value in its user property.
 QJsonValue valueOf(const QWidget* field)
 {
-    if (const auto* number = qobject_cast<const QSpinBox*>(field))
-        return number->value();
-    if (const auto* real = qobject_cast<const QDoubleSpinBox*>(field))
-        return real->value();
-    if (const auto* box = qobject_cast<const QCheckBox*>(field))
-        return box->isChecked();
-    if (const auto* edit = qobject_cast<const QLineEdit*>(field))
-        return edit->text();
-    return QJsonValue::fromVariant(qobject_cast<const QComboBox*>(field)->currentData());
+    const auto* combo = qobject_cast<const QComboBox*>(field);
+    return QJsonValue::fromVariant(combo ? combo->currentData() : field->metaObject()->userProperty().read(field));
+}
+
+void setValue(QWidget* field, const QJsonValue& value)
+{
+    if (auto* combo = qobject_cast<QComboBox*>(field))
+        combo->setCurrentIndex(std::max(0, combo->findData(value.toVariant())));
+    else if (value.type() == valueOf(field).type())
+        field->metaObject()->userProperty().write(field, value.toVariant());
 }
 
 ConnectionSpec sandboxSpec(int masters)
@@ -97,15 +89,10 @@ LabSetup::LabSetup(QWidget* parent)
     , m_proxied(new QCheckBox(tr("Allow manual &network faults"), this))
     , m_faults(new FaultEditor(this))
 {
-    for (QWidget* field : { m_strategy, m_server })
-        labparts::keepFromWheel(field);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 10, 0);
-    layout->setSpacing(14);
-    layout->addWidget(buildStrategy());
-    layout->addWidget(buildLoad());
-    layout->addWidget(buildRest());
-    layout->addStretch();
+    keepFromWheel(m_strategy);
+    keepFromWheel(m_server);
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 10, 0 }, 14),
+        { buildStrategy(), buildLoad(), buildRest(), boxStretch() });
     buildServer();
     wire();
     showStrategy();
@@ -121,15 +108,14 @@ QWidget* LabSetup::buildStrategy()
     m_adapter->setObjectName(QStringLiteral("adapterCommand"));
     m_adapter->setAccessibleName(tr("Adapter command"));
     m_adapter->setPlaceholderText(QStringLiteral("python3 /path/to/adapter.py"));
+    const QString examples = sharedFolder(u"adapters");
     m_adapter->setToolTip(
         tr("The command that starts your adapter. The command is not run through a shell. Use double quotes around "
-           "arguments that contain spaces. For examples, see /usr/share/lockscope/adapters."));
+           "arguments that contain spaces. For examples, see %1.")
+            .arg(examples.isEmpty() ? QStringLiteral("PREFIX/share/lockscope/adapters") : examples));
     m_demonstration->setAutoDefault(false);
     m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_badge);
-    row->addStretch();
-    row->addWidget(m_demonstration);
+    auto* row = addParts(new QHBoxLayout, { m_badge, boxStretch(), m_demonstration });
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Strategy"));
     layout->addWidget(m_strategy);
@@ -180,28 +166,12 @@ QWidget* LabSetup::buildLoad()
 QWidget* LabSetup::buildRest()
 {
     auto* rest = new QWidget;
-    auto* layout = new QVBoxLayout(rest);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(14);
-    for (QWidget* section : { buildDetails(), buildFaults() })
-        layout->addWidget(section);
+    addParts(flushLayout<QVBoxLayout>(rest, 14), { buildDetails(), buildFaults() });
     auto* more = new QToolButton;
     more->setObjectName(QStringLiteral("moreSettings"));
-    more->setText(tr("Leases, rate and faults"));
-    more->setCheckable(true);
-    more->setAutoRaise(true);
-    more->setArrowType(Qt::RightArrow);
-    more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    rest->hide();
-    connect(more, &QToolButton::toggled, rest, [more, rest](bool isOpen) {
-        more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-        rest->setVisible(isOpen);
-    });
+    setUpFold(more, tr("Leases, rate and faults"), rest);
     auto* box = new QWidget;
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(more, 0, Qt::AlignLeading);
-    column->addWidget(rest);
+    addParts(flushLayout<QVBoxLayout>(box), { { more, 0, Qt::AlignLeading }, rest });
     return box;
 }
 
@@ -256,18 +226,9 @@ QWidget* LabSetup::buildFaults()
 
 void LabSetup::wire()
 {
-    for (const auto& [name, field] : fields()) {
-        if (auto* number = qobject_cast<QSpinBox*>(field))
-            connect(number, &QSpinBox::valueChanged, this, &LabSetup::changed);
-        else if (auto* real = qobject_cast<QDoubleSpinBox*>(field))
-            connect(real, &QDoubleSpinBox::valueChanged, this, &LabSetup::changed);
-        else if (auto* box = qobject_cast<QCheckBox*>(field))
-            connect(box, &QCheckBox::toggled, this, &LabSetup::changed);
-        else if (auto* edit = qobject_cast<QLineEdit*>(field))
-            connect(edit, &QLineEdit::textChanged, this, &LabSetup::changed);
-        else if (auto* combo = qobject_cast<QComboBox*>(field))
-            connect(combo, &QComboBox::currentIndexChanged, this, &LabSetup::changed);
-    }
+    for (const auto& [name, field] : fields())
+        connect(field, field->metaObject()->userProperty().notifySignal(), this,
+            QMetaMethod::fromSignal(&LabSetup::changed));
     connect(m_faults, &FaultEditor::changed, this, &LabSetup::changed);
     connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::showStrategy);
     connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::followStrategy);

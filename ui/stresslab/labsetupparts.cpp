@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetupparts.h"
 
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/viewsetup.h"
+
 #include <QCoreApplication>
-#include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QSpinBox>
 
@@ -14,36 +16,13 @@ namespace {
 constexpr int longestTime = 2'000'000'000; // ms: the core says what is too long
 constexpr int titleWidth = 108;
 
-class WheelGuard final : public QObject {
-public:
-    using QObject::QObject;
-    bool eventFilter(QObject* watched, QEvent* event) override
-    {
-        const auto* field = qobject_cast<QWidget*>(watched);
-        if (event->type() != QEvent::Wheel || !field || field->hasFocus())
-            return false;
-        event->ignore();
-        return true;
-    }
-};
-
 } // namespace
-
-void keepFromWheel(QWidget* field)
-{
-    field->setFocusPolicy(Qt::StrongFocus);
-    field->installEventFilter(new WheelGuard(field));
-}
 
 QVBoxLayout* section(QWidget* section, const QString& title)
 {
     auto* heading = new QLabel(title);
-    QFont bold = heading->font();
-    bold.setBold(true);
-    heading->setFont(bold);
-    auto* layout = new QVBoxLayout(section);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(6);
+    makeBold(heading);
+    auto* layout = flushLayout<QVBoxLayout>(section, 6);
     layout->addWidget(heading);
     return layout;
 }
@@ -51,9 +30,7 @@ QVBoxLayout* section(QWidget* section, const QString& title)
 QLabel* note()
 {
     auto* label = new QLabel;
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setForegroundRole(QPalette::PlaceholderText);
+    makeNote(label);
     label->setMinimumWidth(1);
     return label;
 }

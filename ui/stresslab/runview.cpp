@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/runview.h"
 
-#include "base/errortext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
-#include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
+#include "common/widgets/viewsetup.h"
 #include "lab/stressrun.h"
 #include "stresslab/faultbuttons.h"
 #include "stresslab/labfigures.h"
@@ -26,7 +27,6 @@
 #include <QStackedWidget>
 #include <QTableView>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <limits>
@@ -98,16 +98,10 @@ RunView::RunView(QWidget* parent)
     auto* empty = new QLabel(
         tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients that compete for the lock, "
            "injects the selected faults, and checks the safety and performance of every critical section."));
-    empty->setAlignment(Qt::AlignCenter);
-    empty->setWordWrap(true);
-    empty->setForegroundRole(QPalette::PlaceholderText);
+    makePlaceholder(empty);
     m_pages->addWidget(empty);
     m_pages->addWidget(body);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 8, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(m_verdict);
-    layout->addWidget(m_pages, 1);
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_verdict, { m_pages, 1 } });
     wire();
 }
 
@@ -142,16 +136,11 @@ QWidget* RunView::buildLanes()
     m_follow->setChecked(true);
     auto* top = new QHBoxLayout;
     top->setSpacing(4);
-    top->addWidget(headingLabel(tr("Clients")));
-    top->addStretch();
+    addParts(top, { headingLabel(tr("Clients")), boxStretch() });
     for (QToolButton* button : { m_previous, m_next, m_zoomOut, m_zoomIn, m_follow })
         top->addWidget(button);
     auto* box = new QWidget;
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addLayout(top);
-    layout->addWidget(m_lanes, 1);
+    addParts(flushLayout<QVBoxLayout>(box, 4), { top, { m_lanes, 1 } });
     m_lanes->setMinimumHeight(130);
     return box;
 }
@@ -160,16 +149,9 @@ QWidget* RunView::buildViolations()
 {
     m_table->setModel(m_model);
     m_table->setAccessibleName(tr("Violations"));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setAlternatingRowColors(true);
-    m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
-    m_table->setTabKeyNavigation(false);
-    m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 7);
     QHeaderView* header = m_table->horizontalHeader();
-    header->setHighlightSections(false);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     const int character = m_table->fontMetrics().averageCharWidth();
     for (const auto& [column, characters] :
@@ -178,17 +160,10 @@ QWidget* RunView::buildViolations()
         header->resizeSection(int(column), character * characters);
     header->setStretchLastSection(true);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_noViolations->setAlignment(Qt::AlignCenter);
-    m_noViolations->setWordWrap(true);
-    m_noViolations->setForegroundRole(QPalette::PlaceholderText);
-    auto* overlay = new QVBoxLayout(m_table->viewport());
-    overlay->addWidget(m_noViolations);
+    makePlaceholder(m_noViolations);
+    (new QVBoxLayout(m_table->viewport()))->addWidget(m_noViolations);
     auto* left = new QWidget;
-    auto* leftLayout = new QVBoxLayout(left);
-    leftLayout->setContentsMargins(0, 4, 0, 0);
-    leftLayout->setSpacing(4);
-    leftLayout->addWidget(headingLabel(tr("Violations")));
-    leftLayout->addWidget(m_table, 1);
+    addParts(paddedLayout<QVBoxLayout>(left, { 0, 4, 0, 0 }, 4), { headingLabel(tr("Violations")), { m_table, 1 } });
     auto* splitter = new QSplitter;
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(left);
@@ -350,11 +325,6 @@ void RunView::showVerdict(const StressReport& report)
     const QString sections = tr("%1 sections", nullptr, pluralCount(report.counters.sections))
                                  .arg(countText(double(report.counters.sections)));
     QStringList details;
-    const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
-    if (isDisordered)
-        details.append(
-            tr("The lock service's replies are inconsistent with every possible ordering of these operations: %1.")
-                .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
         details.append(tr("Fencing blocked %1 stale writes.", nullptr, pluralCount(report.oracle.staleWritesBlocked))
                            .arg(countText(double(report.oracle.staleWritesBlocked))));
@@ -381,7 +351,12 @@ void RunView::showVerdict(const StressReport& report)
         : verdict == StressVerdict::Violated ? Tone::Danger
                                              : Tone::Warning;
     m_verdict->showMessage(tone, verdictSentence(report), details.join(QLatin1Char(' ')));
-    m_verdict->setToolTip(tr("Seed %1.").arg(report.config.seed));
+    QStringList tip { tr("Seed %1.").arg(report.config.seed) };
+    // The operations have long tokens, which would bury the verdict.
+    if (report.linearizability.kind == LinearizabilityVerdict::Kind::Violated)
+        tip += tr("The lock service's replies are inconsistent with every possible ordering of these operations: %1.")
+                   .arg(report.linearizability.counterExample.join(QStringLiteral("; ")));
+    m_verdict->setToolTip(plainTip(tip.join(u'\n')));
 }
 
 void RunView::showCurrent(int row)

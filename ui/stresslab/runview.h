@@ -8,7 +8,6 @@
 
 class QBoxLayout;
 class QLabel;
-class QPushButton;
 class QStackedWidget;
 class QTableView;
 class QToolButton;
@@ -44,9 +43,6 @@ public:
     [[nodiscard]] ViolationDetails* details() const { return m_details; }
     [[nodiscard]] MessageStrip* verdict() const { return m_verdict; }
     [[nodiscard]] LabFigures* figures() const { return m_figures; }
-    [[nodiscard]] LabPlot* throughputPlot() const { return m_throughput; }
-    [[nodiscard]] LabPlot* latencyPlot() const { return m_latency; }
-    [[nodiscard]] LabPlot* contentionPlot() const { return m_contention; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -5,8 +5,10 @@
 #include "base/files/savefile.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/viewsetup.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
 #include "stresslab/comparepage.h"
@@ -15,7 +17,6 @@
 
 #include <QComboBox>
 #include <QFileInfo>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
@@ -23,7 +24,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QTabWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -32,6 +32,7 @@ namespace lockscope {
 namespace {
 
 constexpr int sideWidth = 380;
+constexpr int widestLabSetup = 480; // in a tab of its own
 constexpr int narrowestLabWithSide = 1260;
 constexpr int widestServerChoice = 420;
 constexpr int progressSteps = 1000;
@@ -81,12 +82,7 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     m_body->setSpacing(18);
     m_body->addWidget(m_side, 1);
     m_body->addWidget(m_tabs, 1);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 10, 12, 10);
-    layout->setSpacing(4);
-    layout->addWidget(buildControls());
-    layout->addWidget(m_message);
-    layout->addLayout(m_body, 1);
+    addParts(paddedLayout<QVBoxLayout>(this, { 12, 10, 12, 10 }, 4), { buildControls(), m_message, { m_body, 1 } });
     wire();
     m_setup->restore(m_settings.bytes(Setting::StressLab));
     updateState();
@@ -101,10 +97,8 @@ StressLabWindow::~StressLabWindow()
 QWidget* StressLabWindow::buildSide()
 {
     auto* area = new QScrollArea(this);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setAccessibleName(tr("Run settings"));
+    setUpScrolling(area, tr("Run settings"));
+    m_setup->setMaximumWidth(widestLabSetup);
     area->setWidget(m_setup);
     area->setMaximumWidth(sideWidth);
     return area;
@@ -143,28 +137,21 @@ QWidget* StressLabWindow::buildControls()
     m_start->setToolTip(tr("Start the run (Ctrl+Enter)"));
     m_stop->setToolTip(tr("Stop the load, undo all faults, and remove the keys (Ctrl+.)"));
     auto* menu = new QMenu(m_export);
-    connect(menu->addAction(tr("Readable report (&HTML)…")), &QAction::triggered, this,
-        [this] { chooseExport(QStringLiteral("html")); });
-    connect(menu->addAction(tr("Full data (&JSON)…")), &QAction::triggered, this,
-        [this] { chooseExport(QStringLiteral("json")); });
+    menu->addAction(tr("Readable report (&HTML)…"), this, [this] { chooseExport(QStringLiteral("html")); });
+    menu->addAction(tr("Full data (&JSON)…"), this, [this] { chooseExport(QStringLiteral("json")); });
     m_export->setMenu(menu);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     auto* label = new QLabel(tr("Server:"));
     label->setBuddy(m_setup->serverChoice());
     m_setup->serverChoice()->setMaximumWidth(widestServerChoice);
-    buttons->addWidget(label);
-    buttons->addWidget(m_setup->serverChoice(), 1);
+    addParts(buttons, { label, { m_setup->serverChoice(), 1 } });
     for (QPushButton* button : { m_start, m_stop, m_export }) {
         button->setAutoDefault(false);
         buttons->addWidget(button);
     }
     buttons->insertStretch(buttons->indexOf(m_export));
-    auto* layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addLayout(buttons);
-    layout->addWidget(m_setup->serverNote());
+    auto* layout = addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_setup->serverNote() });
     m_setup->serverNote()->hide(); // the first choice is a sandbox
     layout->addWidget(m_progress);
     return box;

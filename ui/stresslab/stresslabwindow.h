@@ -8,7 +8,6 @@
 #include <memory>
 
 class QHBoxLayout;
-class QMenu;
 class QProgressBar;
 class QTabWidget;
 

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "common/figure.h"
+#include "common/widgets/boxlayouts.h"
 #include "stresslab/labtext.h"
 
 #include <QFontDatabase>
@@ -60,13 +61,7 @@ ViolationDetails::ViolationDetails(QWidget* parent)
             grid->addWidget(value, row, int(side) + 1);
         }
     }
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 4, 4, 4);
-    layout->setSpacing(4);
-    layout->addWidget(m_title);
-    layout->addWidget(m_cause);
-    layout->addWidget(m_table);
-    layout->addStretch();
+    addParts(paddedLayout<QVBoxLayout>(this, { 12, 4, 4, 4 }, 4), { m_title, m_cause, m_table, boxStretch() });
     show(nullptr);
 }
 
@@ -108,16 +103,6 @@ void ViolationDetails::show(const Violation* violation)
     m_cause->setText(cause);
     showParty(0, violation->first);
     showParty(1, violation->second);
-}
-
-QString ViolationDetails::text() const
-{
-    QStringList lines { m_title->text(), m_cause->text() };
-    for (const auto& side : m_values) {
-        for (const QLabel* value : side)
-            lines.append(value->text());
-    }
-    return lines.join(QLatin1Char('\n'));
 }
 
 } // namespace lockscope

@@ -18,7 +18,6 @@ public:
     explicit ViolationDetails(QWidget* parent = nullptr);
     /// Null: none is chosen.
     void show(const Violation* violation);
-    [[nodiscard]] QString text() const; ///< everything that is on screen, for reading out and for tests
 
 private:
     enum Row : quint8 { Who, Token, Asked, Entered, LeaseEnd, Left, rowCount };

@@ -14,14 +14,6 @@ namespace {
 
 constexpr int shownKey = 60;
 
-/// In the colour of the text where the row is selected.
-QIcon dangerIcon()
-{
-    QIcon icon(tintedPixmap(QStringLiteral("danger"), currentColors().danger, 14));
-    icon.addPixmap(tintedPixmap(QStringLiteral("danger"), currentColors().accentText, 14), QIcon::Selected);
-    return icon;
-}
-
 QString clientText(qint32 client) { return client < 0 ? unknownFigure() : QString::number(client); }
 
 } // namespace
@@ -96,12 +88,12 @@ QVariant ViolationModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return text(*violation, column);
     case Qt::DecorationRole:
-        return column == ViolationColumn::Kind ? QVariant(dangerIcon()) : QVariant();
+        return column == ViolationColumn::Kind
+            ? QVariant(tintedListIcon(QStringLiteral("danger"), currentColors().danger))
+            : QVariant();
     case Qt::ToolTipRole:
         return plainTip(violationSentence(violation->kind) + QLatin1Char('\n') + causeSentence(violation->cause)
             + QLatin1Char('\n') + displayText(violation->key, 200));
-    case Qt::TextAlignmentRole:
-        return QVariant(Qt::AlignVCenter | Qt::AlignLeft);
     default:
         return {};
     }
@@ -109,25 +101,9 @@ QVariant ViolationModel::data(const QModelIndex& index, int role) const
 
 QVariant ViolationModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation != Qt::Horizontal)
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    if (role == Qt::TextAlignmentRole)
-        return QVariant(Qt::AlignVCenter | Qt::AlignLeft);
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (ViolationColumn(section)) {
-    case ViolationColumn::Time:
-        return tr("Time");
-    case ViolationColumn::Kind:
-        return tr("Violation");
-    case ViolationColumn::Cause:
-        return tr("Cause");
-    case ViolationColumn::Clients:
-        return tr("Clients");
-    case ViolationColumn::Key:
-        break;
-    }
-    return tr("Key");
+    return QStringList { tr("Time"), tr("Violation"), tr("Cause"), tr("Clients"), tr("Key") }.value(section);
 }
 
 } // namespace lockscope

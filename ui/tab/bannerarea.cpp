@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/bannerarea.h"
 
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 
-#include <QBoxLayout>
 #include <QEvent>
 #include <QToolButton>
 
@@ -26,19 +26,14 @@ BannerArea::BannerArea(QWidget* parent)
         m_queue.move(0, m_queue.size() - 1);
         showFirst();
     });
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    row->addLayout(m_column, 1);
-    row->addWidget(m_next);
+    addParts(flushLayout<QHBoxLayout>(this, 0), { { m_column, 1 }, m_next });
 }
 
 void BannerArea::add(QWidget* banner, Kind kind)
 {
     // The area hides this holder, so the banner's own visibility keeps telling whether it has a message.
     auto* holder = new QWidget(this);
-    auto* layout = new QVBoxLayout(holder);
-    layout->setContentsMargins(0, 0, 0, 0);
+    auto* layout = flushLayout<QVBoxLayout>(holder);
     const bool hasMessage = !banner->isHidden();
     layout->addWidget(banner);
     banner->setVisible(hasMessage);

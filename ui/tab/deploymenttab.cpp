@@ -342,14 +342,11 @@ void DeploymentTab::wireAlerts()
 {
     QAction* onFilter = m_registry->action(ActionId::AlertOnFilter);
     onFilter->setEnabled(false);
-    connect(onFilter, &QAction::triggered, m_alerts, &AlertControl::alertOnFilter);
-    connect(filterBar(), &FilterBar::filterChanged, this, [this, onFilter] {
-        m_alerts->setFilter(filterBar()->text());
-        onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty());
-    });
+    connect(onFilter, &QAction::triggered, this, [this] { m_alerts->openRules(filterBar()->text().trimmed()); });
+    connect(filterBar(), &FilterBar::filterChanged, this,
+        [this, onFilter] { onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty()); });
     const auto showAlert = [this](const QString& noticeId) {
-        if (!Presentation::isOn())
-            static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectAlert(noticeId);
+        static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectAlert(noticeId);
     };
     connect(m_registry->action(ActionId::ShowAlerts), &QAction::triggered, this, [showAlert] { showAlert({}); });
     connect(m_alerts, &AlertControl::noticeWanted, this, &DeploymentTab::attentionWanted);
@@ -427,7 +424,7 @@ void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
 
 QWidget* DeploymentTab::makeIncidentsPage()
 {
-    auto* page = new IncidentsPage(m_options.auditFile, m_session->trace().problems(), *m_alerts, this);
+    auto* page = new IncidentsPage(m_options.auditFile, m_session->trace(), *m_alerts, this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
         page->setRecording(

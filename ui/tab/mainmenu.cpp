@@ -45,10 +45,7 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
     }
     withActions(view->addMenu(DeploymentTab::tr("Ti&me")), registry,
         { { Id::GoToTime, Id::PreviousChange, Id::NextChange, Id::ShowPresent } });
-    view->addSeparator();
-    for (const Id id : { Id::Presentation, Id::WallBoard, Id::FullScreen })
-        view->addAction(registry.action(id));
-    return view;
+    return withActions(view, registry, { { Id::Presentation, Id::WallBoard, Id::FullScreen } });
 }
 
 } // namespace

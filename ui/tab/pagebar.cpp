@@ -2,12 +2,12 @@
 #include "tab/pagebar.h"
 
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "tab/pagelist.h"
 
 #include <QAbstractButton>
 #include <QPainter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <array>
@@ -49,16 +49,6 @@ const PageBarEntry& pageBarEntryOf(ActionId view)
 }
 
 bool hasSeveralViews(ActionId page) { return std::ranges::count(pageBarEntries, page, &PageBarEntry::page) > 1; }
-
-/// Presentation mode disables some views of a page, but not all.
-std::optional<ActionId> firstEnabledView(const ActionRegistry& registry, ActionId page)
-{
-    for (const PageBarEntry& entry : pageBarEntries) {
-        if (entry.page == page && registry.action(entry.id)->isEnabled())
-            return entry.id;
-    }
-    return {};
-}
 
 } // namespace
 
@@ -136,12 +126,8 @@ PageBar::PageBar(const ActionRegistry& registry, PageList& pages, QWidget* paren
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_viewBar->setAccessibleName(tr("Views of this page"));
     m_viewBar->hide();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(4, 4, 5, 4);
-    layout->setSpacing(2);
-    auto* views = new QHBoxLayout(m_viewBar);
-    views->setContentsMargins(8, 4, 8, 0);
-    views->setSpacing(2);
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 4, 4, 5, 4 }, 2);
+    auto* views = paddedLayout<QHBoxLayout>(m_viewBar, { 8, 4, 8, 0 }, 2);
     for (const PageBarEntry& entry : pageBarEntries) {
         if (entry.id == entry.page)
             layout->addWidget(addPage(entry.id));
@@ -161,17 +147,10 @@ PageButton* PageBar::addPage(ActionId page)
     button->setObjectName(m_registry.action(page)->objectName() + QStringLiteral("Button"));
     button->setChecked(page == m_pages.current());
     button->setToolTip(m_registry.action(page)->toolTip());
-    const auto followActions
-        = [this, button, page] { button->setEnabled(firstEnabledView(m_registry, page).has_value()); };
-    followActions();
-    for (const PageBarEntry& entry : pageBarEntries) {
-        if (entry.page == page)
-            connect(m_registry.action(entry.id), &QAction::changed, button, followActions);
-    }
-    connect(button, &QAbstractButton::clicked, this, [this, page] {
-        if (const std::optional<ActionId> view = firstEnabledView(m_registry, page))
-            m_pages.open(*view);
-    });
+    QAction* action = m_registry.action(page);
+    button->setEnabled(action->isEnabled());
+    connect(action, &QAction::changed, button, [button, action] { button->setEnabled(action->isEnabled()); });
+    connect(button, &QAbstractButton::clicked, this, [this, page] { m_pages.open(page); });
     connect(&m_pages, &PageList::currentChanged, button, [button, page](ActionId view) {
         if (pageOfView(view) == page)
             button->setChecked(true);

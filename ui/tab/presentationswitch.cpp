@@ -16,8 +16,7 @@ namespace {
 constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, ActionId::FindLocks,
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
     ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab,
-    ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident, ActionId::ShowIncidents,
-    ActionId::ShowAlerts, ActionId::ShowHistory, ActionId::ShowLockHistory };
+    ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident };
 
 } // namespace
 

@@ -3,10 +3,8 @@
 
 #include "assessment/problemtext.h"
 #include "base/text/bytetext.h"
-#include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
-#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
@@ -44,8 +42,7 @@ StoryControl::StoryControl(
         // On the page itself, the trace is about the locks that the page shows.
         const bool isOneLock = m_table.selectedLocks().size() == 1 || m_details.unlisted();
         const bool isShown = m_context.pages.current() == ActionId::ShowHistory;
-        if (StoryPage* page = isShown ? m_page : show(isOneLock ? selectedLock() : LockSubject()))
-            page->showTrace();
+        (isShown ? m_page : show(isOneLock ? selectedLock() : LockSubject()))->showTrace();
     });
     connect(&past, &PastControl::fileChanged, this, &StoryControl::followRecording);
     connect(&past, &PastControl::overlapReached, this, [this](const LockName& lock, qint64 ms) {
@@ -69,10 +66,8 @@ void StoryControl::wireSearch()
             sendLockRequest(*m_results, isOnlyOnServer ? LockRequest::Action::Show : LockRequest::Action::History,
                 { { { key, database } } });
         });
-    connect(m_results, &SearchResults::holderChosen, this, [this](const QString& holder) {
-        if (StoryPage* page = show({}))
-            page->showHoldsOf(holder);
-    });
+    connect(m_results, &SearchResults::holderChosen, this,
+        [this](const QString& holder) { show({})->showHoldsOf(holder); });
 }
 
 QWidget* StoryControl::makePage()
@@ -96,10 +91,6 @@ LockSubject StoryControl::selectedLock() const
 StoryPage* StoryControl::show(const LockSubject& subject)
 {
     constexpr qsizetype mostStoryKeys = 100; // each is compared with every recorded key
-    if (Presentation::isOn()) {
-        m_context.notice.showMessage(Tone::Info, tr("The history names clients. Press F8 to leave presentation mode."));
-        return nullptr;
-    }
     Problem named;
     for (qsizetype i = 0; i < std::min(subject.locks.size(), mostStoryKeys); ++i)
         named.keys += subject.locks.at(i).key;

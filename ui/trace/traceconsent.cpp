@@ -2,6 +2,7 @@
 #include "trace/traceconsent.h"
 
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "reports/tracetext.h"
@@ -12,7 +13,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSpinBox>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -32,10 +32,7 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     m_force->setObjectName(QStringLiteral("forceTrace"));
     m_start->setObjectName(QStringLiteral("startTrace"));
     m_cancel->setObjectName(QStringLiteral("cancelTrace"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    for (QWidget* part : std::initializer_list<QWidget*> { m_error, m_load, m_risks, m_force })
-        layout->addWidget(part);
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { m_error, m_load, m_risks, m_force });
     layout->addLayout(buildControls());
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 
@@ -59,14 +56,8 @@ QLayout* TraceConsent::buildControls()
     m_progress->setAccessibleName(tr("Progress of the trace"));
     for (QPushButton* button : { m_start, m_cancel })
         button->setAutoDefault(true);
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_durationLabel);
-    row->addWidget(m_duration);
-    row->addWidget(m_progress, 1);
-    row->addStretch();
-    row->addWidget(m_start);
-    row->addWidget(m_cancel);
-    return row;
+    return addParts(
+        new QHBoxLayout, { m_durationLabel, m_duration, { m_progress, 1 }, boxStretch(), m_start, m_cancel });
 }
 
 void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }

@@ -6,6 +6,7 @@
 #include "common/lockactionbar.h"
 #include "common/urgencytone.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "reports/tracetext.h"
@@ -14,7 +15,6 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QPainter>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -41,17 +41,14 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     for (const auto& [title, field] : { std::pair(tr("Evidence"), m_evidence), std::pair(tr("Keys"), m_keys),
              std::pair(tr("Culprit"), m_culprits), std::pair(tr("Victim"), m_victims), std::pair(tr("Fix"), m_fix) }) {
-        auto* label = new QLabel(title, this);
-        label->setForegroundRole(QPalette::PlaceholderText);
+        QLabel* label = mutedLabel(title, this);
         label->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // stays beside the first line
         field->setAlignment(Qt::AlignLeading | Qt::AlignTop);
         m_form->addRow(label, field);
     }
     auto* texts = new QVBoxLayout;
     texts->setSpacing(8);
-    texts->addWidget(m_heading, 0, Qt::AlignLeading);
-    texts->addLayout(m_form);
-    texts->addWidget(m_actions, 0, Qt::AlignLeading);
+    addParts(texts, { { m_heading, 0, Qt::AlignLeading }, m_form, { m_actions, 0, Qt::AlignLeading } });
     m_columns->setContentsMargins(16, 10, 14, 12);
     m_columns->setSpacing(18);
     m_columns->addLayout(texts, 1);

@@ -8,10 +8,12 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -24,7 +26,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -77,20 +78,11 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     m_message->setObjectName(QStringLiteral("traceMessage"));
     m_message->setClosable(true);
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
-    QFont bold = m_origin->font();
-    bold.setBold(true);
-    m_origin->setFont(bold);
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
+    makeBold(m_origin);
+    makePlaceholder(m_empty);
     TraceFlow& flow = m_trace.flow();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 6, 0, 0);
-    layout->addLayout(buildHeader());
-    layout->addWidget(m_message);
-    layout->addWidget(m_consent);
-    layout->addWidget(m_empty, 1);
-    layout->addWidget(buildResults(), 1);
-    layout->addWidget(buildOffer());
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
+    addParts(layout, { buildHeader(), m_message, m_consent, { m_empty, 1 }, { buildResults(), 1 }, buildOffer() });
     orderTabs(layout);
 
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
@@ -119,28 +111,15 @@ QLayout* TracePanel::buildHeader()
     m_save->setMenu(formats);
     connect(m_scope, &QComboBox::activated, this, &TracePanel::prepare);
     connect(m_names, &QPushButton::clicked, this, &TracePanel::askForNames);
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_scope, 1);
-    row->addStretch(1);
-    row->addWidget(m_names);
-    row->addWidget(m_save);
-    return row;
+    return addParts(new QHBoxLayout, { { m_scope, 1 }, boxStretch(1), m_names, m_save });
 }
 
 QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
-    auto* column = new QVBoxLayout(cards);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(m_cardColumn);
-    for (QWidget* part : std::initializer_list<QWidget*> { m_moreFindings, m_origin, m_summary })
-        column->addWidget(part);
-    column->addStretch(1);
+    addParts(flushLayout<QVBoxLayout>(cards), { m_cardColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
     m_findings->setWidget(cards);
-    m_findings->setWidgetResizable(true);
-    m_findings->setFrameShape(QFrame::NoFrame);
-    m_findings->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_findings->setAccessibleName(tr("Findings"));
+    setUpScrolling(m_findings, tr("Findings"));
     return m_findings;
 }
 
@@ -151,11 +130,9 @@ QWidget* TracePanel::buildOffer()
     limitToCharacters(m_offeredKeys, 16);
     auto* mark = new QPushButton(tr("&Mark as lock"), m_offer);
     connect(mark, &QPushButton::clicked, this, &TracePanel::markOfferedKey);
-    auto* row = new QHBoxLayout(m_offer);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(textLabel(tr("Clients use these keys as locks, but scans do not recognize them:"), m_offer), 1);
-    row->addWidget(m_offeredKeys, 1);
-    row->addWidget(mark);
+    addParts(flushLayout<QHBoxLayout>(m_offer),
+        { { textLabel(tr("Clients use these keys as locks, but scans do not recognize them:"), m_offer), 1 },
+            { m_offeredKeys, 1 }, mark });
     return m_offer;
 }
 

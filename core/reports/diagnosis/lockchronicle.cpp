@@ -30,6 +30,21 @@ constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
 constexpr qsizetype mostChronicleWaiters = 40;
 constexpr qint64 shortestChronicleMs = 20;
 
+void numberStoryClients(LockStory& story)
+{
+    QStringList names;
+    for (StoryEvent& event : story) {
+        event.field.clear(); // a member's name may be its holder's
+        for (QString* name : { &event.client, &event.other }) {
+            if (name->isEmpty())
+                continue;
+            if (!names.contains(*name))
+                names += *name;
+            *name = ChronicleText::tr("client %1").arg(names.indexOf(*name) + 1);
+        }
+    }
+}
+
 class ChronicleWriter {
 public:
     explicit ChronicleWriter(const ChronicleSources& sources)
@@ -46,6 +61,8 @@ public:
         if (m_sources.history)
             addRecordedHolds(*m_sources.history);
         addTraces();
+        if (m_sources.hidesClients)
+            numberStoryClients(m_result.story);
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
@@ -315,7 +332,7 @@ void ChronicleWriter::choosePeriod()
 
 bool ChronicleWriter::tellMistake()
 {
-    if (m_overlap) {
+    if (m_overlap && !m_sources.hidesClients) {
         m_result.sentence = capitalized(overlapText(*m_sources.history, *m_overlap)) + u'.';
         m_result.urgency = Urgency::Blocking;
         return true;
@@ -326,6 +343,10 @@ bool ChronicleWriter::tellMistake()
     if (!m_problem)
         return tellIncidentOrLead();
     m_result.urgency = urgencyOf(*m_problem);
+    if (m_sources.hidesClients) {
+        m_result.sentence = problemTitle(m_problem->kind, m_result.urgency);
+        return true;
+    }
     m_result.sentence
         = ChronicleText::tr("%1: %2.").arg(problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
     const NextStep step = nextSteps(*m_problem, {}, 1).value(0);
@@ -372,8 +393,8 @@ bool ChronicleWriter::tellIncidentOrLead()
         if (group.result != GroupResult::Unverified || !namesSelected(group.database, group.keys))
             continue;
         const LeadText text = leadText(group, *m_sources.report);
-        m_result.sentence = text.facts;
-        m_result.fix = text.innocent + u' ' + text.decision;
+        m_result.sentence = m_sources.hidesClients ? urgencyText(Urgency::WorthChecking) : text.facts;
+        m_result.fix = m_sources.hidesClients ? QString() : QString(text.innocent + u' ' + text.decision);
         m_result.urgency = Urgency::WorthChecking;
         return true;
     }

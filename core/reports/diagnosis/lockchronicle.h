@@ -18,6 +18,7 @@ struct ChronicleSources {
     const TraceReport* trace = nullptr; ///< the running or latest one
     const ProblemReport* report = nullptr; ///< the current problems and leads
     qint64 focusMs = 0; ///< the time of interest; 0: the current problem, else the latest mishap, else the end
+    bool hidesClients = false; ///< numbers replace the names of clients and operators, and no text names them
 };
 
 /// A value. Its texts are translated plain text, and name clients.

@@ -4,10 +4,14 @@
 #include "assessment/results/groupresults.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace lockscope {
 
 namespace {
+
+/// Incidents use the time of the server's event, and alerts the time of the next evaluation.
+constexpr qint64 alertDelayMs = 5000;
 
 bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& problem)
 {
@@ -25,7 +29,8 @@ bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& proble
 bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
 {
     const bool isResolved = alert.state == NoticeState::Resolved;
-    if ((entry.endedMs != 0 && !entry.problem && (!isResolved || alert.sinceMs > entry.endedMs))
+    // An alert can fire, and be resolved, well after its incident has ended.
+    if ((entry.endedMs != 0 && !entry.problem && alert.sinceMs > entry.endedMs + alertDelayMs)
         || (isResolved && alert.changedMs < entry.startedMs))
         return false;
     return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) {
@@ -39,15 +44,28 @@ bool hasFiredAndLasts(const Notice& alert)
     return alert.state != NoticeState::Resolved && alert.state != NoticeState::Pending;
 }
 
+bool isOpenEntry(const ProblemListEntry& entry)
+{
+    return entry.endedMs == 0 || std::ranges::any_of(entry.alerts, hasFiredAndLasts);
+}
+
 void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& alerts)
 {
     for (const Notice& alert : alerts) {
         const bool isResolved = alert.state == NoticeState::Resolved;
         // Only an entry's first alert can be silenced, so each further one that has fired is an entry of its own.
-        const auto owner = std::find_if(entries.begin(), entries.end(), [&](const ProblemListEntry& entry) {
-            return isAlertOfEntry(alert, entry)
-                && (!hasFiredAndLasts(alert) || entry.alerts.isEmpty() || !hasFiredAndLasts(entry.alerts.first()));
-        });
+        // Of several entries, one that lasts comes first, and then the one that began last.
+        auto owner = entries.end();
+        const auto recency = [](const ProblemListEntry& entry) {
+            return entry.endedMs == 0 || entry.problem ? std::numeric_limits<qint64>::max() : entry.startedMs;
+        };
+        for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
+            if (isAlertOfEntry(alert, *entry)
+                && (!hasFiredAndLasts(alert) || entry->alerts.isEmpty()
+                    || !hasFiredAndLasts(entry->alerts.constFirst()))
+                && (owner == entries.end() || recency(*entry) > recency(*owner)))
+                owner = entry;
+        }
         if (owner == entries.end())
             entries.append(
                 { .alerts = { alert }, .startedMs = alert.sinceMs, .endedMs = isResolved ? alert.changedMs : 0 });
@@ -87,7 +105,7 @@ QList<ProblemListEntry> problemList(
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads)
         entries.append({ .lead = lead });
     std::stable_sort(entries.begin() + problems, entries.end(), [](const auto& one, const auto& other) {
-        return std::pair(one.endedMs == 0, one.startedMs) > std::pair(other.endedMs == 0, other.startedMs);
+        return std::pair(isOpenEntry(one), one.startedMs) > std::pair(isOpenEntry(other), other.startedMs);
     });
     return entries;
 }

@@ -198,6 +198,8 @@ void TestAlertFile::templateWorksWithoutItsHashes()
     const AlertFileContents contents = parseAlertFile(text.toUtf8());
     QVERIFY2(contents.faults.isEmpty(), qPrintable(contents.faults.value(0).message));
     QCOMPARE(contents.hooks.size(), 1);
+    // This program is not installed, so the template must not name the folder of a package.
+    QCOMPARE(contents.hooks.first().command.first(), QStringLiteral("PREFIX/share/lockscope/hooks/mail"));
     QVERIFY(contents.rules.size() > shippedAlertRules().size());
 }
 

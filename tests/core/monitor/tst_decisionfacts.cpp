@@ -50,17 +50,17 @@ void DecisionFactsTest::briefHoldsContradictALeader()
 
 void DecisionFactsTest::aTracedNextHolderHasItsName()
 {
-    ForceReleaseResult result;
-    NextHolder next;
-    next.kind = NextHolder::Kind::Other;
-    next.token = "7f9c2ba4:57";
-    result.next = next;
+    const QByteArray token = "7f9c2ba4:57";
     TraceReport trace;
     TracedHolder& holder = trace.locks.emplace_back().holders.emplace_back();
     holder.client.name = "transfer-b";
-    QCOMPARE(withNamedNextHolder(result, trace).next.value_or(NextHolder()).token, next.token);
-    holder.tokenId = traceTokenId(next.token);
-    QVERIFY(withNamedNextHolder(result, trace).next.value_or(NextHolder()).token.startsWith("transfer-b"));
+    QCOMPARE(tracedHolderName(token, trace), QString());
+    holder.tokenId = traceTokenId(token);
+    QVERIFY(tracedHolderName(token, trace).startsWith(u"transfer-b"));
+    trace.locks.clear(); // the hold has ended
+    trace.story
+        = { { .step = StoryStep::Acquired, .client = QStringLiteral("transfer-b"), .tokenId = traceTokenId(token) } };
+    QCOMPARE(tracedHolderName(token, trace), QStringLiteral("transfer-b"));
 }
 
 void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/search/filtersearch.h"
 #include "reports/diagnosis/lockchronicle.h"
+#include "reports/diagnosis/problemlist.h"
 
 #include <QTest>
 
@@ -15,6 +16,8 @@ private Q_SLOTS:
     void aHealthyLockHasNoFix();
     void anExportKeepsNamesAsText();
     void onlyPlainFiltersAreSearches();
+    void aHoldDoesNotCoverAWait();
+    void anEndedIncidentKeepsItsAlert();
 
 private:
     static constexpr qint64 startMs = 1'700'000'000'000;
@@ -135,6 +138,51 @@ void LockChronicleTest::onlyPlainFiltersAreSearches()
     QCOMPARE(textOf(u"lock:order:*"_s), "lock:order:*");
     for (const QString& filter : { u"ab"_s, u"orders held>1m"_s, u"!orders"_s, u"holder:web-1"_s })
         QVERIFY2(!queryOfFilter(filter), qPrintable(filter));
+}
+
+void LockChronicleTest::aHoldDoesNotCoverAWait()
+{
+    const auto event = [](StoryStep step, qint64 atMs, const QByteArray& key, const QString& client) {
+        return StoryEvent {
+            .step = step, .atMs = atMs, .untilMs = step == StoryStep::Refused ? 900 : 0, .key = key, .client = client
+        };
+    };
+    const LockStory story { event(StoryStep::Acquired, 100, "lock:a", u"a"_s),
+        event(StoryStep::Acquired, 110, "lock:b", u"b"_s), event(StoryStep::Refused, 200, "lock:b", u"a"_s),
+        event(StoryStep::Refused, 210, "lock:a", u"b"_s), event(StoryStep::Refused, 300, "lock:a", u"c"_s) };
+    QStringList lanes;
+    for (const QList<StoryLane> all = storyLanes(story, 900, 900, true); const StoryLane& lane : all) {
+        QCOMPARE(lane.spans.size(), 1);
+        lanes += lane.client + (lane.spans[0].kind == StorySpan::Kind::Waiting ? u" waits" : u" holds");
+    }
+    QCOMPARE(lanes.join(u", "), u"a holds, a waits, b holds, b waits, c waits"_s);
+}
+
+void LockChronicleTest::anEndedIncidentKeepsItsAlert()
+{
+    RecordedIncident incident;
+    incident.keys = { "lock:job" };
+    incident.startedMs = startMs;
+    incident.endedMs = startMs + minuteMs;
+    Notice alert;
+    alert.locks.emplace_back().key = "lock:job";
+    for (const NoticeState state : { NoticeState::Firing, NoticeState::Resolved }) {
+        alert.state = state;
+        for (const qint64 sinceMs : { startMs + 1000, incident.endedMs + 300, incident.endedMs + minuteMs }) {
+            alert.sinceMs = sinceMs;
+            alert.changedMs = sinceMs + minuteMs;
+            QCOMPARE(problemList({}, { incident }, { alert }).size(), sinceMs < incident.endedMs + minuteMs ? 1 : 2);
+        }
+    }
+    // An alert that outlasts one incident belongs to the next one.
+    RecordedIncident later = incident;
+    later.startedMs = incident.endedMs + 10'000;
+    later.endedMs = 0;
+    alert.state = NoticeState::Firing;
+    alert.sinceMs = startMs;
+    const QList<ProblemListEntry> entries = problemList({}, { incident, later }, { alert });
+    QCOMPARE(entries.size(), 2);
+    QVERIFY(entries[0].endedMs == 0 && entries[0].alerts.size() == 1 && entries[1].alerts.isEmpty());
 }
 
 QTEST_GUILESS_MAIN(LockChronicleTest)

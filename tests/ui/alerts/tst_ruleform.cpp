@@ -197,7 +197,11 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     };
     QVERIFY(copiedTexts().contains(server));
     Presentation::instance().setOn(true);
-    QVERIFY(!details.isVisible() && !live.action(ActionId::ShowAlerts)->isEnabled());
+    QVERIFY(details.isVisible() && live.action(ActionId::ShowAlerts)->isEnabled());
+    const QString shown = textsOf(*details.window()->findChild<QWidget*>(u"incidentsPage"_s)) + copiedTexts();
+    QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
+        qPrintable(shown));
+    QVERIFY(!live.part<QWidget>("alertRules")->isVisible() && !live.part<QWidget>("silenceNotice")->isVisible());
 }
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "common/locktext.h"
 #include "locktable/lockcolumns.h"
+#include "ui/onscreen.h"
 
 #include <QLabel>
 #include <QTest>
@@ -20,6 +21,8 @@ private Q_SLOTS:
     void theTableHasTheAgeOfTheProblem();
     void theAdviceFits();
     void unknownNeverReadsAsHealthy();
+    void showsTheTokenAndTheUsualHold();
+    void aLongHoldIsNoSecondVerdict();
 
 private:
     [[nodiscard]] LockRecord lock() const;
@@ -128,6 +131,32 @@ void LockSummaryTest::unknownNeverReadsAsHealthy()
     renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
     QCOMPARE(lockAdvice(renewedOnce, m_now + 500ms), QString());
     QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Press F6"));
+}
+
+void LockSummaryTest::showsTheTokenAndTheUsualHold()
+{
+    LockSummary summary;
+    summary.show(lock(), m_now, QStringLiteral("304 ms"));
+    QVERIFY2(visibleText(summary).contains(u"Token") && !visibleText(summary).contains(u"Holder"),
+        qPrintable(visibleText(summary)));
+    QVERIFY(allText(summary).contains(u"worker-7"));
+    QVERIFY(visibleText(summary).contains(u"Usual hold") && visibleText(summary).contains(u"304 ms"));
+    LockRecord named = lock();
+    named.extras.set(&LockExtras::owner, QStringLiteral("billing-1"));
+    summary.show(named, m_now);
+    QVERIFY(visibleText(summary).contains(u"Token") && visibleText(summary).contains(u"Holder"));
+    QVERIFY(!visibleText(summary).contains(u"Usual hold"));
+}
+
+void LockSummaryTest::aLongHoldIsNoSecondVerdict()
+{
+    LockRecord old = lock();
+    LockDoubts doubts;
+    doubts.usualHoldMs = 4200;
+    doubts.holdFactorLog2 = 3;
+    old.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    QVERIFY(!suspicionsOf(old).empty() && suspicionsOf(old).front().kind == SuspicionKind::HeldLong);
+    QCOMPARE(lockStanding(old).word, QStringLiteral("possibly stuck"));
 }
 
 QTEST_MAIN(LockSummaryTest)

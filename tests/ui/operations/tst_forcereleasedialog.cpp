@@ -2,6 +2,7 @@
 #include "operations/forcereleasedialog.h"
 
 #include "base/text/bytetext.h"
+#include "common/style/theme.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/messagestrip.h"
 #include "operations/durationedit.h"
@@ -11,6 +12,7 @@
 #include "operations/typedconfirmation.h"
 #include "support/fakedeployment.h"
 #include "support/testsupport.h"
+#include "ui/onscreen.h"
 #include "ui/releasefixture.h"
 
 #include <QCheckBox>
@@ -64,6 +66,7 @@ private Q_SLOTS:
     void theNextBatchKeepsTheAction();
     void showsTheCommand();
     void theExplanationLeavesNoGap();
+    void saysEachThingOnceAndLooksDangerous();
 };
 
 void ForceReleaseDialogTest::init() { begin(); }
@@ -465,6 +468,25 @@ void ForceReleaseDialogTest::theExplanationLeavesNoGap()
     QVERIFY(explanation != labels.end());
     QTRY_VERIFY((*explanation)->isVisible() && !(*explanation)->text().isEmpty());
     QTRY_COMPARE((*explanation)->height(), (*explanation)->heightForWidth((*explanation)->width()));
+}
+
+void ForceReleaseDialogTest::saysEachThingOnceAndLooksDangerous()
+{
+    applyTheme(ThemeMode::Light);
+    openFor({ "lock:a" });
+    QTRY_VERIFY(m_dialog->review().allLooked());
+    QVERIFY(!allText(*m_dialog).contains(u"Unchanged"));
+    QCOMPARE(visibleText().count(u"required"), 1);
+    giveReason();
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        const QImage face = button(QStringLiteral("Force-release"))->grab().toImage();
+        QCOMPARE(face.pixelColor(4, face.height() / 2), currentColors().danger);
+    }
+    confirm();
+    QTRY_VERIFY(visibleText().contains(u"1 released"));
+    QCOMPARE(visibleText().count(u"released", Qt::CaseInsensitive), 1);
+    QVERIFY(!allText(*m_dialog).contains(u"Released"));
 }
 
 } // namespace lockscope

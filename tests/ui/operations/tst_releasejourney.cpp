@@ -234,7 +234,7 @@ void ReleaseJourneyTest::nothingIsConfirmedWithoutTheServer()
         return list->findItems(ReleaseList::tr(state), Qt::MatchExactly, list->columnCount() - 1).size();
     };
     const auto* age = dialog()->findChild<QLabel*>(QStringLiteral("heldFor"));
-    QTRY_VERIFY_WITH_TIMEOUT(countOf("unchanged") == 3 && age->text().contains(QStringLiteral("at most")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(countOf("still held") == 3 && age->text().contains(QStringLiteral("at most")), patience);
     m_cli->server().kill();
     QTRY_VERIFY_WITH_TIMEOUT(m_window->status().link != LinkState::Ready, patience);
     QCOMPARE(countOf("unconfirmed") + countOf("not read"), 3);

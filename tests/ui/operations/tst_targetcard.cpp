@@ -161,7 +161,7 @@ void TargetCardTest::everyMasterIsTold()
 void TargetCardTest::anotherLockIsShownWhole()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Token:"))); // the token is the holder
+    QVERIFY(visibleText(card).contains(u"Token:") && !visibleText(card).contains(u"Holder:"));
     QVERIFY(!visibleText(card).contains(QStringLiteral("Database:")));
     ReleaseCandidate other = candidate("plain");
     other.seen.key = "lock:b";

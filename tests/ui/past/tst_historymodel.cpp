@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/historymodel.h"
 
+#include "past/pasttext.h"
+
 #include <QTest>
 
 using namespace lockscope;
@@ -26,9 +28,11 @@ void HistoryModelTest::totalsShowLossesBoundsAndUnknownHolders()
     QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(), 1, 20000);
     const auto cell = [&model](int column) { return model.index(0, column).data().toString(); };
     QCOMPARE(cell(HistoryModel::Name), QStringLiteral("unknown"));
-    QCOMPARE(cell(HistoryModel::InAll), QStringLiteral("~ 4.0 s"));
+    QCOMPARE(cell(HistoryModel::InAll), QStringLiteral("about 4.0 s"));
     QCOMPARE(cell(HistoryModel::Lost), QStringLiteral("1"));
     QCOMPARE(model.headerData(HistoryModel::Lost, Qt::Horizontal, Qt::DisplayRole).toString(), QStringLiteral("Lost"));
+    held.ended = HoldEnd::Expired;
+    QCOMPARE(shownEndText(*history, held), QStringLiteral("probably expired"));
 }
 
 QTEST_MAIN(HistoryModelTest)

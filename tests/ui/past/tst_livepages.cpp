@@ -313,7 +313,7 @@ void LivePagesTest::pagesFitASmallWindow()
 
     AlertWatch& alerts = m_live->part<AlertControl>()->watch();
     QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
-    IncidentsPage panel({}, session().trace().problems(), *m_live->part<AlertControl>(), nullptr);
+    IncidentsPage panel({}, session().trace(), *m_live->part<AlertControl>(), nullptr);
     AlertRulesDialog rules(alerts);
     HoldsPanel history({});
     history.setFile(m_live->window->past()->keeper().file(), false);

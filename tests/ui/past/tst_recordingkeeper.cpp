@@ -29,7 +29,7 @@ void RecordingKeeperTest::whatIsWatchedIsRecorded()
     QVERIFY(fixture.fake->recording()->file.contains(QStringLiteral("cache-1.example.net")));
     QTRY_VERIFY(QFileInfo(fixture.fake->recording()->file).size() > 0);
     auto* sign = fixture.window.findChild<RecordingSign*>();
-    QTRY_VERIFY(sign->text().startsWith(QStringLiteral("Recording: ")));
+    QTRY_COMPARE(sign->text(), QStringLiteral("Recording"));
     QVERIFY(sign->toolTip().contains(QStringLiteral("cache-1.example.net")));
 }
 

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditdetails.h"
+#include "base/text/bytetext.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "deployment/traceflow.h"
+#include "incidents/incidentstory.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
 #include "problems/problempanel.h"
@@ -13,6 +18,7 @@
 #include "ui/shell/shellfixture.h"
 #include "ui/treerows.h"
 
+#include <QAccessible>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QTreeWidget>
@@ -29,6 +35,10 @@ private Q_SLOTS:
     void aNameLeadsToAnExpiryWithoutATrace();
     void aTracedDoubleRunSurvivesInTheRecording();
     void theSearchLooksBeyondTheTable();
+    void thePageWorksByKeyboard();
+    void presentationModeNumbersTheClients();
+    void theNextHolderHasItsNameEverywhere();
+    void theIncidentsPageHasNames();
 
 private:
     static constexpr int patience = 30'000;
@@ -41,6 +51,10 @@ private:
     [[nodiscard]] LockChronicle shown() const;
     [[nodiscard]] bool draws(StorySpan::Kind kind) const;
     void keepPictures(const QString& name) const;
+    /// Two recorded holds of `key`, by holders whose tokens begin with `zebra`.
+    void recordTwoHolds();
+    /// The visible widgets within `root` that Tab reaches and that a screen reader cannot name.
+    [[nodiscard]] static QStringList unnamedIn(const QWidget& root);
 
     std::unique_ptr<TraceFixture> m_server;
     std::unique_ptr<ShellFixture> m_window;
@@ -58,6 +72,7 @@ void StoryPageTest::init()
 
 void StoryPageTest::cleanup()
 {
+    Presentation::instance().setOn(false);
     m_window.reset();
     m_server.reset();
 }
@@ -77,6 +92,34 @@ void StoryPageTest::runTwice()
     }
     QTest::qWait(1200); // both work
     first.run({ "DEL", key });
+}
+
+void StoryPageTest::recordTwoHolds()
+{
+    const auto recordedHolds = [this](bool hasEnded) {
+        Result<Recording> recording = Recording::open(m_tab->past()->file());
+        const LockHistory history = recording ? historyOf(*recording, {}) : LockHistory();
+        return std::ranges::count_if(history.intervals,
+            [hasEnded](const HeldInterval& held) { return !hasEnded || held.ended != HoldEnd::StillHeld; });
+    };
+    for (const int hold : { 1, 2 }) {
+        m_server->client.run({ "SET", key, "zebra-host:" + QByteArray::number(hold), "PX", "600000" });
+        QTRY_COMPARE_WITH_TIMEOUT(recordedHolds(false), hold, patience);
+        m_server->client.run({ "DEL", key });
+        QTRY_COMPARE_WITH_TIMEOUT(recordedHolds(true), hold, patience);
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 0, patience);
+}
+
+QStringList StoryPageTest::unnamedIn(const QWidget& root)
+{
+    QStringList unnamed;
+    for (const QList<QWidget*> all = root.findChildren<QWidget*>(); QWidget * widget : all) {
+        if (widget->isVisible() && (widget->focusPolicy() & Qt::TabFocus) && !widget->inherits("QTabBar")
+            && QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name).isEmpty())
+            unnamed += QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName();
+    }
+    return unnamed;
 }
 
 void StoryPageTest::search(const QString& text) const
@@ -195,6 +238,113 @@ void StoryPageTest::theSearchLooksBeyondTheTable()
     QTRY_VERIFY_WITH_TIMEOUT(found().contains(u"recorded holders"), patience);
     QVERIFY(visibleText(*m_tab->findChild<SearchResults*>()).contains(u"(databases: 0, 2)"));
     keepPictures(u"search-nothing"_s);
+}
+
+void StoryPageTest::thePageWorksByKeyboard()
+{
+    recordTwoHolds();
+    const auto press = [](Qt::Key code) { QTest::keyClick(QApplication::focusWidget(), code); };
+    const auto tabTo = [&press](const QString& name) {
+        for (int i = 0; i < 50 && QApplication::focusWidget()->objectName() != name; ++i)
+            press(Qt::Key_Tab);
+        return QApplication::focusWidget()->objectName() == name;
+    };
+    search(u"monthly-close"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        found().startsWith(QLatin1StringView(key)) && !visibleText(*m_tab).contains(u"Searching"), patience);
+    QCOMPARE(unnamedIn(*m_tab->findChild<SearchResults*>()), QStringList());
+    m_window->shell->activateWindow(); // the offscreen platform has activated the completer's popup
+    QTRY_COMPARE_WITH_TIMEOUT(QApplication::activeWindow(), m_window->shell.get(), patience);
+    QVERIFY(tabTo(u"searchResults"_s));
+    press(Qt::Key_Down);
+    press(Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(shown().lanes.size(), 2, patience);
+    QCOMPARE(unnamedIn(*m_tab->findChild<StoryPage*>()), QStringList());
+    QVERIFY(tabTo(u"storyLanes"_s));
+    QWidget* lanes = QApplication::focusWidget();
+    const QString spoken = QAccessible::queryAccessibleInterface(lanes)->text(QAccessible::Description);
+    QVERIFY2(spoken.count(u"zebra-host") == 2 && spoken.count(u": holding") == 2, qPrintable(spoken));
+    const QImage before = lanes->grab().toImage();
+    press(Qt::Key_Minus);
+    QVERIFY(lanes->grab().toImage() != before);
+    QVERIFY(tabTo(u"storyEvents"_s));
+    press(Qt::Key_Down);
+    press(Qt::Key_End);
+    const auto* events = m_window->visible<QTreeWidget>("storyEvents");
+    QCOMPARE(events->currentIndex().row(), events->topLevelItemCount() - 1);
+    press(Qt::Key_Escape);
+    QCOMPARE(m_tab->pages().current(), ActionId::FocusTable);
+}
+
+void StoryPageTest::presentationModeNumbersTheClients()
+{
+    recordTwoHolds();
+    m_window->action(ActionId::ShowHistory)->trigger();
+    const auto* lanes = m_tab->findChild<StoryView*>();
+    QTRY_VERIFY_WITH_TIMEOUT(lanes->accessibleDescription().contains(u"zebra"), patience);
+    m_window->shell->setCurrentTab(nullptr); // a hidden page must follow, too
+    Presentation::instance().setOn(true);
+    m_window->shell->setCurrentTab(m_tab);
+    QVERIFY(!lanes->accessibleDescription().contains(u"zebra"));
+    QTRY_VERIFY_WITH_TIMEOUT(lanes->accessibleDescription().contains(u"client 2"), patience);
+    const QByteArray all = chronicleFileContents(shown(), {}, {}, u"all.txt"_s) + allText(*m_tab).toUtf8();
+    QVERIFY2(all.contains(key) && !all.contains("zebra"), all.constData());
+    keepPictures(u"story-presented"_s);
+}
+
+void StoryPageTest::theNextHolderHasItsNameEverywhere()
+{
+    TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
+    NextHolders& names = m_tab->findChild<SessionTrace*>()->nextHolders();
+    ForceReleaseResult result;
+    NextHolder& next = result.next.emplace();
+    next.kind = NextHolder::Kind::Other;
+    next.token = "0b1d6c3f5a8e47d2b9c4f6a1e3d58702";
+    const QString print = tokenFingerprint(next.token);
+    names.note(result);
+    m_tab->findChild<SessionTrace*>()->diagnose();
+    QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
+    flow.start(true);
+    QVERIFY(m_server->waitUntilMonitored());
+    TracedApplication client(m_server->server->port());
+    client.run({ "CLIENT", "SETNAME", "zebra-b" });
+    client.run({ "SET", key, next.token, "NX", "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(!names.nameOf(print).isEmpty(), patience);
+    flow.finishEarly();
+    QTRY_VERIFY_WITH_TIMEOUT(names.named(result).next.value_or(NextHolder()).token.startsWith("zebra-b"), patience);
+
+    RecordedIncident incident;
+    incident.keys = { key };
+    incident.holds = { { .key = key,
+        .owner = { { "host", u"zebra-host"_s, "" } },
+        .ending = HoldEnd::Forced,
+        .endedMs = 2,
+        .forcedBy = u"zebra@host"_s } };
+    AuditEntry& action = incident.actions.emplace_back();
+    action.osUser = action.reason = u"zebra"_s;
+    action.aftermath = AuditAftermath { 0, print, 40, 10'000 };
+    AuditDetails audit;
+    audit.showEntry(&action, names);
+    QVERIFY(visibleText(audit).contains(u"zebra-b"));
+    IncidentStory story(names, nullptr);
+    story.showEntry({ .incident = incident }, {});
+    QVERIFY2(visibleText(story).contains(u"zebra-b acquired"), qPrintable(visibleText(story)));
+    Presentation::instance().setOn(true);
+    story.showEntry({ .incident = incident }, {});
+    QVERIFY2(visibleText(story).contains(QLatin1StringView(key)) && !allText(story).contains(u"zebra"),
+        qPrintable(allText(story)));
+}
+
+void StoryPageTest::theIncidentsPageHasNames()
+{
+    m_server->client.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 1, patience);
+    m_server->client.run({ "FLUSHALL" });
+    const QWidget* page = m_tab->pages().open(ActionId::ShowIncidents);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("visitIncident"), patience);
+    QCOMPARE(unnamedIn(*page), QStringList());
+    QVERIFY(!m_window->visible<QTreeWidget>("incidents")->currentItem()->text(2).contains(u'≥'));
+    keepPictures(u"incidents"_s);
 }
 
 QTEST_MAIN(StoryPageTest)

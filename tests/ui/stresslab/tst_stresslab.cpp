@@ -69,6 +69,7 @@ private Q_SLOTS:
     void screens_data();
     void screens();
     void cleanupTestCase() { applyTheme(ThemeMode::Light); }
+    void theFormAndTheVerdictStayCompact();
 };
 
 namespace {
@@ -189,9 +190,9 @@ void StressLabTest::aBrokenStrategyIsShown()
         QVERIFY(std::any_of(spans.begin(), spans.end(), [&](const LaneSpan& span) {
             return span.kind == LaneSpan::Kind::Holding && span.from <= violation.from && span.until >= violation.from;
         }));
-        QVERIFY(view->details()->text().contains(QString::fromLatin1(party.token.right(12))));
+        QVERIFY(visibleText(*view->details()).contains(QString::fromLatin1(party.token.right(12))));
     }
-    QVERIFY(view->details()->text().contains(QStringLiteral("server refused the lock")));
+    QVERIFY(visibleText(*view->details()).contains(QStringLiteral("server refused the lock")));
     QVERIFY(view->violations()->scene(row));
     QVERIFY(!view->violations()->scene(row)->empty());
 
@@ -501,9 +502,10 @@ void StressLabTest::faultsByButton()
     QVERIFY(lab.sections(20));
     buttons->button("clock-jump")->click();
     QTRY_VERIFY_WITH_TIMEOUT(buttons->button("clock-jump")->isChecked(), patience);
-    QVERIFY(lab.window.view()->throughputPlot()->shownBands() >= 1);
-    QVERIFY(lab.window.view()->latencyPlot()->shownBands() >= 1);
-    QVERIFY(lab.window.view()->contentionPlot()->shownBands() >= 1);
+    const QList<LabPlot*> plots = lab.window.view()->findChildren<LabPlot*>();
+    QCOMPARE(plots.size(), 3);
+    for (const LabPlot* plot : plots)
+        QVERIFY(plot->shownBands() >= 1);
     buttons->button("clock-jump")->click(); // ends it
     QTRY_VERIFY_WITH_TIMEOUT(!buttons->button("clock-jump")->isChecked(), patience);
     QVERIFY(lab.end());
@@ -646,7 +648,7 @@ void StressLabTest::screens()
     lab.window.findChild<FaultEditor*>()->setFaults({ parseFault("pause-client:at=300ms,every=900ms,for=700ms").value(),
         parseFault("server-pause:at=2s,for=400ms").value() });
     QVERIFY(lab.begin());
-    QTRY_VERIFY_WITH_TIMEOUT(lab.window.view()->throughputPlot()->shownBands() >= 3, patience);
+    QTRY_VERIFY_WITH_TIMEOUT(lab.window.view()->findChild<LabPlot*>()->shownBands() >= 3, patience);
     QVERIFY(violationsListed(lab));
     save("running");
     QVERIFY(lab.end());
@@ -665,6 +667,22 @@ void StressLabTest::screens()
     page->start();
     QTRY_VERIFY_WITH_TIMEOUT(!page->isRunning(), patience);
     save("compared");
+}
+
+void StressLabTest::theFormAndTheVerdictStayCompact()
+{
+    Lab lab;
+    lab.window.resize(1200, 700); // the settings get a tab of their own
+    QTRY_VERIFY(lab.window.tabs()->count() == 3 && lab.window.tabs()->widget(0)->width() > 1000);
+    QCoreApplication::processEvents();
+    QCOMPARE_LT(lab.named<QSpinBox>("Clients")->width(), 400);
+    QVERIFY(!lab.named<QLineEdit>("Adapter command")->toolTip().contains(u"/usr/share")); // not installed
+    StressReport report;
+    report.linearizability.kind = LinearizabilityVerdict::Kind::Violated;
+    report.linearizability.counterExample += QStringLiteral("acquire with a-long-token");
+    lab.window.view()->show(report);
+    QVERIFY(!lab.window.view()->verdict()->accessibleName().contains(u"a-long-token"));
+    QVERIFY(lab.window.view()->verdict()->toolTip().contains(u"a-long-token"));
 }
 
 } // namespace lockscope

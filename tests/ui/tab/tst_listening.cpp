@@ -36,11 +36,12 @@ void ListeningTest::aSilentServerMakesTheDataOld()
 {
     WindowFixture fixture;
     QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Scan finished")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now() - 65s; });
     QTRY_VERIFY2(
         allText(fixture.window).contains(QStringLiteral("Data age: 1 m 0")), qPrintable(allText(fixture.window)));
     QVERIFY(allText(fixture.window).contains(QStringLiteral("No reply for 1 m 0")));
-    QVERIFY(!allText(fixture.window).contains(QStringLiteral("complete, live")));
+    QVERIFY(!allText(fixture.window).contains(QStringLiteral("Scan finished")));
     fixture.action(ActionId::WallBoard)->trigger();
     const auto* board = fixture.window.findChild<WallBoard*>();
     QTRY_VERIFY(allText(*board).contains(QStringLiteral("the data is 1 m 0")));
@@ -59,14 +60,8 @@ void ListeningTest::trackingSaysWhatItCannotSee()
         status.missingNotifyFlags = "Kg$hszlxe";
         status.eventsMerged = 12345;
     });
-    const auto badge = [&]() -> const Badge* {
-        for (const Badge* candidate : fixture.window.findChildren<Badge*>()) {
-            if (candidate->isVisible() && candidate->text() == QStringLiteral("Tracking"))
-                return candidate;
-        }
-        return nullptr;
-    };
-    QTRY_VERIFY(badge());
+    QTRY_VERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(u"are inferred"));
+    QVERIFY(!allText(fixture.window).contains(u"Tracking"));
     const QString tip = fixture.window.findChild<CompletenessStrip*>()->toolTip();
     for (const char* word :
         { "are inferred", "between two reads", "SWAPDB", "Keyspace notifications are off", "cannot be distinguished" })

@@ -5,6 +5,7 @@
 #include "board/wallboard.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
+#include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
 #include <QAbstractItemView>
@@ -25,7 +26,7 @@ private Q_SLOTS:
     void copiesSayThatTheyAreHidden();
     void nothingIsEndedUnseen();
     void allIsBackAfterwards();
-    void theBoardShowsFiveFigures();
+    void theBoardShowsThreeFigures();
     void theBoardNeverShowsOldFigures();
 };
 
@@ -125,7 +126,7 @@ void PresentationTest::allIsBackAfterwards()
     QTRY_VERIFY(everythingShown(fixture.window).contains(QStringLiteral("zebra-secret")));
 }
 
-void PresentationTest::theBoardShowsFiveFigures()
+void PresentationTest::theBoardShowsThreeFigures()
 {
     FakeDeployment::Options options;
     options.locks = 0;
@@ -138,7 +139,9 @@ void PresentationTest::theBoardShowsFiveFigures()
     QVERIFY(board && board->isVisible());
     QTRY_COMPARE(
         board->findChild<BoardFigure*>(QStringLiteral("boardHeld"))->value(), QLocale().toString(qlonglong(locks)));
-    QCOMPARE(board->findChildren<BoardFigure*>().size(), 5);
+    const QList<BoardFigure*> figures = board->findChildren<BoardFigure*>();
+    QTRY_COMPARE(std::ranges::count_if(figures, &QWidget::isVisible), 3);
+    keepPicture(*board, QStringLiteral("board"));
     QTest::keyClick(board, Qt::Key_Escape);
     QTRY_VERIFY(!fixture.window.findChild<WallBoard*>());
 }
@@ -153,7 +156,8 @@ void PresentationTest::theBoardNeverShowsOldFigures()
     QTRY_VERIFY(!held->value().isEmpty() && held->value() != QStringLiteral("?"));
     fixture.fake->lose(makeError(ErrorKind::ConnectionLost));
     QTRY_COMPARE(held->value(), QStringLiteral("?"));
-    QCOMPARE(board->findChild<BoardFigure*>(QStringLiteral("boardGaps"))->tone(), Tone::Danger);
+    const auto* status = board->findChild<BoardFigure*>(QStringLiteral("boardStatus"));
+    QVERIFY(status->isVisible() && status->tone() == Tone::Danger);
 }
 
 } // namespace lockscope

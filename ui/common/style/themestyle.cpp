@@ -3,7 +3,9 @@
 
 #include "common/style/theme.h"
 
+#include <QPainter>
 #include <QStyleOption>
+#include <QWidget>
 
 namespace lockscope {
 
@@ -40,6 +42,24 @@ template <typename Option> std::optional<Option> withVisibleEdge(const QStyleOpt
 ThemeStyle::ThemeStyle()
     : QProxyStyle(QStringLiteral("Fusion"))
 {
+}
+
+void ThemeStyle::drawControl(
+    ControlElement element, const QStyleOption* option, QPainter* painter, const QWidget* widget) const
+{
+    const auto* button = element == CE_PushButton ? qstyleoption_cast<const QStyleOptionButton*>(option) : nullptr;
+    if (!button || !widget || !widget->property(isDangerous).toBool() || !button->state.testFlag(State_Enabled))
+        return QProxyStyle::drawControl(element, option, painter, widget);
+    const ThemeColors& colors = currentColors();
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->setPen(button->state.testFlag(State_HasFocus) ? QPen(colors.text, 2) : QPen(colors.danger, 2));
+    painter->setBrush(colors.danger.darker(button->state.testFlag(State_Sunken) ? 120 : 100));
+    painter->drawRoundedRect(button->rect.adjusted(1, 1, -1, -1), 2, 2);
+    painter->restore();
+    QStyleOptionButton label(*button);
+    label.palette.setColor(QPalette::ButtonText, colors.base);
+    QProxyStyle::drawControl(CE_PushButtonLabel, &label, painter, widget);
 }
 
 void ThemeStyle::drawPrimitive(

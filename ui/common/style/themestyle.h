@@ -14,7 +14,11 @@ public:
     ThemeStyle();
     /// Dynamic property of a header view: the room beside its titles, in pixels.
     static constexpr const char* headerMargin = "headerMargin";
+    /// Dynamic property of a push button: if it is true, the button has the danger color while it is enabled.
+    static constexpr const char* isDangerous = "isDangerous";
 
+    void drawControl(ControlElement element, const QStyleOption* option, QPainter* painter,
+        const QWidget* widget = nullptr) const override;
     void drawPrimitive(PrimitiveElement element, const QStyleOption* option, QPainter* painter,
         const QWidget* widget = nullptr) const override;
     void drawComplexControl(ComplexControl control, const QStyleOptionComplex* option, QPainter* painter,

@@ -2,6 +2,7 @@
 #include "common/widgets/formarea.h"
 
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -16,9 +17,7 @@ namespace lockscope {
 FormArea::FormArea(QWidget* parent)
     : QScrollArea(parent)
 {
-    setWidgetResizable(true);
-    setFrameShape(QFrame::NoFrame);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setUpScrolling(this, {});
     setFocusPolicy(Qt::NoFocus);
     // In the window from the beginning: parts that come into it later would lose their place in the order of the tabs.
     setWidget(new QWidget(parent));
@@ -47,21 +46,10 @@ void FormArea::makeRoom()
 void FormArea::showEvent(QShowEvent* event)
 {
     for (QWidget* input : widget()->findChildren<QWidget*>()) {
-        if (!qobject_cast<QComboBox*>(input) && !qobject_cast<QAbstractSpinBox*>(input))
-            continue;
-        input->setFocusPolicy(Qt::StrongFocus); // not by the wheel
-        input->installEventFilter(this);
+        if (qobject_cast<QComboBox*>(input) || qobject_cast<QAbstractSpinBox*>(input))
+            keepFromWheel(input);
     }
     QScrollArea::showEvent(event);
-}
-
-bool FormArea::eventFilter(QObject* watched, QEvent* event)
-{
-    const auto* input = qobject_cast<QWidget*>(watched);
-    if (event->type() != QEvent::Wheel || !input || input == widget() || input->hasFocus())
-        return QScrollArea::eventFilter(watched, event);
-    event->ignore(); // so that it comes to us
-    return true;
 }
 
 } // namespace lockscope

@@ -11,21 +11,57 @@ namespace lockscope {
 QLabel* textLabel(const QString& text, QWidget* parent)
 {
     auto* label = new QLabel(text, parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
+    makeParagraph(label);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     label->setMinimumWidth(1);
+    return label;
+}
+
+QLabel* mutedLabel(const QString& text, QWidget* parent)
+{
+    auto* label = new QLabel(text, parent);
+    label->setForegroundRole(QPalette::PlaceholderText);
     return label;
 }
 
 QLabel* headingLabel(const QString& text, QWidget* parent)
 {
     auto* label = new QLabel(text, parent);
-    QFont font = label->font();
-    font.setBold(true);
-    label->setFont(font);
+    makeBold(label);
     label->setContentsMargins(0, 8, 0, 2);
     return label;
+}
+
+void makeBold(QWidget* widget)
+{
+    QFont font = widget->font();
+    font.setBold(true);
+    widget->setFont(font);
+}
+
+void scaleFont(QWidget* widget, double factor)
+{
+    QFont font = widget->font();
+    font.setPointSizeF(font.pointSizeF() * factor);
+    widget->setFont(font);
+}
+
+void makeParagraph(QLabel* label)
+{
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+}
+
+void makeNote(QLabel* label)
+{
+    makeParagraph(label);
+    label->setForegroundRole(QPalette::PlaceholderText);
+}
+
+void makePlaceholder(QLabel* label)
+{
+    makeNote(label);
+    label->setAlignment(Qt::AlignCenter);
 }
 
 void addClearButton(QLineEdit* edit)

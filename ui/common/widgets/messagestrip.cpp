@@ -5,18 +5,17 @@
 #include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/widgets/asidelayout.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/screenroom.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -79,14 +78,9 @@ MessageStrip::MessageStrip(QWidget* parent)
 
     auto* texts = new QVBoxLayout;
     texts->setSpacing(2);
-    texts->addWidget(m_text);
-    texts->addWidget(m_detail);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(14, 8, 10, 8);
-    layout->setSpacing(10);
-    layout->addWidget(m_icon, 0, Qt::AlignTop);
-    layout->addLayout(new AsideLayout(texts, m_buttons), 1);
-    layout->addWidget(m_close, 0, Qt::AlignTop);
+    addParts(texts, { m_text, m_detail });
+    addParts(paddedLayout<QHBoxLayout>(this, { 14, 8, 10, 8 }, 10),
+        { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     hide();
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/wraplayout.h"
 
-#include <algorithm>
-
 namespace lockscope {
 
 WrapLayout::WrapLayout(QWidget* parent, QSize gap)
