@@ -184,22 +184,21 @@ LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 by
 }
 
 struct HistoryFollower::Progress {
-    explicit Progress(const HistoryQuery& query, Recording opened)
+    explicit Progress(Recording opened)
         : recording(std::move(opened))
         , maker(query)
     {
     }
+    const HistoryQuery query {}; // all locks
     Recording recording;
     Recording::Place place;
     HistoryMaker maker;
     SharedHistory last = std::make_shared<const LockHistory>();
 };
 
-HistoryFollower::HistoryFollower(const QString& file, Wish wish)
+HistoryFollower::HistoryFollower(const QString& file)
     : m_file(file)
 {
-    if (wish == Wish::OnlyGaps)
-        m_query.key = QByteArray(); // no lock has such a name
 }
 
 HistoryFollower::~HistoryFollower() = default;
@@ -210,7 +209,7 @@ Result<SharedHistory> HistoryFollower::read(const std::function<void(LockHistory
         Result<Recording> recording = Recording::open(m_file);
         if (!recording)
             return fail(recording.error());
-        m_progress = std::make_unique<Progress>(m_query, std::move(*recording));
+        m_progress = std::make_unique<Progress>(std::move(*recording));
     }
     Progress& progress = *m_progress;
     auto history = std::make_shared<LockHistory>(*progress.last);

@@ -134,8 +134,7 @@ using SharedHistory = std::shared_ptr<const LockHistory>;
 /// All that a recording tells, again and again while it grows: reads each time only what is new. One thread at a time.
 class HistoryFollower {
 public:
-    enum class Wish : quint8 { All, OnlyGaps /**< when something is known, and when not */ };
-    HistoryFollower(const QString& file, Wish wish);
+    explicit HistoryFollower(const QString& file);
     ~HistoryFollower();
     Q_DISABLE_COPY_MOVE(HistoryFollower)
 
@@ -145,7 +144,6 @@ public:
 private:
     struct Progress;
     const QString m_file;
-    HistoryQuery m_query;
     std::unique_ptr<Progress> m_progress; // null: nothing was read yet
 };
 

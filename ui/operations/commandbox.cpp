@@ -6,9 +6,9 @@
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/lockrelease.h"
 #include "reports/actshell.h"
-#include "common/widgets/viewsetup.h"
 
 #include <QPlainTextEdit>
 #include <QToolButton>

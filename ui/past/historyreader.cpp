@@ -35,7 +35,7 @@ void HistoryReader::read(const HistoryQuery& query) { m_reading.start({ m_file, 
 void HistoryReader::follow()
 {
     if (!m_follower)
-        m_follower = std::make_shared<HistoryFollower>(m_file, HistoryFollower::Wish::All);
+        m_follower = std::make_shared<HistoryFollower>(m_file);
     m_reading.start({ m_file, m_auditFile, {}, m_follower, {}, {} });
 }
 

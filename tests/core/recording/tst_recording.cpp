@@ -702,8 +702,7 @@ void RecordingTest::aFollowerKnowsWhatAReaderDoes()
     m_folder = std::make_unique<QTemporaryDir>();
     begin({ 0, Milliseconds(30'000) }); // old segments go, and new ones begin
     RandomLocks locks(testSeed());
-    HistoryFollower follower(path(), HistoryFollower::Wish::All);
-    HistoryFollower gaps(path(), HistoryFollower::Wish::OnlyGaps);
+    HistoryFollower follower(path());
     const auto told = [](const LockHistory& all) {
         QByteArrayList lines { QByteArray::number(all.gaps.size()) + ' ' + QByteArray::number(all.firstMs) };
         for (const HeldInterval& held : all.intervals)
@@ -729,10 +728,8 @@ void RecordingTest::aFollowerKnowsWhatAReaderDoes()
         VERIFY_RESULT(followed);
         const LockHistory read = history();
         QCOMPARE(told(**followed), told(read));
-        const Result<SharedHistory> known = gaps.read([](LockHistory&) {});
-        QVERIFY((*known)->intervals.empty());
-        QCOMPARE((*known)->gaps, read.gaps);
-        QCOMPARE((*known)->lastMs, read.lastMs);
+        QCOMPARE((*followed)->gaps, read.gaps);
+        QCOMPARE((*followed)->lastMs, read.lastMs);
     }
 }
 
@@ -887,7 +884,7 @@ void RecordingTest::anOutageInProgressIsAGap()
     const std::vector<RecordedGap> open { { outage.status.gapSinceMs, 0, GapReason::LinkLost } };
     QVERIFY(history().gaps == open);
     QVERIFY(history().intervals.front().isUncertain);
-    HistoryFollower follower(path(), HistoryFollower::Wish::All);
+    HistoryFollower follower(path());
     for (int read = 0; read < 2; ++read)
         QVERIFY((*follower.read([](LockHistory&) {}))->gaps == open);
 
@@ -1226,7 +1223,7 @@ void RecordingTest::anExportOfOneHolderHasNoOtherHolder()
 
 void RecordingTest::aFollowerNoticesATruncation()
 {
-    HistoryFollower follower(path(), HistoryFollower::Wish::All);
+    HistoryFollower follower(path());
     happens(LockEventKind::Acquired, lock("lock:before", "a"));
     m_writer->flush();
     VERIFY_RESULT(follower.read([](LockHistory&) {}));
