@@ -64,6 +64,7 @@ spec:
           args:
             - record
             - --read-only
+            - --wait-for-server
             - --alerts
             - --rules=/etc/lockscope/alerts.conf
             - --metrics=0.0.0.0:9717
@@ -86,8 +87,7 @@ spec:
           ports:
             - name: metrics
               containerPort: 9717
-          # The page also responds while Redis is down, so an outage does not restart a running recorder. A recorder that
-          # starts during an outage exits, and Kubernetes restarts it until Redis responds; LockscopeAway reports that.
+          # The page also responds while Redis is down, so an outage does not restart the recorder.
           readinessProbe:
             httpGet: {path: /metrics, port: metrics}
             timeoutSeconds: 5

@@ -43,6 +43,7 @@ private:
     std::optional<MetricsAddress> m_metricsAddress;
     int m_metricsGroups = 0;
     bool m_waitsForPort = false;
+    bool m_waitsForServer = false;
     std::vector<NamedDeployment> m_named;
     QList<RecordJob*> m_jobs; ///< while recording
     std::unique_ptr<MetricsPage> m_metrics; ///< null: not wanted
@@ -98,6 +99,9 @@ RecordCommand::RecordCommand()
         Cli::tr(
             "if the --metrics port is in use, keep recording and wait for the port to become free instead of exiting"),
         flag(m_waitsForPort) });
+    add({ "wait-for-server", "",
+        Cli::tr("if the server is unreachable at startup, report the outage and keep retrying instead of exiting"),
+        flag(m_waitsForServer) });
     add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));
     add({ "share", "PATH", Cli::tr("offer history and alerts to --recorder on this Unix socket, and accept silences"),
@@ -130,7 +134,7 @@ Status RecordCommand::check()
 RecordJob::Plan RecordCommand::planFor(const Invocation& target) const
 {
     RecordJob::Plan plan { m_options, m_metricsAddress.has_value(), m_judges ? rulesFile(m_rulesFile) : QString(),
-        m_metricsGroups };
+        m_metricsGroups, m_waitsForServer };
     if (plan.recording.file.isEmpty())
         plan.recording.file = standardRecording(target.deployment.specs);
     return plan;

@@ -134,7 +134,7 @@ void RecordJob::followLinks(const WatchStatus& status)
 {
     m_wasReady = m_wasReady || status.link == LinkState::Ready;
     const std::optional<Error> outage = status.link == LinkState::Lost ? status.error : std::nullopt;
-    if (!m_wasReady && m_name.isEmpty()) {
+    if (!m_wasReady && m_name.isEmpty() && !m_plan.waitsForServer) {
         // A server that was never there is an error; one that went away comes back, and the gap is recorded.
         if (outage)
             Q_EMIT failed(*outage);

@@ -18,6 +18,7 @@ public:
         bool hasMetrics = false;
         QString rulesFile; ///< empty: no alerts
         int metricsGroups = 0; ///< lock groups with a label of their own
+        bool waitsForServer = false; ///< an outage at startup is recorded like any other
     };
     /// `session` and `invocation` outlive the job. `name` labels all output; empty: the only deployment, unlabeled.
     RecordJob(Session& session, const Invocation& invocation, QString name, Plan plan);
@@ -41,7 +42,8 @@ public:
     [[nodiscard]] SharedDeployment shared() const;
 
 Q_SIGNALS:
-    /// The deployment has given up. Without a name, this includes a server that was never reached.
+    /// The deployment has given up. Without a name or Plan::waitsForServer, this includes a server that was never
+    /// reached.
     void failed(const lockscope::Error& error);
     void recovered(); ///< a scan has completed after reportFailure()
 

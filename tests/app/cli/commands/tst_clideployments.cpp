@@ -19,6 +19,7 @@ private Q_SLOTS:
     void eachDeploymentIsRecordedSeparately();
     void anUnreachableDeploymentIsRetried();
     void aFailingPasswordCommandIsRetried();
+    void aRecorderCanStartDuringAnOutage();
     void aLostServerIsReported();
     void invalidRulesEndTheRecorder();
     void conflictsAreRefused_data();
@@ -162,6 +163,17 @@ void CliDeploymentsTest::aFailingPasswordCommandIsRetried()
     write(u"password"_s, "s3cret-word\n");
     QVERIFY(serves(R"(lockscope_complete{deployment="billing"} 1)"));
     QVERIFY(!errors().contains("s3cret-word"));
+}
+
+void CliDeploymentsTest::aRecorderCanStartDuringAnOutage()
+{
+    m_cli->server().kill();
+    QCOMPARE(m_cli->run({ u"record"_s, u"--connection"_s, u"orders"_s }).status, 3);
+    start({ u"--connection"_s, u"orders"_s, u"--wait-for-server"_s });
+    QTRY_VERIFY_WITH_TIMEOUT(errors().contains("Reconnecting") || errors().contains("Retrying"), patienceMs);
+    QVERIFY(serves("lockscope_up 0"));
+    VERIFY_RESULT(m_cli->server().restart());
+    QVERIFY(serves("lockscope_complete 1"));
 }
 
 void CliDeploymentsTest::aLostServerIsReported()
