@@ -26,7 +26,8 @@ constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token, and publishes the key name on the lock registry's channel to wake "
     "waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every "
-    "possible channel. The holder detects the loss at its next renewal. Other threads of the holder's process wait "
+    "possible channel. The holder keeps running, and learns of the loss only when it unlocks. Other threads of the "
+    "holder's process wait "
     "inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.");
 constexpr const char* springExpiryWakesNobody = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Changes the TTL if the key still holds this token. An expiry does not wake PUB_SUB_LOCK waiters: they retry only "
@@ -101,7 +102,7 @@ std::unique_ptr<LockFamily> makeSpringIntegrationFamily()
             "UUID version 4, shared by all locks of one registry object",
             "60 s by default; renewed at every third of the TTL if a task scheduler is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder detects the lost lock at its next renewal; `unlock()` throws "
+                "the holder keeps running, and its scheduled renewals stop without an error; `unlock()` throws "
                 "`ConcurrentModificationException`") },
         .recognise = recogniseSpringIntegration,
         .sizes = { 36, 36 },
