@@ -35,6 +35,7 @@ HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
     holder.observedUntil = hold.observedUntil;
     holder.heldSince = heldSince;
     holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
+    holder.deadlineError = hold.deadlineError;
     return holder;
 }
 

@@ -5,6 +5,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
+#include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
 
@@ -83,6 +84,9 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
             add(problem, QByteArray::number(int(problem.values.loss)), event);
         return;
     }
+    if (ending == HoldEnd::Expired && event.hasToken && m_expiredParts.size() < mostHolds
+        && habitsOf(event.family).formsMultiLocks)
+        m_expiredParts.insert({ event.database, event.token }, { event.key, event.atMs });
     if (!suspect.latest || event.hold.heldMs < 0)
         return;
     const SteadyTime end
@@ -138,6 +142,33 @@ void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEven
     }
 }
 
+/// Clients waited only for the first part of a multi-lock, but the other parts have expired for the same reason.
+void EndedProblems::addExpiredParts(std::vector<Problem>& problems) const
+{
+    if (m_expiredParts.isEmpty())
+        return;
+    QSet<LockPlace> reported;
+    for (const Problem& problem : problems) {
+        for (const QByteArray& key : problem.keys)
+            reported.insert({ problem.database, key });
+    }
+    for (Problem& problem : problems) {
+        if (problem.ending != HoldEnd::Expired || problem.finding || problem.locks.empty())
+            continue;
+        // The lock and the verdict are those of the first hold.
+        const qint64 expiredMs = problem.startedAtMs + problem.verdict.heldFor.count();
+        const auto expiries = m_expiredParts.values({ problem.database, problem.locks.front()->token });
+        for (const auto& [key, atMs] : expiries) {
+            if (Milliseconds(std::abs(atMs - expiredMs)) > threshold::commonDeadline
+                || reported.contains({ problem.database, key }))
+                continue;
+            reported.insert({ problem.database, key });
+            problem.keys.append(key);
+        }
+        std::ranges::sort(problem.keys);
+    }
+}
+
 std::vector<Problem> EndedProblems::problems(const LockAccount& account) const
 {
     std::vector<Problem> problems;
@@ -166,6 +197,7 @@ std::vector<Problem> EndedProblems::problems(const LockAccount& account) const
         // The values are those of the first hold.
         problem.isWaiterCountExact = problem.isWaiterCountExact && problem.keys.size() == 1;
     }
+    addExpiredParts(problems);
     return problems;
 }
 

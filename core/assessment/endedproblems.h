@@ -34,8 +34,11 @@ private:
 
     void noteEnding(const LockEvent& event, HoldEnd ending);
     void add(Problem problem, const QByteArray& cause, const LockEvent& event);
+    void addExpiredParts(std::vector<Problem>& problems) const;
 
     QHash<LockPlace, Suspect> m_suspects;
+    /// The key and time of each expiry in a library that has multi-locks, by database and token.
+    QMultiHash<LockPlace, std::pair<QByteArray, qint64>> m_expiredParts;
     QMap<LockPlace, Ended> m_ended; // by database and cause
     qsizetype m_holds = 0;
     bool m_isCapped = false;

@@ -139,6 +139,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("presumed_from", hold.presumedFrom);
     field("observed_until", hold.observedUntil);
     field("deadline", hold.deadline);
+    field("deadline_error_ms", hold.deadlineError);
     field("traced_until", hold.tracedUntil);
     field("findings", hold.findings);
 }

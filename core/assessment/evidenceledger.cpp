@@ -469,6 +469,7 @@ void EvidenceLedger::observe(const LockRecord& record)
     watched.holdsData = entry->hold.holdsData && hasDataValue(record);
     watched.observedUntil = record.verifiedAt;
     watched.deadline = record.deadline;
+    watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
     watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince()
         : isKnown                                          ? entry->hold.heldSince
                                                            : record.firstSeen;

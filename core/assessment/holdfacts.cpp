@@ -2,6 +2,7 @@
 #include "assessment/holdfacts.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/deadlinereading.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
@@ -49,8 +50,7 @@ void findLastSign(HoldFacts& facts, const LockRecord& record, SteadyTime now)
         renewedAt = rhythm->lastBeat;
         if (rhythm->periodMs > 0)
             facts.renewalInterval = Milliseconds(rhythm->periodMs);
-    } else if (record.hasDeadline() && evidence.deadline != noDeadline && !isCappedDeadline(record.deadline, now)
-        && record.deadline > evidence.deadline + threshold::slack) {
+    } else if (showsRenewal(DeadlineReading::of(evidence), DeadlineReading::of(record), now)) {
         // The deadline has moved since the evidence was collected, so the lock was renewed in between.
         isEstimated = !evidence.isLeaseFromHolder;
         renewedAt = std::max(evidence.observedUntil, isEstimated ? unknownTime : inferredWriteTime(record, now));
@@ -130,6 +130,23 @@ bool sharesAddressWithWaiter(const HoldEvidence& evidence)
     return std::ranges::any_of(evidence.waiters, [&](const TracedClient& waiter) { return hostOf(waiter) == holder; });
 }
 
+/// How long a healthy holder with this lease can go without a renewal. A lease of 0 is unknown.
+Milliseconds renewalExpectedAfter(const LockRecord& record, Milliseconds lease)
+{
+    if (lease <= 0ms)
+        return threshold::longestExpectedRenewal;
+    // Some libraries renew only just before the lease ends.
+    const Milliseconds latest = std::max(lease * 9 / 10, threshold::shortestSilence);
+    Milliseconds expected = threshold::longestExpectedRenewal;
+    // A library's interval is a fixed share of its lease, and can be minutes.
+    if (const std::optional<LeaseDefaults> defaults = mandatoryRenewalOf(record)) {
+        const Milliseconds interval = std::min(lease, defaults->ttl) * defaults->renewalInterval.count()
+            / std::max<qint64>(defaults->ttl.count(), 1);
+        expected = std::max(expected, interval * 3 / 2 + threshold::slack);
+    }
+    return std::min(latest, expected);
+}
+
 Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
     if (isHolderGone(facts, record))
@@ -153,14 +170,10 @@ Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime
         const SteadyTime probable = facts.isLastSignEstimated ? inferredWriteTime(record, now) : unknownTime;
         return elapsedSince(std::max(facts.lastSign, probable), now) <= usual ? Liveness::Alive : Liveness::Unknown;
     }
-    // Some libraries renew only just before the lease ends.
-    const auto expectedAfter = [](Milliseconds length) {
-        return length > 0ms ? std::clamp(length * 9 / 10, threshold::shortestSilence, threshold::longestExpectedRenewal)
-                            : threshold::longestExpectedRenewal;
-    };
     // The estimate only says that a renewal is overdue. The silence itself must have been observed.
     const Milliseconds estimated = record.renewals == 0 ? elapsedSince(inferredWriteTime(record, now), now) : 0ms;
-    const Milliseconds expected = expectedAfter(estimated > facts.quietFor ? evidenceIn(record).lease : lease);
+    const Milliseconds expected
+        = renewalExpectedAfter(record, estimated > facts.quietFor ? evidenceIn(record).lease : lease);
     const bool isOverdue = facts.quietFor >= threshold::shortestSilence && estimated >= expected;
     return facts.quietFor >= expected || isOverdue ? Liveness::Silent : Liveness::Unknown;
 }

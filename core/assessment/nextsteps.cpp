@@ -5,6 +5,7 @@
 #include "assessment/advice/fittingrole.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/holdidentity.h"
+#include "assessment/rules/multilocks.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
@@ -212,8 +213,15 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
             commandForFirstKey("diagnose", problem, target) });
     }
     const auto hasJob = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Found; };
-    if (problem.verdict.mayStillRenew() || std::ranges::all_of(problem.locks, hasJob))
-        return steps + QList<NextStep> { { traceKindFix(TraceFinding::Kind::Blocking), {} } };
+    if (problem.verdict.mayStillRenew() || std::ranges::all_of(problem.locks, hasJob)) {
+        steps.append({ traceKindFix(TraceFinding::Kind::Blocking), {} });
+        if (rules::mayBeOneMultiLock(problem)) {
+            steps.append({ StepText::tr("One thread holds these locks. If they form a multi-lock, its waiters stay "
+                                        "blocked until all of them are free."),
+                {} });
+        }
+        return steps;
+    }
     return steps
         + releaseSteps(problem,
             StepText::tr("Check whether the holder is still running. If it is not, release the lock."), target,

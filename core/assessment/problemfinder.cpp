@@ -13,6 +13,7 @@
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
+#include "families/separatelocks.h"
 #include "locks/jobstate.h"
 
 #include <QCoreApplication>
@@ -237,7 +238,12 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
     };
     std::map<Cause, std::vector<AssessedLock>> byProcess;
     for (const AssessedLock& lock : locks) {
-        if (lock.verdict.problem && !lock.verdict.finding)
+        if (!lock.verdict.problem || lock.verdict.finding)
+            continue;
+        // A command and a heading can name only one field of a key.
+        if (hasSeparateLocks(lock.record()) && lock.verdict.isContended)
+            addHoldProblem(problems, { lock }, nowMs);
+        else
             byProcess[causeOf(lock, processOfCandidate(*lock.candidate))].push_back(lock);
     }
     std::map<Cause, std::vector<AssessedLock>> groups;
@@ -450,7 +456,25 @@ bool isWorseProblem(const Problem& one, const Problem& other)
             problem.kind == ProblemKind::Deadlock, blocks, beyondNormal, blocks && problem.waiting != 0,
             blocks ? std::max(problem.waiters, 1) : 0, -int(problem.rule), problem.keys.size());
     };
-    return rank(one) != rank(other) ? rank(one) > rank(other) : one.keys.value(0) < other.keys.value(0);
+    // The fields of one key can have a problem each.
+    const auto name = [](const Problem& problem) {
+        return std::pair(problem.keys.value(0), problem.locks.empty() ? QByteArray() : problem.locks.front()->token);
+    };
+    return rank(one) != rank(other) ? rank(one) > rank(other) : name(one) < name(other);
+}
+
+/// The watch's record of one field of a hash, if that field is a lock of its own, keeps refusing clients, and has no
+/// traced evidence yet.
+std::optional<LockRecord> untracedField(const TracedLock& lock, const QHash<LockPlace, SharedLock>& hashes)
+{
+    if (lock.refusalsOnHold < threshold::blockingRefusals)
+        return {};
+    const SharedLock hash = hashes.value({ lock.database, lock.key });
+    for (const SharedLock& field : hash ? withSeparateLocks({ hash }) : std::vector<SharedLock>()) {
+        if (lock.tokenIds.contains(traceTokenId(field->token)) && !evidenceIn(*field).isTraced())
+            return *field;
+    }
+    return {};
 }
 
 /// The held locks of the trace whose evidence no record of the watch carries.
@@ -458,22 +482,35 @@ std::deque<Candidate> unlistedLocks(const TraceReport& trace, const QHash<quint3
     const LockAccount& account, const EvidenceMoment& end)
 {
     QSet<std::pair<qint32, QByteArray>> known;
+    QHash<LockPlace, SharedLock> hashes;
     for (const Candidate& candidate : listed) {
+        if (hasSeparateLocks(*candidate.lock))
+            hashes.insert({ candidate.lock->database, candidate.lock->key }, candidate.lock);
         if (candidate.lock->extras->evidence && candidate.lock->extras->evidence->isTraced())
             known.insert({ candidate.lock->database, candidate.lock->key });
     }
     std::deque<Candidate> unlisted;
-    for (const TracedLock& lock : trace.locks) {
-        if (lock.state != TracedLock::State::Held || lock.waiters.isEmpty()
-            || known.contains({ lock.database, lock.key }))
-            continue;
+    const auto add = [&](const TracedLock& lock, std::optional<LockRecord> field) {
         HoldEvidence evidence = tracedEvidence(lock, end);
         addGroupFacts(evidence, account.totalsOf(lock.database, lock.key));
         for (const TraceFinding& finding : trace.findings) {
             if (ruleOf(finding) && finding.names(lock.database, lock.key))
                 evidence.findings.append(finding);
         }
-        unlisted.push_back({ tracedRecord(lock, evidence), {}, {} });
+        if (field)
+            field->extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+        unlisted.push_back({ field ? *field : tracedRecord(lock, evidence), {}, {} });
+    };
+    for (const TracedLock& lock : trace.locks) {
+        if (lock.state != TracedLock::State::Held)
+            continue;
+        const std::optional<LockRecord> field = untracedField(lock, hashes);
+        if (field || (!lock.waiters.isEmpty() && !known.contains({ lock.database, lock.key })))
+            add(lock, field);
+    }
+    for (const TracedLock& lock : trace.otherFields) {
+        if (const auto field = untracedField(lock, hashes))
+            add(lock, field);
     }
     return unlisted;
 }
@@ -483,14 +520,19 @@ std::vector<AssessedLock> assessCandidates(const std::deque<Candidate>& unlisted
     const QHash<quint32, Candidate>& listed, SteadyTime now, quint64& otherSuspects)
 {
     std::vector<AssessedLock> locks;
-    QSet<std::pair<qint32, QByteArray>> traced;
+    // With the token of a field that is a lock of its own, or else with an empty token.
+    QMultiHash<LockPlace, QByteArray> traced;
     for (const Candidate& candidate : unlisted) {
         locks.push_back({ &candidate, assess(*candidate.lock, now) });
         if (locks.back().verdict.problem)
-            traced.insert({ candidate.lock->database, candidate.lock->key });
+            traced.insert({ candidate.lock->database, candidate.lock->key }, candidate.lock->token);
     }
+    const auto isTraced = [&traced](const LockRecord& lock) {
+        const LockPlace place(lock.database, lock.key);
+        return traced.contains(place, QByteArray()) || traced.contains(place, lock.token);
+    };
     for (const Candidate& candidate : listed) {
-        if (!traced.isEmpty() && traced.contains({ candidate.lock->database, candidate.lock->key }))
+        if (!traced.isEmpty() && isTraced(*candidate.lock))
             continue;
         locks.push_back({ &candidate, assess(*candidate.lock, now) });
         if (!locks.back().verdict.problem && isProbablyStuck(*candidate.lock)

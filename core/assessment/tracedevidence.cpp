@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/tracedevidence.h"
 
+#include "assessment/deadlinereading.h"
 #include "families/familyregistry.h"
 
 #include <algorithm>
@@ -105,6 +106,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
     if (lock.ttlMs)
         evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
+    evidence.deadlineError = Milliseconds(lock.ttlErrorMs);
     if (!sawCommands)
         return evidence;
     evidence.tracedUntil = end.steady;
@@ -162,8 +164,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.quietSince = earlier.quietSince;
     if (later.lastSign != unknownTime || later.isExtendedByOthers)
         return later;
-    if (later.deadline == noDeadline || earlier.deadline == noDeadline || later.deadline <= earlier.deadline + 1s
-        || isCappedDeadline(later.deadline, later.observedUntil)) {
+    if (!showsRenewal(DeadlineReading::of(earlier), DeadlineReading::of(later), later.observedUntil)) {
         later.lastSign = earlier.lastSign;
         later.isLastSignEstimated = earlier.isLastSignEstimated;
         later.wasRenewed = earlier.wasRenewed;

@@ -300,7 +300,14 @@ void TraceRun::conclude()
 
 TraceReport TraceRun::report(bool isFinal)
 {
-    TraceReport report = m_analysis.report(isFinal, m_endedMs.value_or(QDateTime::currentMSecsSinceEpoch()));
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const SteadyTime end = steadyNow() - Milliseconds(nowMs - m_endedMs.value_or(nowMs));
+    TraceReport report = m_analysis.report(isFinal, m_endedMs.value_or(nowMs));
+    Milliseconds deadlineError { 0 };
+    for (const Node& node : m_nodes)
+        deadlineError = std::max(deadlineError, node.tracer->deadlineError(end));
+    for (TracedLock& lock : report.locks)
+        lock.ttlErrorMs = deadlineError.count();
     report.refusal = m_refusal;
     report.auditId = m_auditId;
     report.notes = m_notes + report.notes;

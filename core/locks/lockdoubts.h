@@ -25,6 +25,7 @@ enum class JobState : quint8 {
     Sought, ///< a search is running, or one search has missed the job
     Found,
     Missing, ///< two searches in a row have missed the job
+    AmongItsKind, ///< different jobs share the lock's group, but the queue has only jobs like this one
 };
 
 /// What the watch has found out about a holder beside token and lease. Rare; a value that is replaced, never changed.

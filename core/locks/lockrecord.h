@@ -133,6 +133,7 @@ struct LockExtras {
     std::shared_ptr<const LockVotes> votes; ///< in a quorum group: who votes for whom; else null
     std::shared_ptr<const HoldEvidence> evidence; ///< from traces and earlier watches; null if there is none
     qint32 waiters = -1; ///< -1: not known
+    qint32 deadlineErrorMs = 0; ///< ± of the deadline, which a slow reply shifts; may be 0 below half a second
 
     friend bool operator==(const LockExtras&, const LockExtras&) = default; ///< by address, but for the owner
 };

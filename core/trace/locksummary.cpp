@@ -14,6 +14,7 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostStalledKeys = 100;
+constexpr qsizetype mostOtherFields = 100;
 constexpr qint64 longestTtlArgumentMs = qint64(24) * 3600 * 1000;
 /// CLIENT LIST and OBJECT IDLETIME count whole seconds.
 constexpr qint64 idleToleranceUs = 1500 * traceMillisecond;
@@ -120,7 +121,8 @@ bool isCoveredByMembers(const TracedLockSummary& whole, std::span<const TracedLo
 }
 
 /// A report has one entry for each key. Where members are locks of their own, the most relevant one stands for the key.
-void dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
+/// Returns the other members that keep clients out.
+QList<TracedLock> dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
 {
     std::unordered_map<quint64, std::vector<const TracedLockSummary*>> groups;
     const auto keyIdOf = [](const TracedLock& lock) { return traceKeyId(lock.database, traceView(lock.key)); };
@@ -129,7 +131,7 @@ void dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
             groups[keyIdOf(summary.lock)].push_back(&summary);
     }
     if (groups.empty())
-        return;
+        return {};
     for (const TracedLockSummary& whole : summaries) {
         if (const auto group = groups.find(whole.lock.id);
             group != groups.end() && !isCoveredByMembers(whole, group->second))
@@ -138,10 +140,19 @@ void dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
     std::unordered_map<quint64, quint64> best;
     for (const auto& [keyId, group] : groups)
         best[keyId] = (*std::ranges::max_element(group, {}, [](const auto* one) { return memberRank(*one); }))->lock.id;
-    std::erase_if(summaries, [&](const TracedLockSummary& summary) {
+    const auto isRedundant = [&](const TracedLockSummary& summary) {
         const auto chosen = best.find(keyIdOf(summary.lock));
         return chosen != best.end() && chosen->second != summary.lock.id;
-    });
+    };
+    QList<TracedLock> refusing;
+    for (const TracedLockSummary& summary : summaries) {
+        if (refusing.size() < mostOtherFields && !summary.key->member.isEmpty()
+            && summary.lock.refusalsOnHold >= threshold::blockingRefusals
+            && summary.lock.state == TracedLock::State::Held && isRedundant(summary))
+            refusing += summary.lock;
+    }
+    std::erase_if(summaries, isRedundant);
+    return refusing;
 }
 
 /// When the holder of an exclusive lock last wrote or accessed it before the trace; 0 if unknown.
@@ -263,7 +274,7 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
     }
     addStalledKeys(summaries, refusing);
     addRetryLoops(summaries);
-    dropRedundantMembers(summaries);
+    m_otherFields = dropRedundantMembers(summaries);
     for (const TracedLockSummary& summary : summaries) {
         if (const TracedLock& lock = summary.lock; hasOnlySleepingWaiters(lock)
             && m_stalledKeys.size() < mostStalledKeys && isInTraceScope(m_scope, lock.database, lock.key, lock.family))

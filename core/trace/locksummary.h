@@ -45,6 +45,8 @@ public:
     [[nodiscard]] qint64 undecidedKeys() const { return m_undecidedKeys; }
     /// See TraceReport::stalledKeys. Valid after locks().
     [[nodiscard]] const QList<TracedLock>& stalledKeys() const { return m_stalledKeys; }
+    /// See TraceReport::otherFields. Valid after locks().
+    [[nodiscard]] const QList<TracedLock>& otherFields() const { return m_otherFields; }
     /// The totals of the locks within the scope, including evicted ones. Valid after locks().
     [[nodiscard]] const TraceGroups& groups() const { return m_groups; }
 
@@ -75,6 +77,7 @@ private:
     qint64 m_doubtfulKeys = 0;
     qint64 m_undecidedKeys = 0;
     QList<TracedLock> m_stalledKeys;
+    QList<TracedLock> m_otherFields;
     TraceGroups m_groups;
 };
 

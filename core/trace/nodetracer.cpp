@@ -264,8 +264,10 @@ void NodeTracer::onPing(std::string_view message, qint64 timeUs)
         return;
     if (m_round->beginUs == 0) {
         m_round->beginUs = timeUs;
+        m_streamReachedAt = m_round->sentAt;
         return;
     }
+    m_round->endUs = timeUs;
     m_round->isInStream = true;
     completeRound();
 }
@@ -275,6 +277,8 @@ void NodeTracer::completeRound()
     if (!m_round || !m_round->answeredAt || !m_round->isInStream)
         return;
     const Round round = *std::exchange(m_round, {});
+    if (!round.readings->empty())
+        m_longestReading = std::max(m_longestReading, Milliseconds((round.endUs - round.beginUs) / traceMillisecond));
     for (const TraceReading& reading : *round.readings)
         m_trace->applyReading(reading, round.beginUs);
     // The analysis needs the server's clock first.
@@ -347,6 +351,13 @@ void NodeTracer::compareSlots(QByteArrayView clusterNodes)
     m_trace->forgetKeys([&](const QByteArray& key) { return !served.test(clusterSlotOf(key)); });
 }
 
+Milliseconds NodeTracer::deadlineError(SteadyTime end) const
+{
+    // The lag of the stream makes a deadline later. A reading is dated at the start of its round, which makes it
+    // earlier.
+    return std::max(m_longestReading, std::chrono::ceil<Milliseconds>(end - m_streamReachedAt.value_or(end)));
+}
+
 Coverage NodeTracer::coverage() const
 {
     Coverage coverage = Coverage::complete();
@@ -382,6 +393,7 @@ BlindSpot traceSlotMoveSpot()
 void NodeTracer::inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done)
 {
     m_trace = &trace;
+    m_streamReachedAt = steadyNow();
     trace.setTime(QDateTime::currentMSecsSinceEpoch() * traceMillisecond);
     for (const TraceSeed& seed : seeds)
         trace.addSeed(seed);

@@ -44,6 +44,8 @@ public:
     void disconnectMonitor();
     /// Reads the client list and the waiter queues, and calls `done` if it is set.
     void survey(std::function<void()> done);
+    /// By how much a deadline of the trace can be wrong if the last line so far is taken to be from the time `end`.
+    [[nodiscard]] Milliseconds deadlineError(SteadyTime end) const;
     /// The ACL rules that the server showed to be missing, such as `+client|list`.
     [[nodiscard]] const QStringList& missingPermissions() const { return m_missingPermissions; }
 
@@ -61,6 +63,7 @@ private:
         SteadyTime sentAt;
         std::optional<SteadyTime> answeredAt;
         qint64 beginUs = 0;
+        qint64 endUs = 0;
         bool isInStream = false;
         std::shared_ptr<std::vector<TraceReading>> readings = std::make_shared<std::vector<TraceReading>>();
     };
@@ -96,6 +99,8 @@ private:
     QStringList m_missingPermissions;
     QTimer m_tick;
     SteadyTime m_tickedAt;
+    std::optional<SteadyTime> m_streamReachedAt; // the trace has everything that the server did before this time
+    Milliseconds m_longestReading { 0 }; // of the rounds that read keys, on the server
     SteadyTime::duration m_baseLatency {};
     std::optional<Round> m_round;
     const QByteArray m_nonce;

@@ -283,6 +283,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
                                     : doubtfulKeys + summarizer.doubtfulKeys();
         report.undecidedKeys += m_scope.key ? 0 : summarizer.undecidedKeys();
         report.stalledKeys += summarizer.stalledKeys();
+        report.otherFields += summarizer.otherFields();
         if (locks.empty())
             locks = std::move(found);
         else

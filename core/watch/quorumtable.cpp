@@ -431,6 +431,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
     std::vector<SteadyTime> lastConfirmed; // by the masters that are unreachable
     bool isEarliest = false;
     bool hasIdleTime = false;
+    qint32 errorMs = 0;
     record.deadline = noDeadline;
     record.verifiedAt = SteadyTime::max();
     record.ageDoubt = AgeDoubt::None;
@@ -446,11 +447,13 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
         if (other->acquiredAt != unknownTime)
             acquired.push_back(other->acquiredAt);
         record.deadline = std::min(record.deadline, other->deadline);
+        errorMs = std::max(errorMs, other->extras->deadlineErrorMs);
         record.verifiedAt = std::min(record.verifiedAt, other->verifiedAt);
         record.lease = std::max<Milliseconds>(record.lease, other->lease);
         if (other->state == LockState::Stale)
             lastConfirmed.push_back(other->verifiedAt);
     }
+    record.extras.set(&LockExtras::deadlineErrorMs, errorMs);
     // The quorum was confirmed until the loss of the master that completed it.
     std::sort(lastConfirmed.rbegin(), lastConfirmed.rend());
     if (const int missing = m_quorum - votes.live; missing > 0 && missing <= std::ssize(lastConfirmed))

@@ -177,6 +177,23 @@ def killed(stage):
     hand_over(stage, waiter)
 
 
+def hung(stage):
+    """A watchdog renews the parts of a hung holder's multi-lock. They are one problem, and no release adds a lock."""
+    keys = list(stage.type.keys)
+    stage.holder(lease_ms=0)
+    waiter = stage.waiter(lease_ms=0)
+    stage.yield_slot()
+    with DIAGNOSES:
+        report = diagnose(stage, '80s')
+    problems = [problem for problem in report['problems'] if problem['severity'] != 'info']
+    expect([sorted(problem['keys']) for problem in problems] == [keys], 'the parts are not one problem')
+    expect(not suggested_releases(problems), 'a release is suggested for a holder that renews')
+    preview = stage.cli.run('force-release', keys[0], '--any-token', '--dry-run').text
+    expect(f'not selected: {keys[1]}' in preview, 'the preview of one part does not name the other')
+    force_release(stage)
+    hand_over(stage, waiter)
+
+
 def failover(stage):
     """A lock survives a failover, and its release on the new master wakes the waiter."""
     stage.holder()

@@ -24,7 +24,7 @@ LONG_LEASE_MS = 1_800_000
 SLOTS = 4
 # A diagnosis judges by time, and stops its trace if the server is slow, so an overloaded machine can change its result.
 # Only these checks are repeated after a failure.
-TIMED_CHECKS = (checks.killed, checks.healthy)
+TIMED_CHECKS = (checks.killed, checks.hung, checks.healthy)
 RETRIES = 2
 
 
@@ -46,6 +46,8 @@ def all_checks():
     functions = (checks.recognition, checks.release, checks.undo, checks.acquire, checks.healthy, checks.killed)
     for kind in LOCK_TYPES:
         yield from (Check(function, kind) for function in functions)
+        if len(kind.keys) > 1:
+            yield Check(checks.hung, kind)
         if kind.family == 'redisson' and kind.name in ('reentrant', 'fair'):
             yield from (Check(function, kind, Cluster) for function in functions)
             yield Check(checks.failover, kind, Sentinel)
@@ -115,9 +117,9 @@ class Stage:
         expect(client.lock(), 'the first client did not get the lock')
         return client
 
-    def waiter(self):
+    def waiter(self, **options):
         """A client that is blocked on the lock. Its `waiting` ends when it has the lock."""
-        client = self.rival()
+        client = self.rival(**options)
         expect(not client.try_lock(), 'the lock does not keep a rival out')
         commands = self.servers.lock_commands()
         client.waiting = client.send('lock')
@@ -193,7 +195,7 @@ def run_checks(selected, installed, program, folder):
             warm_ups += [Stage(replace(first, function=checks.warm_up, topology=Standalone), next(homes), program,
                                group[name], None) for group in (workers, victims) if name in group]
         run_stages(warm_ups)  # a broken worker also fails its checks
-        order = (checks.killed, checks.healthy, checks.failover)  # the longest first
+        order = (checks.killed, checks.hung, checks.healthy, checks.failover)  # the longest first
         ordered = sorted(selected, key=lambda check: ((*order, check.function).index(check.function),
                                                       check.type.killed != 'lead'))
         failed = run_stages([Stage(check, next(homes), program, workers[check.worker], victims.get(check.worker))

@@ -20,6 +20,7 @@
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "deployment/incidenthistory.h"
+#include "families/separatelocks.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
 #include "problems/problemsubject.h"
@@ -97,8 +98,13 @@ bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
         return one.startedMs == other.startedMs && one.incident->database == other.incident->database
             && one.incident->keys.value(0) == other.incident->keys.value(0);
     }
-    if (one.problem && other.problem)
-        return one.problem->kind == other.problem->kind && one.problem->keys.contains(other.problem->keys.value(0));
+    if (one.problem && other.problem) {
+        const auto fieldOf = [](const Problem& problem) {
+            return problem.locks.empty() ? QString() : separateLockName(*problem.locks.front());
+        };
+        return one.problem->kind == other.problem->kind && one.problem->keys.contains(other.problem->keys.value(0))
+            && fieldOf(*one.problem) == fieldOf(*other.problem);
+    }
     if (one.lead && other.lead)
         return one.lead->glob == other.lead->glob && one.lead->database == other.lead->database;
     return !one.alerts.isEmpty() && one.alerts.first().id == other.alerts.value(0).id;

@@ -311,7 +311,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         return lead;
     if (facts.mayStillRenew() || lock.state == LockState::Minority)
         return {};
-    // A trace reports one field of each hash, so this field may also be refusing clients.
+    // The watch's record has the refusals of only one field, so this field may also be refusing clients.
     const bool mayRefuse = isPresent && group.summary.refusals >= threshold::blockingRefusals;
     const Milliseconds old = usual > 0ms || makesRunsSkip(group, lock, now)
         ? std::max(youngestOpenHold(lock), threshold::unusualHoldFactor * usual)

@@ -17,19 +17,32 @@ bool mayBeMultiLockPart(const LockRecord& lock)
         && habitsOf(lock.family).formsMultiLocks;
 }
 
-bool suggestsReleaseOfAllLocks(const Problem& problem)
+bool keepsWaitersOfAllPartsOut(const Problem& problem)
 {
     return problem.isAboutCurrentHolds() && problem.kind != ProblemKind::Deadlock
-        && problem.severity != TraceSeverity::Info && problem.verdict.liveness != Liveness::Alive;
+        && problem.severity != TraceSeverity::Info;
 }
 
-bool arePartsOfOneMultiLock(const LockRecord& one, const LockRecord& other)
+/// For two locks of one thread, of which `one` has a problem with this verdict.
+bool arePartsOfOneMultiLock(const LockRecord& one, const Assessment& verdict, const LockRecord& other)
 {
-    return one.family == other.family && one.database == other.database && mayBeMultiLockPart(other)
-        && std::chrono::abs(one.deadline - other.deadline) <= threshold::commonDeadline;
+    if (one.family != other.family || one.database != other.database || !mayBeMultiLockPart(other))
+        return false;
+    // A lock that is still renewed joins only a problem for which no release is suggested. Its deadline may have been
+    // read one renewal earlier.
+    if (assess(other).mayStillRenew())
+        return verdict.mayStillRenew();
+    return std::chrono::abs(one.deadline - other.deadline) <= threshold::commonDeadline;
 }
 
 } // namespace
+
+bool mayBeOneMultiLock(const Problem& problem)
+{
+    return problem.locks.size() > 1 && std::ranges::all_of(problem.locks, [&problem](const SharedLock& lock) {
+        return mayBeMultiLockPart(*lock) && lock->token == problem.locks.front()->token;
+    });
+}
 
 void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks)
 {
@@ -39,7 +52,7 @@ void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks)
         for (const SharedLock& lock : problem.locks) {
             if (problem.isAboutCurrentHolds())
                 reported.insert({ lock->database, lock->key });
-            if (suggestsReleaseOfAllLocks(problem) && mayBeMultiLockPart(*lock) && !byHolder.contains(lock->token))
+            if (keepsWaitersOfAllPartsOut(problem) && mayBeMultiLockPart(*lock) && !byHolder.contains(lock->token))
                 byHolder.insert(lock->token, { &problem, lock });
         }
     }
@@ -47,7 +60,7 @@ void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks)
         return;
     locks.each([&](const SharedLock& lock) {
         const auto first = byHolder.constFind(lock->token);
-        if (first == byHolder.cend() || !arePartsOfOneMultiLock(*first->second, *lock)
+        if (first == byHolder.cend() || !arePartsOfOneMultiLock(*first->second, first->first->verdict, *lock)
             || reported.contains({ lock->database, lock->key }))
             return;
         Problem& problem = *first->first;

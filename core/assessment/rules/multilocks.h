@@ -6,7 +6,10 @@
 
 namespace lockscope::rules {
 
-/// Adds the remaining parts of a multi-lock to each problem that a release could solve. Waiters acquire the parts in
+/// Whether one thread holds all locks of the problem, and their library has multi-locks.
+[[nodiscard]] bool mayBeOneMultiLock(const Problem& problem);
+
+/// Adds the remaining parts of a multi-lock to each warning about a current hold. Waiters acquire the parts in
 /// order, so only the first part shows a problem, and releasing it alone moves them on to the next. Visits all of
 /// `locks` once, but only if a problem concerns a library that has multi-locks. No I/O; any thread.
 void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks);

@@ -81,7 +81,7 @@ JobFacts readArqJob(JobReads& reads, const LockRecord& lock)
     const QByteArray id = lock.key.mid(QByteArrayView("arq:in-progress:").size());
     JobFacts facts;
     facts.name = displayText(arqFunctionOf(reads, id), JobStore::longestName);
-    facts.state = isAmongLikeArqJobs(reads, id) ? JobState::Found : JobState::Unknown;
+    facts.state = isAmongLikeArqJobs(reads, id) ? JobState::AmongItsKind : JobState::Unknown;
     if (const qint64 ttlMs = reads.ttlMs("arq:retry:" + id).value_or(-1); ttlMs >= 0 && ttlMs <= arqTryCounterTtlMs)
         facts.runningMs = arqTryCounterTtlMs - ttlMs;
     facts.isUnclaimed = facts.runningMs >= shortestUnclaimedArqRunMs && isArqJobUnclaimed(reads, id, facts.runningMs);

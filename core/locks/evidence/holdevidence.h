@@ -51,6 +51,7 @@ struct HoldEvidence {
 
     SteadyTime observedUntil = unknownTime;
     SteadyTime deadline = noDeadline; ///< as of `observedUntil`
+    Milliseconds deadlineError { 0 }; ///< see DeadlineReading
     SteadyTime tracedUntil = unknownTime; ///< unknown if MONITOR has not seen this hold
     /// When the evidence was last attached to the current record. It can be later than `observedUntil`.
     SteadyTime reviewedAt = unknownTime;

@@ -72,6 +72,7 @@ struct TracedLock {
     std::optional<qint64> heldMs;
     bool isHeldExact = false; ///< false: `heldMs` is a lower bound
     std::optional<qint64> ttlMs; ///< remaining; empty if the lock has no TTL or the TTL is unknown
+    qint64 ttlErrorMs = 0; ///< ± of `ttlMs` at the report's local end time, because the trace lags behind the server
     qint64 idleSeconds = -1; ///< OBJECT IDLETIME before Lockscope read the key; -1 if unknown
     qint64 acquisitions = 0;
     qint64 renewals = 0;
@@ -251,6 +252,8 @@ struct TraceReport {
     QList<TracedLock> locks; ///< root blockers first
     /// Keys that keep clients out as a stuck lock does, although nothing shows that they are locks; a sample.
     QList<TracedLock> stalledKeys;
+    /// `locks` has one entry for each key. These are further fields of those keys that refuse clients; a sample.
+    QList<TracedLock> otherFields;
     QList<TraceFinding> findings; ///< most severe first
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
     QList<UnmatchedDeletes> unmatchedDeletes; ///< of at most 100 groups on each server

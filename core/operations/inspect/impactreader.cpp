@@ -21,11 +21,11 @@ namespace lockscope {
 namespace {
 
 /// A watchdog gives all locks of a thread the same expiry time, so only a longer, fixed lease shows that they belong
-/// together. The parts of a renewed multi-lock expire by themselves soon after their holder has died.
-bool mayBePartOfMultiLock(const LockInspection& lock)
+/// together.
+bool mayHaveWatchdog(const LockInspection& lock)
 {
     const LibraryHabits& habits = habitsOf(lock.family);
-    return habits.formsMultiLocks && (!habits.lease || lock.ttlMs > habits.lease->ttl.count());
+    return habits.lease && lock.ttlMs <= habits.lease->ttl.count();
 }
 
 class ImpactReader : public std::enable_shared_from_this<ImpactReader> {
@@ -81,7 +81,7 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
         self->answered();
     });
     const FamilyId id = m_impact.seen.family;
-    const bool isMultiLock = mayBePartOfMultiLock(m_impact.seen);
+    const bool isMultiLock = habitsOf(id).formsMultiLocks;
     // Libraries that lock several keys at once always set a TTL.
     if (findsOtherKeys && m_impact.seen.hasToken && m_impact.seen.ttlMs >= 0 && id != FamilyId::None
         && (isMultiLock || m_registry.family(id).spansKeys(m_impact.seen.token))) {
@@ -124,9 +124,10 @@ void ImpactReader::takeOtherKeys(QByteArrayList keys)
         const FamilyMatch match = m_registry.recognise({ key, lock.token, lock.ttlMs });
         return match.id != FamilyId::None && match.own == Verdict::Lock;
     };
-    if (!mayBePartOfMultiLock(lock) && isLock(lock.key))
+    const bool isMultiLock = habitsOf(lock.family).formsMultiLocks;
+    if (!isMultiLock && isLock(lock.key))
         keys.removeIf(std::not_fn(isLock));
-    lock.together = std::move(keys);
+    (isMultiLock && mayHaveWatchdog(lock) ? m_impact.ofSameThread : lock.together) = std::move(keys);
 }
 
 void ImpactReader::askServer()

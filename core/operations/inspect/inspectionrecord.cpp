@@ -53,6 +53,7 @@ LockRecord recordOf(const LockInspection& seen)
         record.isAcquiredAtEarliest = seen.heldBound == HeldBound::AtMost;
     }
     record.deadline = seen.ttlMs < 0 ? noDeadline : seen.at + Milliseconds(std::min(seen.ttlMs, maximumTtlMs));
+    record.extras.set(&LockExtras::deadlineErrorMs, seen.ttlErrorMs);
     record.lease = Milliseconds(std::clamp<qint64>(seen.ttlMs, 0, maximumTtlMs));
     record.extras.set(&LockExtras::waiters, qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max())));
     record.state = lookedState(seen);
@@ -92,6 +93,7 @@ LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, S
     seen.database = lock.database;
     seen.node = status.nodeName(lock.node);
     seen.at = lock.verifiedAt;
+    seen.ttlErrorMs = lock.extras->deadlineErrorMs;
     if (!lock.extras->votes)
         return seen;
     for (size_t i = 0; i < lock.extras->votes->byNode.size(); ++i) {

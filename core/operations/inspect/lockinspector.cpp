@@ -36,6 +36,7 @@ public:
         , m_clock(clock)
         , m_registry(registry)
         , m_handler(std::move(handler))
+        , m_startedAt(clock.now())
     {
         m_sample.key = key;
         m_seen.key = key;
@@ -86,6 +87,7 @@ private:
     const Clock& m_clock;
     const FamilyRegistry& m_registry;
     UniqueFunction<void(Result<LockInspection>)> m_handler;
+    const SteadyTime m_startedAt;
     LockInspection m_seen;
     KeySample m_sample;
     FamilySet m_served;
@@ -180,6 +182,7 @@ void Inspection::conclude()
     if (m_error)
         return m_handler(tl::unexpected(*m_error));
     m_seen.at = m_clock.now();
+    m_seen.ttlErrorMs = qint32(std::chrono::duration_cast<Milliseconds>(m_seen.at - m_startedAt).count());
     m_seen.atMs = m_clock.wallNow().toMSecsSinceEpoch();
     m_seen.exists = m_seen.type != "none" && m_seen.ttlMs != -2;
     if (!m_seen.exists) {

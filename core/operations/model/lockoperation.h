@@ -188,6 +188,7 @@ struct LockInspection {
     std::vector<LockHolder> holders; ///< all of them where there can be several
     /// Other keys with the same token and expiry time, which may be parts of one lock. Only an assessment finds them.
     QByteArrayList together;
+    qint32 ttlErrorMs = 0; ///< the TTL was read up to this long before `at`
     quint64 holderCount = 0; ///< also where not all of them were read
     qint64 heldMs = -1; ///< the age by the key, the token or the idle time; -1: not known
     HeldBound heldBound = HeldBound::Exact; ///< qualifies `heldMs`
@@ -340,6 +341,9 @@ struct ReleaseImpact {
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
     QString masterOfReplica; ///< `host:port` of that server's master; empty if unknown
     bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
+    /// Other locks of the holder's thread with the same expiry time, if a watchdog may be the reason for that. They may
+    /// be parts of one lock or unrelated, so a release does not include them.
+    QByteArrayList ofSameThread {};
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
 };
 

@@ -268,6 +268,12 @@ ImpactLines impactLines(const ReleaseImpact& impact)
             : ImpactText::tr("These keys have the same token and expiry time, but are not selected: %1.");
         lines.together = { ImpactText::tr("Together"),
             text.arg(listed(releasesCopies ? impact.otherSlots : seen.together)), impact.releasesTogether };
+    } else if (!impact.ofSameThread.isEmpty()) {
+        lines.together = { ImpactText::tr("Together"),
+            ImpactText::tr("The holder's thread also holds these locks, which are not selected: %1. If they are parts "
+                           "of the same multi-lock, select them too, or the waiters stay blocked.")
+                .arg(listed(impact.ofSameThread)),
+            true };
     }
     if (!impact.otherSlots.isEmpty() && !releasesCopies)
         lines.cluster = { ImpactText::tr("Cluster"),

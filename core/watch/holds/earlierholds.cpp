@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/earlierholds.h"
 
+#include "assessment/deadlinereading.h"
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
@@ -45,8 +46,7 @@ bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& curre
 /// Without its renewals, an old hold would seem to have been silent from its start.
 void takeEarlierRenewals(LockRecord& lock, const LockRecord& earlier)
 {
-    const bool hasMoved = lock.hasDeadline() && earlier.hasDeadline()
-        && !isCappedDeadline(lock.deadline, lock.verifiedAt) && lock.deadline > earlier.deadline + holdTolerance;
+    const bool hasMoved = showsRenewal(DeadlineReading::of(earlier), DeadlineReading::of(lock), lock.verifiedAt);
     lock.renewals = std::max<quint32>(lock.renewals, earlier.renewals + (hasMoved ? 1 : 0));
     if (lock.extras->rhythm)
         return;

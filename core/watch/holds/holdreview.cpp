@@ -86,8 +86,7 @@ std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
 LockDoubts reviewedDoubts(
     const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, quint32 heldPeers, SteadyTime now)
 {
-    // Where different jobs share a group, the library's reader reports a job as found only among jobs of its kind.
-    const bool hasPeers = !habitsOf(record).mixesJobs || jobStateOf(record) == JobState::Found;
+    const bool hasPeers = !habitsOf(record).mixesJobs || jobStateOf(record) == JobState::AmongItsKind;
     const std::optional<HoldHistory::Usual> usual = hasPeers ? ofGroup : std::nullopt;
     const LockDoubts before = record.extras->doubts ? *record.extras->doubts : LockDoubts();
     LockDoubts doubts = before;

@@ -16,7 +16,7 @@ void PossibleSample::note(qint32 database, const KeyReading& reading)
     const size_t value = qHashMulti(0, sample.value, sample.size);
     const auto known = std::ranges::find(m_entries, sample.key, [](const Entry& entry) { return entry.lock.key; });
     if (known != m_entries.end()) {
-        const bool isRenewed = deadline - 1s > known->lock.deadline;
+        const bool isRenewed = deadline - (reading.receivedAt - reading.sentAt) - 1s > known->lock.deadline;
         if (std::exchange(known->value, value) != value || isRenewed)
             known->lock.unchangedSince = reading.receivedAt;
         known->lock.deadline = deadline;

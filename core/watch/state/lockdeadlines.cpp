@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockdeadlines.h"
 
+#include "assessment/thresholds.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -28,6 +30,16 @@ bool isWorthTelling(SteadyTime told, SteadyTime now)
     if (told == noDeadline || now == noDeadline)
         return told != now;
     return (now > told ? now - told : told - now) >= deadlineNews;
+}
+
+/// Verdicts allow for smaller errors anyway, so most records need no room for one. Coarse steps keep the clock's drift
+/// from changing the record at every reading.
+qint32 publishedErrorMs(const LeaseEnd& deadline)
+{
+    constexpr Milliseconds step = threshold::slack / 2;
+    if (deadline.at == noDeadline || deadline.uncertainty < step)
+        return 0;
+    return qint32(std::min<qint64>((deadline.uncertainty / step + 1) * step.count(), INT32_MAX));
 }
 
 /// A renewal that fails to come is looked for half a period after it was due, long before the lease ends.
@@ -74,8 +86,9 @@ void LockDeadlines::set(LockStore::Slot& slot, const LeaseEnd& deadline)
     m_unexplained.erase(slot.record().id.slot); // this one is newer
     slot.deadline = deadline.at;
     slot.uncertaintyUs = quint32(std::min<qint64>(deadline.uncertainty.count(), LockStore::Slot::mostUncertaintyUs));
-    if (isWorthTelling(slot.record().deadline, deadline.at)) {
-        m_store->edit(slot);
+    const qint32 errorMs = publishedErrorMs(deadline);
+    if (isWorthTelling(slot.record().deadline, deadline.at) || errorMs != slot.record().extras->deadlineErrorMs) {
+        m_store->edit(slot).extras.set(&LockExtras::deadlineErrorMs, errorMs);
         m_store->touch(slot);
     }
     m_store->setState(slot, deadline.at == noDeadline ? LockState::NoTtl : LockState::Held);

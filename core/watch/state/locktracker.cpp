@@ -318,19 +318,27 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     m_deadlines.set(slot, look.deadline);
 }
 
-/// Of the keys that store copies of one lock, the first one read represents the lock. In a cluster, the copies are on
-/// several masters. In a quorum, each master has copies of its own.
+/// Of the keys that store copies of one lock, the first by name represents the lock, and displaces a later one from the
+/// table. Once an event has named a key, that key stays until the hold ends. In a cluster, the copies are on several
+/// masters. In a quorum, each master has copies of its own.
 bool LockTracker::isListedByOtherPart(const LockLook& look)
 {
     const KeySample& sample = look.reading.sample;
     if (sample.type != KeyType::String || look.match.id == FamilyId::None)
         return false;
-    return std::ranges::any_of(registry().family(look.match.id).parts(sample.key), [&](const QByteArray& part) {
-        const LockStore::Slot* other = part == sample.key ? nullptr
-            : m_options.keysMove                          ? m_store.find(m_place.database, part)
-                                                          : find(part);
-        return other && other->record().hasToken && other->record().token == sample.value;
-    });
+    for (const QByteArrayList parts = registry().family(look.match.id).parts(sample.key);
+         const QByteArray& part : parts) {
+        LockStore::Slot* other = part == sample.key ? nullptr
+            : m_options.keysMove                    ? m_store.find(m_place.database, part)
+                                                    : find(part);
+        if (!other || !other->record().hasToken || other->record().token != sample.value)
+            continue;
+        if (part < sample.key || (m_options.keepEvents && !m_watched.events->retract(other->record().id)))
+            return true;
+        m_endings.announced().forget(part);
+        drop(*other);
+    }
+    return false;
 }
 
 QString LockTracker::ownerOf(const LockRecord& record) const
@@ -437,7 +445,8 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
         LockRecord& record = m_store.edit(slot);
         record.lease = std::max<Milliseconds>(record.lease, leaseOf(reading, look.deadline.at));
         // A holder that joins restarts the lease, which would hide a renewal by the others.
-        if (record.extras->rhythm && slot.deadline != noDeadline && look.deadline.at > slot.deadline + 1s) {
+        const microseconds error = microseconds(slot.uncertaintyUs) + look.deadline.uncertainty;
+        if (record.extras->rhythm && slot.deadline != noDeadline && look.deadline.at > slot.deadline + error + 1s) {
             record.extras.set(&LockExtras::rhythm, rhythmRestartedAt(*record.extras->rhythm, reading.receivedAt));
             m_store.touch(slot);
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/watchedlocks.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 void LockEventLog::push(LockEvent event)
@@ -10,6 +12,19 @@ void LockEventLog::push(LockEvent event)
         ++m_dropped;
     }
     m_events.push_back(std::move(event));
+}
+
+bool LockEventLog::retract(LockId id)
+{
+    const auto isOwn = [id](const LockEvent& event) { return event.id == id; };
+    const auto isFirst = [id](const LockEvent& event) {
+        return event.id == id && (event.kind == LockEventKind::Found || event.kind == LockEventKind::Acquired);
+    };
+    const auto first = std::find_if(m_events.rbegin(), m_events.rend(), isFirst);
+    if (first == m_events.rend())
+        return false;
+    m_events.erase(std::remove_if(std::prev(first.base()), m_events.end(), isOwn), m_events.end());
+    return true;
 }
 
 void LockEventLog::takeInto(LockDelta& delta)

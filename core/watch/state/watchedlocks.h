@@ -11,6 +11,8 @@ namespace lockscope {
 class LockEventLog {
 public:
     void push(LockEvent event);
+    /// Removes all events of a lock. False, and no change, if its first event has been taken already.
+    [[nodiscard]] bool retract(LockId id);
     void noteMissed(quint64 events) { m_dropped += events; } ///< counted in LockDelta::eventsDropped
     void setMost(size_t events) { m_most = events; }
     [[nodiscard]] bool isEmpty() const { return m_events.empty(); }

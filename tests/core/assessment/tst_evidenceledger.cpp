@@ -44,6 +44,8 @@ private Q_SLOTS:
     void aRecurringTokenNeedsTheSameDeadline();
     void aRandomTokenKeepsOnlyItsHolderAcrossALongGap();
     void waitersThatExtendTheTtlAreNoSignOfLife();
+    void aSlowReplyIsNoRenewal();
+    void aLaggingTraceIsNoRenewal();
     void oneWriteAfterTheAcquisitionIsNoRhythm();
     void rotatingPermitsAreNotBlocking();
     void aShortTraceDoesNotCallALiveHolderSilent();
@@ -187,6 +189,48 @@ void EvidenceLedgerTest::waitersThatExtendTheTtlAreNoSignOfLife()
         locks.publish();
     }
     QCOMPARE(locks.summary("lock:a"), u"blocking/silent/2");
+}
+
+void EvidenceLedgerTest::aSlowReplyIsNoRenewal()
+{
+    // One process reads the lock, and the next process reads it 20 s later. Returns whether that one sees a renewal.
+    const auto seesRenewal = [](Milliseconds firstError, Milliseconds secondError, Milliseconds moved) {
+        AssessedLocks first;
+        LockRecord& earlier = first.put("lock:a", firstToken, 600'000);
+        earlier.extras.set(&LockExtras::waiters, 1);
+        earlier.extras.set(&LockExtras::deadlineErrorMs, qint32(firstError.count()));
+        first.publish();
+        TracedLock traced = first.traced("lock:a", 20'000, 1);
+        traced.ttlErrorMs = firstError.count();
+        first.ledger.add(first.report({ traced }));
+        AssessedLocks second;
+        second.continueFrom(first, 20s);
+        LockRecord& later = second.put("lock:a", firstToken, 580'000 + moved.count());
+        later.setIdleSeconds(60);
+        later.extras.set(&LockExtras::deadlineErrorMs, qint32(secondError.count()));
+        return second.verdict("lock:a").wasRenewed;
+    };
+    for (const Milliseconds first : { 0ms, 1500ms, 4000ms }) {
+        for (const Milliseconds second : { 0ms, 1500ms, 4000ms }) {
+            QVERIFY(!seesRenewal(first, second, first + second + 900ms));
+            QVERIFY(seesRenewal(first, second, first + second + 1100ms));
+        }
+    }
+}
+
+void EvidenceLedgerTest::aLaggingTraceIsNoRenewal()
+{
+    for (const qint64 lagMs : { 2500, 0 }) {
+        AssessedLocks locks;
+        locks.put("lock:a", firstToken, 600'000).extras.set(&LockExtras::waiters, 1);
+        locks.publish();
+        locks.clock.advance(25s);
+        TracedLock traced = locks.traced("lock:a", 22'000, 1);
+        traced.ttlMs = traced.ttlMs.value_or(0) + 2500;
+        traced.ttlErrorMs = lagMs;
+        locks.ledger.add(locks.report({ traced }));
+        QCOMPARE(locks.verdict("lock:a").liveness == Liveness::Alive, lagMs == 0);
+    }
 }
 
 void EvidenceLedgerTest::oneWriteAfterTheAcquisitionIsNoRhythm()

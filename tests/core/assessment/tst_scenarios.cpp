@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/rules/multilocks.h"
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
 #include "locks/names/keypattern.h"
@@ -297,7 +298,9 @@ void ScenariosTest::checkThatViewsAgree(const Scenario& scenario, const Views& v
         if (!problem.isAboutCurrentHolds() || problem.severity == TraceSeverity::Info || problem.verdict.holdsData)
             continue;
         const QString kind = problemKindName(problem.kind);
-        for (const QByteArray& key : problem.keys) {
+        // The table and the alerts name the part of a multi-lock that clients wait for.
+        for (const QList<QByteArray> keys = problem.keys.mid(0, rules::mayBeOneMultiLock(problem) ? 1 : -1);
+             const QByteArray& key : keys) {
             QVERIFY2(views.table.value(kind).contains(key), key.constData());
             const auto namesKey = [&key](const Notice& alert) { return keysOf(alert).contains(key); };
             if (isSteady(scenario) && problem.kind != ProblemKind::Deadlock)

@@ -24,6 +24,8 @@ private Q_SLOTS:
     void aRuntimeLockIsAbandonedOnlyWithoutItsJob();
     void noReleaseIsSuggestedWhileTheJobExists();
     void aMultiLockIsReportedWhole();
+    void aRenewedLockJoinsNoRelease();
+    void aHolderIsSilentOnlyAfterItsLibrarysInterval();
     void rolesFollowFromWhatTheLibraryWrites();
     void theShippedSectionsAreValid();
     void aFaultyEntryIsReported();
@@ -120,7 +122,41 @@ void LibraryHabitsTest::aMultiLockIsReportedWhole()
     problems = { blocking(first) };
     problems.front().verdict.liveness = Liveness::Alive;
     rules::addMultiLockParts(problems, locks);
-    QCOMPARE(problems.front().keys.size(), 1);
+    QCOMPARE(problems.front().keys.size(), 2);
+    for (const QList<NextStep> steps = nextSteps(problems.front(), {}, 10); const NextStep& step : steps)
+        QVERIFY2(!step.command.contains(u"force-release"), qPrintable(step.command));
+}
+
+void LibraryHabitsTest::aRenewedLockJoinsNoRelease()
+{
+    const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
+    const LockRecord fixed = lock("account:17", "redisson", thread, 29'000);
+    LockRecord renewed = lock("report", "redisson", thread, 29'000);
+    HoldEvidence evidence;
+    evidence.lastSign = m_clock.now() - 1s;
+    evidence.renewalInterval = 10s;
+    renewed.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    LockDelta delta;
+    delta.changed = { fixed, renewed };
+    LockMirror locks;
+    locks.apply(delta);
+    std::vector<Problem> problems { blocking(fixed) };
+    rules::addMultiLockParts(problems, locks);
+    QCOMPARE(problems.front().keys, QByteArrayList { "account:17" });
+}
+
+void LibraryHabitsTest::aHolderIsSilentOnlyAfterItsLibrarysInterval()
+{
+    const auto livenessAfter = [this](Milliseconds ttl, Milliseconds quiet) {
+        LockRecord record = lock("redbeat::lock", "redbeat", "53de5e9a040a11f2836b02fc00000001", (ttl - quiet).count());
+        record.lease = ttl - quiet;
+        record.setIdleSeconds(quiet / 1s);
+        return assess(record, m_clock.now()).liveness;
+    };
+    QVERIFY(livenessAfter(1500s, 99s) == Liveness::Unknown);
+    QVERIFY(livenessAfter(1500s, 310s) == Liveness::Unknown);
+    QVERIFY(livenessAfter(1500s, 460s) == Liveness::Silent);
+    QVERIFY(livenessAfter(150s, 50s) == Liveness::Silent); // a scheduler that ticks every 30 s
 }
 
 void LibraryHabitsTest::rolesFollowFromWhatTheLibraryWrites()
@@ -129,6 +165,9 @@ void LibraryHabitsTest::rolesFollowFromWhatTheLibraryWrites()
         return knownRoleOf(key, FamilyRegistry::instance().recognise({ key, value, 30'000 }).id).role;
     };
     QCOMPARE(roleOfKey("process_cleanup", "1"), LockRole::Throttle);
+    for (const char* prefix : { "bull", "{bull}", "bullmq", "shop:bull" })
+        QCOMPARE(roleOfKey(prefix + QByteArray(":mail:de:welcome"), "7"), LockRole::QueuedJob);
+    QCOMPARE(roleOfKey("lock:page:de:7", "1"), LockRole::Mutex);
     QCOMPARE(roleOfKey("lock:process_cleanup", "1"), LockRole::Mutex);
     for (const char* scheduler : { "4711", "3f2b8c1e7a4d4e6f9b0a1c2d3e4f5a6b", "scheduler-1" })
         QCOMPARE(roleOfKey("rq:scheduler-lock:default", scheduler), LockRole::Leader);

@@ -115,6 +115,11 @@ void ModelWorker::renew(const ModelServer& server, MonitorCapture& out)
         = isRedisson() ? MonitorCapture::Words { "hexists", m_key, m_token } : MonitorCapture::Words { "GET", m_key };
     out.script(m_address, { m_key }, { m_token, ttl },
         QList<MonitorCapture::Words> { check, { "PEXPIRE", m_key, ttl } }.first(holds(server) ? 2 : 1));
+    // Redisson's watchdog renews all locks of its process.
+    const QByteArray second = m_settings.text("then");
+    if (const ModelServer::Key* held = server.find(second); held && held->fields.contains(m_token))
+        out.script(
+            m_address, { second }, { m_token, ttl }, { { "hexists", second, m_token }, { "PEXPIRE", second, ttl } });
 }
 
 void ModelWorker::release(const ModelServer& server, MonitorCapture& out) const

@@ -50,6 +50,7 @@ class TestLockTracker : public QObject {
 private Q_SLOTS:
     void deadlineIsMeasuredAtHalfTheRoundTrip();
     void imprecisionIsNoRenewal();
+    void theFirstCopyRepresentsALock();
     void aDelayedTtlCheckIsWorthRepeating();
     void slowDriftIsNoRenewal();
     void renewalIsSeenWithoutEvents();
@@ -137,12 +138,40 @@ void TestLockTracker::imprecisionIsNoRenewal()
 {
     LockTracker tracker(m_clock, { false, true, {}, true, true });
     QVERIFY(tracker.apply(reading(m_clock, "t", 9000, 3000ms), {})); // worth a second reading
+    QVERIFY(tracker.store().find(0, "k")->record().extras->deadlineErrorMs >= 1500);
     m_clock.time += 10ms;
     QVERIFY(!tracker.apply(reading(m_clock, "t", 8990), {}));
     const LockRecord& record = tracker.store().find(0, "k")->record();
+    QCOMPARE(record.extras->deadlineErrorMs, 0);
     QCOMPARE(record.renewals, 0U);
     QVERIFY(std::chrono::abs(record.deadline - (m_clock.time + 8989ms)) < 5ms);
     QCOMPARE(kinds(tracker), QList { LockEventKind::Found });
+}
+
+void TestLockTracker::theFirstCopyRepresentsALock()
+{
+    const auto read = [this](LockTracker& tracker, char copy) {
+        KeyReading one = reading(m_clock, QByteArray(24, '\x81'), 5000);
+        one.sample.key = QByteArray("rueidislock:") + copy + ":run";
+        tracker.apply(one, {});
+    };
+    for (const bool keepsEvents : { true, false }) {
+        for (const QByteArrayView order : { "012", "021", "102", "120", "201", "210" }) {
+            LockTracker tracker(m_clock, { false, true, {}, keepsEvents, true });
+            for (const char copy : order)
+                read(tracker, copy);
+            QCOMPARE(tracker.store().size(), size_t(1));
+            QVERIFY2(tracker.store().find(0, "rueidislock:0:run"), order.data());
+            QCOMPARE(kinds(tracker).size(), keepsEvents ? 1 : 0);
+        }
+    }
+    // A recording must see the hold end under the key under which it began.
+    LockTracker tracker(m_clock, { false, true, {}, true, true });
+    read(tracker, '1');
+    QCOMPARE(kinds(tracker), QList { LockEventKind::Found });
+    read(tracker, '0');
+    QCOMPARE(tracker.store().size(), size_t(1));
+    QVERIFY(tracker.store().find(0, "rueidislock:1:run"));
 }
 
 void TestLockTracker::aDelayedTtlCheckIsWorthRepeating()
