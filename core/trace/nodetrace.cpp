@@ -4,6 +4,7 @@
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
 #include "families/model/tokenshape.h"
+#include "locks/announcement.h"
 
 #include <QCoreApplication>
 
@@ -146,8 +147,26 @@ void NodeTrace::onLine(const MonitorLine& line)
         onFlush({});
     }
     ++m_lines;
+    if (line.arguments.size() == 2 && line.arguments[0] == announcementChannel)
+        onAnnouncement(line.arguments[1]);
     m_reader.read(line);
     m_keys.limitMemory(m_nowUs);
+}
+
+void NodeTrace::onAnnouncement(std::string_view message)
+{
+    constexpr size_t mostForcedKeys = 10'000;
+    const std::optional<Announcement> announced = parseAnnouncement(traceBytes(message));
+    if (!announced || !announced->endsHolds() || m_forceReleases.size() >= mostForcedKeys)
+        return;
+    for (const AnnouncedLock& lock : announced->locks)
+        ++m_forceReleases[traceKeyId(announced->database, traceView(lock.key))];
+}
+
+qint64 NodeTrace::forceReleasesOf(const TracedKey& key) const
+{
+    const auto found = m_forceReleases.find(traceKeyId(key.database, traceView(key.key)));
+    return found == m_forceReleases.end() ? 0 : found->second;
 }
 
 void NodeTrace::onMalformed(const MonitorLine* line)

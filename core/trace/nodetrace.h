@@ -93,6 +93,8 @@ public:
     [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
     /// The hosts on which an application has subscribed to a pattern of channels.
     [[nodiscard]] const std::unordered_set<quint64>& patternSubscribers() const { return m_patternSubscribers; }
+    /// How many force-releases of this key Lockscope has announced during the trace.
+    [[nodiscard]] qint64 forceReleasesOf(const TracedKey& key) const;
     /// Whether time runs backward. One step back among steps forward is a change of the clock, or a second capture.
     [[nodiscard]] bool isNewestFirst() const
     {
@@ -118,6 +120,7 @@ private:
     void onPing(std::string_view message) override;
     [[nodiscard]] TracedLock::State stateOf(quint64 keyId) override;
     void onLine(const MonitorLine& line);
+    void onAnnouncement(std::string_view message);
     void onMalformed(const MonitorLine* line);
     bool onKeyEffect(const LockEffect& effect);
     [[nodiscard]] bool onMemberEffect(const LockEffect& effect);
@@ -143,6 +146,7 @@ private:
     size_t m_refusals = 0;
     std::unordered_multimap<quint64, quint64> m_keysOfChannel; // a channel is common to all databases
     std::unordered_set<quint64> m_patternSubscribers;
+    std::unordered_map<quint64, qint64> m_forceReleases; // by traceKeyId()
     std::optional<std::vector<ListedClient>> m_clients;
     qint64 m_clientsListedUs = 0;
     qint64 m_firstUs = 0;

@@ -151,8 +151,23 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
     return {};
 }
 
+/// An operator's force-release is not a mistake of the application. The clients of a Unix socket have no names of
+/// their own, and a user may lack the permission to announce, so either sign suffices.
+bool isForceRelease(const TracedIncident& incident, const TracedLockSummary& summary)
+{
+    if (incident.count <= summary.node->forceReleasesOf(*summary.key))
+        return true;
+    const PeerRef& peer = incident.culprit;
+    if (!peer || peer->isAnonymous || incident.count > 1)
+        return false;
+    const ListedClient* listed = summary.node->listedClient(peer->address);
+    return isLockscopeClientName(listed && peer->name.isEmpty() ? listed->name : peer->name);
+}
+
 bool isInnocent(const TracedIncident& incident, const TracedLockSummary& summary)
 {
+    if (incident.kind == FindingKind::ForeignRelease)
+        return isForceRelease(incident, summary);
     if (incident.kind != FindingKind::SeveralHolders)
         return incident.kind == FindingKind::LostLock && summary.isLossOutvoted;
     // Any client may extend a debounce or the lock of a queued job.

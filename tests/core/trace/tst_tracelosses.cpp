@@ -92,6 +92,7 @@ private Q_SLOTS:
     void anInvalidTtlAcquiresNothing();
     void separateRequestsDoNotWait();
     void aRemovedJobIsNoLock();
+    void aForceReleaseIsNoMistake();
 };
 
 void TraceLossesTest::oneShortLeaseIsOneFinding()
@@ -964,6 +965,27 @@ void TraceLossesTest::aRemovedJobIsNoLock()
     capture.command("lua", { "HGET", job, "deid" });
     capture.command("lua", { "DEL", job });
     QCOMPARE(capture.lock(job).key, "");
+}
+
+void TraceLossesTest::aForceReleaseIsNoMistake()
+{
+    const auto mistakesAfter = [](const QByteArray& deleter, const QByteArray& name, const QByteArray& announcedKey) {
+        Losing capture;
+        capture.acquire(Losing::client(1), lostKey, Losing::token(1));
+        capture.wait(1000);
+        capture.extend(Losing::client(1), lostKey, Losing::token(1));
+        capture.command(deleter, { "CLIENT", "SETNAME", name });
+        capture.command(deleter, { "DEL", lostKey });
+        capture.command(deleter,
+            { "PUBLISH", "lockscope:actions",
+                QByteArray(R"({"version":1,"id":"a1","action":"force_release","db":0,"user":"ann","host":"h","reason":"x",)"
+                R"("keys":["KEY"],"locks":[{"key":"KEY"}]})").replace("KEY", announcedKey) });
+        return capture.findings(LossKind::ForeignRelease).size();
+    };
+    QCOMPARE(mistakesAfter(Losing::client(2), "worker", "lock:other"), 1);
+    QCOMPARE(mistakesAfter(Losing::client(2), "lockscope", "lock:other"), 0);
+    QCOMPARE(mistakesAfter("unix:/run/redis.sock", "lockscope", "lock:other"), 1);
+    QCOMPARE(mistakesAfter("unix:/run/redis.sock", "lockscope", lostKey), 0);
 }
 
 QTEST_GUILESS_MAIN(TraceLossesTest)
