@@ -1128,17 +1128,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::ProblemPanel</name>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <comment>problems</comment>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::ReleaseSelection</name>
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match: %1</source>

@@ -1085,10 +1085,6 @@
         <translation>锁(&amp;L)</translation>
     </message>
     <message>
-        <source>Show the lock table</source>
-        <translation>显示锁列表</translation>
-    </message>
-    <message>
         <source>&amp;Go to…</source>
         <translation>转到(&amp;G)…</translation>
     </message>
@@ -1221,14 +1217,6 @@
         <translation>将问题、持有者、时间线和审计日志条目保存到一个文件</translation>
     </message>
     <message>
-        <source>Group t&amp;rends</source>
-        <translation>锁组趋势(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Show or hide the lock groups above the table</source>
-        <translation>显示或隐藏表格上方的锁组</translation>
-    </message>
-    <message>
         <source>&amp;Incidents</source>
         <translation>事故(&amp;I)</translation>
     </message>
@@ -1255,6 +1243,18 @@
     <message>
         <source>Show current problems, leads and past incidents, with their alerts and actions</source>
         <translation>显示当前问题、线索和过去的事故，及其告警和操作</translation>
+    </message>
+    <message>
+        <source>Show the problems and locks</source>
+        <translation>显示问题和锁</translation>
+    </message>
+    <message>
+        <source>Lock t&amp;ree</source>
+        <translation>锁树(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Switch between the lock tree and the table</source>
+        <translation>在锁树和表格之间切换</translation>
     </message>
 </context>
 <context>
@@ -1567,20 +1567,12 @@
         <translation>持有者一旦失去过半数的键，其 context 会立即被取消</translation>
     </message>
     <message>
-        <source>the holder detects the lost lock at its next renewal; `unlock()` throws `ConcurrentModificationException`</source>
-        <translation>持有者会在下次续期时发现锁已丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
-    </message>
-    <message>
         <source>the holder continues to restore unacknowledged messages, and another worker may start restoring them too</source>
         <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
     </message>
     <message>
         <source>the holder detects the lost lock at its next renewal and, by default, throws an exception</source>
         <translation>持有者会在下次续期时发现锁已丢失，默认会抛出异常</translation>
-    </message>
-    <message>
-        <source>the job keeps running. When it finishes, it deletes the key or shortens the TTL, even if another client holds the lock. Enabling `safeUpdate` prevents this</source>
-        <translation>作业继续运行。即使锁已由其他客户端持有，作业结束时仍会删除该键或缩短其 TTL。启用 `safeUpdate` 可避免此问题</translation>
     </message>
     <message>
         <source>the lock may reappear within 6 s, because the holder recreates the key at its next renewal</source>
@@ -1657,6 +1649,14 @@
     <message>
         <source>the next client that lists Sidekiq&apos;s processes repeats the cleanup, which is harmless</source>
         <translation>下一个列出 Sidekiq 进程的客户端会再次执行清理，这没有危害</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and its scheduled renewals stop without an error; `unlock()` throws `ConcurrentModificationException`</source>
+        <translation>持有者继续运行，其定时续期会停止且不报错；`unlock()` 抛出 `ConcurrentModificationException`</translation>
+    </message>
+    <message>
+        <source>the job keeps running. When it finishes, it deletes the key or shortens the TTL, even if another client holds the lock. A renewal by `KeepAliveLockProvider` overwrites that client&apos;s token. Enabling `safeUpdate` prevents both</source>
+        <translation>作业继续运行。即使锁已由其他客户端持有，作业结束时仍会删除该键或缩短其 TTL。`KeepAliveLockProvider` 的续期会覆盖该客户端的令牌。启用 `safeUpdate` 可避免这两个问题</translation>
     </message>
 </context>
 <context>
@@ -3877,6 +3877,14 @@
         <source>The TTL clears the problem in %1.</source>
         <translation>TTL 将在 %1 后消除此问题。</translation>
     </message>
+    <message>
+        <source>One thread holds these locks. If they form a multi-lock, its waiters stay blocked until all of them are free.</source>
+        <translation>这些锁由同一个线程持有。如果它们组成一个联锁，其等待者会一直阻塞，直到所有这些锁都空闲。</translation>
+    </message>
+    <message>
+        <source>Seen by the diagnosis of %1.</source>
+        <translation>此情况由 %1 的诊断发现。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -4477,10 +4485,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Nothing to restore</source>
         <translation>没有可恢复的锁</translation>
-    </message>
-    <message>
-        <source>A reason is required</source>
-        <translation>必须填写原因</translation>
     </message>
     <message numerus="yes">
         <source>Re&amp;store %n locks</source>
@@ -8477,6 +8481,10 @@ To declare what is normal for some keys, add lines like these to
         <source>to acquire a lock, set --family to %1 or redlock, not &apos;%2&apos;</source>
         <translation>获取锁时，--family 应设为 %1 或 redlock，而不是“%2”</translation>
     </message>
+    <message>
+        <source>if the server is unreachable at startup, report the outage and keep retrying instead of exiting</source>
+        <translation>如果启动时无法连接服务器，则报告中断并持续重试，而不是退出</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -8739,18 +8747,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>在副本 %1 上扫描</translation>
     </message>
     <message>
-        <source>complete, live</source>
-        <translation>完整，实时</translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>完整</translation>
-    </message>
-    <message>
-        <source>Tracking</source>
-        <translation>客户端跟踪</translation>
-    </message>
-    <message>
         <source>Polling</source>
         <translation>轮询</translation>
     </message>
@@ -8795,14 +8791,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>自上次扫描起实时更新；无法区分锁是被释放还是过期</translation>
     </message>
     <message>
-        <source>sampled, live</source>
-        <translation>已抽样，实时</translation>
-    </message>
-    <message>
-        <source>sampled</source>
-        <translation>已抽样</translation>
-    </message>
-    <message>
         <source>last full scan %1 ago</source>
         <translation>上次完整扫描于 %1前</translation>
     </message>
@@ -8821,6 +8809,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>changes made since %1 may be missing</source>
         <translation>%1 以来的变化可能有遗漏</translation>
+    </message>
+    <message>
+        <source>Similar keys sampled</source>
+        <translation>已对相似键抽样</translation>
+    </message>
+    <message>
+        <source>Scan finished</source>
+        <translation>扫描已完成</translation>
     </message>
 </context>
 <context>
@@ -13102,10 +13098,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>没有可释放的锁</translation>
     </message>
     <message>
-        <source>A reason is required</source>
-        <translation>必须填写原因</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
     </message>
@@ -13399,120 +13391,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The declaration was removed from %1.</source>
         <translation>已从 %1 中移除该声明。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::GroupTrendModel</name>
-    <message>
-        <source>schedule</source>
-        <translation>定时任务</translation>
-    </message>
-    <message>
-        <source>queued job</source>
-        <translation>排队任务</translation>
-    </message>
-    <message>
-        <source>throttle</source>
-        <translation>限流</translation>
-    </message>
-    <message>
-        <source>not a lock</source>
-        <translation>不是锁</translation>
-    </message>
-    <message>
-        <source>mutex</source>
-        <translation>互斥锁</translation>
-    </message>
-    <message>
-        <source>Quiet since %1</source>
-        <translation>自 %1 起无活动</translation>
-    </message>
-    <message>
-        <source>(other groups)</source>
-        <translation>（其他锁组）</translation>
-    </message>
-    <message>
-        <source>%1 (db %2)</source>
-        <translation>%1（数据库 %2）</translation>
-    </message>
-    <message>
-        <source>Not observed</source>
-        <translation>未观测</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
-        <source>In the last %1: in use for %2, a problem for %3, not observed for %4.</source>
-        <translation>最近 %1 内：使用 %2，存在问题 %3，未观测 %4。</translation>
-    </message>
-    <message>
-        <source>Blue: in use. Gray: worth checking. Amber: a problem. Red: clients were blocked. Hatched: not observed. Drag across a timeline to select a period.</source>
-        <translation>蓝色：使用中。灰色：值得检查。琥珀色：存在问题。红色：客户端被阻塞。斜线：未观测。在时间线上拖动可选择时间段。</translation>
-    </message>
-    <message>
-        <source>Last %1 min</source>
-        <translation>最近 %1 分钟</translation>
-    </message>
-    <message>
-        <source>Last %1 h</source>
-        <translation>最近 %1 小时</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>锁组</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>角色</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Held</source>
-        <translation>持有</translation>
-    </message>
-    <message>
-        <source>Rate</source>
-        <translation>速率</translation>
-    </message>
-    <message>
-        <source>Trend</source>
-        <translation>趋势</translation>
-    </message>
-    <message>
-        <source>Usual hold</source>
-        <translation>通常持有时长</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>semaphore</source>
-        <translation>信号量</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::GroupTrendView</name>
-    <message>
-        <source>Lock groups</source>
-        <translation>锁组</translation>
-    </message>
-    <message>
-        <source>Filter the table</source>
-        <translation>筛选表格</translation>
-    </message>
-    <message>
-        <source>This is normal…</source>
-        <translation>这是正常的…</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
     </message>
 </context>
 <context>
@@ -13939,6 +13817,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Lost</source>
         <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 之前</translation>
     </message>
 </context>
 <context>
@@ -14390,6 +14280,10 @@ To declare what is normal for some keys, add lines like these to
         <source>An operator has taken this lock over. Ask that operator before you change it.</source>
         <translation>一位运维人员已接管此锁。更改前请先询问该运维人员。</translation>
     </message>
+    <message>
+        <source>The holder&apos;s thread also holds these locks, which are not selected: %1. If they are parts of the same multi-lock, select them too, or the waiters stay blocked.</source>
+        <translation>持有者的线程还持有以下未被选中的锁：%1。如果它们属于同一个联锁，请一并选中，否则等待者会一直阻塞。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ImportDialog</name>
@@ -14723,6 +14617,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Result</source>
         <translation>结论</translation>
     </message>
+    <message>
+        <source>%1 acquired %2.</source>
+        <translation>%1 获取了 %2。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Incidents</name>
@@ -14868,6 +14766,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>ended</source>
         <translation>已结束</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
     </message>
 </context>
 <context>
@@ -15314,10 +15216,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>当前连接是演示沙箱，压力实验室无法使用；请改选一个“沙箱”选项</translation>
     </message>
     <message>
-        <source>The command that starts your adapter. The command is not run through a shell. Use double quotes around arguments that contain spaces. For examples, see /usr/share/lockscope/adapters.</source>
-        <translation>用于启动适配器的命令。该命令不通过 shell 执行。含空格的参数请加双引号。示例见 /usr/share/lockscope/adapters。</translation>
-    </message>
-    <message>
         <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. Enabling this option slows the run.</source>
         <translation>让客户端通过代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中，此选项还会添加一个副本。启用后运行速度会变慢。</translation>
     </message>
@@ -15332,6 +15230,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The number of critical sections scheduled to start per second, regardless of latency. In closed-loop mode, each client runs its critical sections back to back.</source>
         <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后立即开始新的临界区。</translation>
+    </message>
+    <message>
+        <source>The command that starts your adapter. The command is not run through a shell. Use double quotes around arguments that contain spaces. For examples, see %1.</source>
+        <translation>用于启动适配器的命令。该命令不通过 shell 执行。含空格的参数请加双引号。示例见 %1。</translation>
     </message>
 </context>
 <context>
@@ -15499,21 +15401,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 (duration: %2, start: %3)</source>
         <translation>%1（持续时间：%2，开始时间：%3）</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::LeadRow</name>
-    <message>
-        <source>Unverified</source>
-        <translation>未验证</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Unverified: %1. %2</source>
-        <translation>未验证：%1。%2</translation>
     </message>
 </context>
 <context>
@@ -15917,10 +15804,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>所选锁的详细信息</translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
         <source>Gone</source>
         <translation>已消失</translation>
     </message>
@@ -16007,6 +15890,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This client no longer holds the lock, which was acquired again at %1. Select the new row to see the current holder.</source>
         <translation>此客户端已不再持有该锁。该锁于 %1 被再次获取。选择新的一行可查看当前持有者。</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
     </message>
 </context>
 <context>
@@ -16291,6 +16178,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Press F6 to see whether the holder is active and who is waiting.</source>
         <translation>按 F6 查看持有者是否活跃，以及谁在等待。</translation>
     </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Usual hold</source>
+        <translation>通常持有时长</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockTableLayout</name>
@@ -16481,12 +16376,79 @@ To declare what is normal for some keys, add lines like these to
         <source>This key may not be a lock: %1.</source>
         <translation>此键可能不是锁：%1。</translation>
     </message>
+    <message>
+        <source>possibly stuck</source>
+        <translation>可能卡住</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::LockTree</name>
+    <message>
+        <source>Problems, groups and locks</source>
+        <translation>问题、锁组和锁</translation>
+    </message>
+    <message>
+        <source>Group or lock</source>
+        <translation>锁组或锁</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Blue: in use. Gray: worth checking. Amber: a problem. Red: clients were blocked. Hatched: not observed. Drag across a timeline to select a period.</source>
+        <translation>蓝色：使用中。灰色：值得检查。琥珀色：存在问题。红色：客户端被阻塞。斜线：未观测。在时间线上拖动可选择时间段。</translation>
+    </message>
+    <message>
+        <source>held %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>%L1 more…</source>
+        <translation>还有 %L1 个…</translation>
+    </message>
+    <message>
+        <source>Show in the table</source>
+        <translation>在表格中显示</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LocksPage</name>
     <message>
         <source>Close this panel</source>
         <translation>关闭此面板</translation>
+    </message>
+    <message>
+        <source>Tree</source>
+        <translation>树形</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
     </message>
 </context>
 <context>
@@ -16713,12 +16675,93 @@ To declare what is normal for some keys, add lines like these to
         <translation>已持有 ≥ %1；通常 %2</translation>
     </message>
     <message>
-        <source>held ≥ %1; usually at most %2</source>
-        <translation>已持有 ≥ %1；通常不超过 %2</translation>
-    </message>
-    <message>
         <source>This group behaves like a mutex: clients have released its locks %L1 times, usually after %2. This role can hide a stuck lock.</source>
         <translation>此锁组的行为类似互斥锁：客户端已释放其锁 %L1 次，通常持有 %2。此角色可能掩盖卡住的锁。</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>schedule</source>
+        <translation>定时任务</translation>
+    </message>
+    <message>
+        <source>queued job</source>
+        <translation>排队任务</translation>
+    </message>
+    <message>
+        <source>throttle</source>
+        <translation>限流</translation>
+    </message>
+    <message>
+        <source>not a lock</source>
+        <translation>不是锁</translation>
+    </message>
+    <message>
+        <source>semaphore</source>
+        <translation>信号量</translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Release…</source>
+        <translation>释放…</translation>
+    </message>
+    <message>
+        <source>Release %1…</source>
+        <translation>释放 %1 个…</translation>
+    </message>
+    <message>
+        <source>(other groups)</source>
+        <translation>（其他锁组）</translation>
+    </message>
+    <message>
+        <source>%1 (db %2)</source>
+        <translation>%1（数据库 %2）</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观测</translation>
+    </message>
+    <message>
+        <source>Quiet since %1</source>
+        <translation>自 %1 起无活动</translation>
+    </message>
+    <message>
+        <source>%L1 more held</source>
+        <translation>另持有 %L1 个</translation>
+    </message>
+    <message>
+        <source>%L1 held</source>
+        <translation>持有 %L1 个</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 个在等待</translation>
+    </message>
+    <message>
+        <source>usually %1</source>
+        <translation>通常 %1</translation>
+    </message>
+    <message>
+        <source>In the last %1: in use for %2, a problem for %3, not observed for %4.</source>
+        <translation>最近 %1 内：使用 %2，存在问题 %3，未观测 %4。</translation>
+    </message>
+    <message>
+        <source>Click Diagnose to identify holders and waiters.</source>
+        <translation>点击“诊断”可识别持有者和等待者。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>result and its limit</comment>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -17266,8 +17309,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>目前 %1</translation>
     </message>
     <message>
-        <source>%1, quiet</source>
-        <translation>%1，无活动</translation>
+        <source>%1; no lock activity</source>
+        <translation>%1；没有锁活动</translation>
     </message>
 </context>
 <context>
@@ -17408,6 +17451,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Token created: %1</source>
         <translation>令牌创建时间：%1</translation>
+    </message>
+    <message>
+        <source>the recording is incomplete</source>
+        <translation>录制不完整</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
     </message>
 </context>
 <context>
@@ -17592,8 +17643,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
     <message>
-        <source>This is a demo with simulated clients: click History beside a problem, or search for monthly-report.</source>
-        <translation>这是使用模拟客户端的演示：可点击问题旁的“历史”，或搜索 monthly-report。</translation>
+        <source>This is a demo with simulated clients: click Release beside the deadlock, or search for monthly-report.</source>
+        <translation>这是使用模拟客户端的演示：可点击死锁旁的“释放”，或搜索 monthly-report。</translation>
     </message>
 </context>
 <context>
@@ -17603,47 +17654,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>问题</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <comment>result and its limit</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <comment>problems</comment>
-        <translation>
-            <numerusform>还有 %Ln 条</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Click Diagnose to identify holders and waiters.</source>
-        <translation>点击“诊断”可识别持有者和等待者。</translation>
-    </message>
-    <message>
-        <source>Unverified lock groups: %L1.</source>
-        <translation>未验证的锁分组：%L1 个。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ProblemRow</name>
-    <message>
-        <source>Suggested commands</source>
-        <translation>建议的命令</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>This is normal…</source>
-        <translation>这是正常的…</translation>
-    </message>
-    <message>
-        <source>Declare what is normal for this lock group</source>
-        <translation>声明此锁组的正常行为</translation>
     </message>
 </context>
 <context>
@@ -17884,10 +17896,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果锁仍属于此持有者，则删除该锁，不论重入次数。从公平锁的队首移除失效的等待者（已超时或不再订阅），并唤醒下一个等待者。防护计数器会保留。持有者继续运行，其 unlock() 将失败。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder detects the loss at its next renewal. Other threads of the holder&apos;s process wait inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.</source>
-        <translation>如果键仍包含此令牌，则删除该键，并在锁注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。持有者进程中的其他线程在 JVM 内部等待，在持有者解锁前会一直阻塞，因此如果持有者已挂起，请重启该进程。</translation>
-    </message>
-    <message>
         <source>Changes the TTL if the key still holds this token. An expiry does not wake PUB_SUB_LOCK waiters: they retry only after expireAfter (60 s by default). To wake them at once, release the lock instead.</source>
         <translation>如果键仍包含此令牌，则更改 TTL。过期不会唤醒 PUB_SUB_LOCK 等待者：它们只会在 expireAfter（默认 60 秒）之后重试。要立即唤醒它们，请改为释放该锁。</translation>
     </message>
@@ -17902,6 +17910,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s Go context is canceled immediately. In a cluster, each key is released by a script of its own.</source>
         <translation>如果该键及其同组键仍保存此令牌，则将它们删除。多数键被删除后，持有者的 Go context 会立即取消。在集群中，每个键由单独的脚本释放。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder keeps running, and learns of the loss only when it unlocks. Other threads of the holder&apos;s process wait inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.</source>
+        <translation>如果键仍包含此令牌，则删除该键，并在锁注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者继续运行，直到解锁时才会发现锁已丢失。持有者进程中的其他线程在 JVM 内部等待，在持有者解锁前会一直阻塞，因此如果持有者已挂起，请重启该进程。</translation>
     </message>
 </context>
 <context>
@@ -18126,10 +18138,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未录制</translation>
     </message>
     <message>
-        <source>Recording: %1</source>
-        <translation>正在录制：%1</translation>
-    </message>
-    <message>
         <source>Recorded elsewhere</source>
         <translation>由别处录制</translation>
     </message>
@@ -18176,6 +18184,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recorder unavailable</source>
         <translation>录制器不可用</translation>
+    </message>
+    <message>
+        <source>Recording</source>
+        <translation>录制</translation>
     </message>
 </context>
 <context>
@@ -18599,10 +18611,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>已选择新持有者</translation>
     </message>
     <message>
-        <source>unchanged</source>
-        <translation>未变化</translation>
-    </message>
-    <message>
         <source>skipped</source>
         <translation>已跳过</translation>
     </message>
@@ -18722,20 +18730,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>随后的检查发现了其他持有者：%1。</translation>
     </message>
     <message>
-        <source>Released. The row disappears when the server confirms the change.</source>
-        <translation>已释放。服务器确认变更后，该行将消失。</translation>
-    </message>
-    <message>
         <source>The lock was returned to its previous holder.</source>
         <translation>锁已交还给先前的持有者。</translation>
     </message>
     <message>
         <source>Not sent: the batch was stopped before it reached this lock.</source>
         <translation>未发送：批量操作在轮到此锁之前已停止。</translation>
-    </message>
-    <message>
-        <source>Released. The row remains as long as the lock has other holders.</source>
-        <translation>已释放。只要该锁还有其他持有者，此行就会保留。</translation>
     </message>
     <message>
         <source>Possibly not a lock: %1.</source>
@@ -18808,6 +18808,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in %2</source>
         <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 %2 中声明其结构</translation>
+    </message>
+    <message>
+        <source>The row remains as long as the lock has other holders.</source>
+        <translation>只要该锁还有其他持有者，该行就会保留。</translation>
+    </message>
+    <message>
+        <source>The row disappears when the server confirms the change.</source>
+        <translation>服务器确认变更后，该行将消失。</translation>
     </message>
 </context>
 <context>
@@ -19026,10 +19034,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This connection is read-only</source>
         <translation>此连接为只读</translation>
-    </message>
-    <message>
-        <source>A reason is required</source>
-        <translation>必须填写原因</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -21332,16 +21336,16 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>%1 ms</source>
         <translation>%1 毫秒</translation>
     </message>
+    <message>
+        <source>client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
     <message>
         <source>All locks</source>
         <translation>所有锁</translation>
-    </message>
-    <message>
-        <source>The history names clients. Press F8 to leave presentation mode.</source>
-        <translation>历史会显示客户端名称。按 F8 退出演示模式。</translation>
     </message>
 </context>
 <context>
@@ -21492,6 +21496,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Without a trace, waiters and late work are unknown.</source>
         <translation>未经追踪，等待者和过期后的工作均未知。</translation>
+    </message>
+    <message>
+        <source>Waits of %1</source>
+        <translation>%1 的等待</translation>
     </message>
 </context>
 <context>
@@ -22815,10 +22823,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
 <context>
     <name>lockscope::TargetCard</name>
     <message>
-        <source>Released</source>
-        <translation>已释放</translation>
-    </message>
-    <message>
         <source>Already gone</source>
         <translation>已不存在</translation>
     </message>
@@ -22933,10 +22937,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The server has not replied for %1. The current holder is unknown.</source>
         <translation>服务器已有 %1 没有响应。当前持有者未知。</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>未变化</translation>
     </message>
     <message>
         <source>The lock is still held.</source>
@@ -24010,6 +24010,25 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
 </context>
 <context>
+    <name>lockscope::TreeControl</name>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Show in the table</source>
+        <translation>在表格中显示</translation>
+    </message>
+    <message>
+        <source>This is normal…</source>
+        <translation>这是正常的…</translation>
+    </message>
+    <message>
+        <source>Copy suggested commands</source>
+        <translation>复制建议的命令</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::TrendStrip</name>
     <message>
         <source>%1: %2</source>
@@ -24518,14 +24537,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>持有的锁</translation>
     </message>
     <message>
-        <source>Held longest</source>
-        <translation>持有最久</translation>
-    </message>
-    <message>
-        <source>Gaps</source>
-        <translation>缺口</translation>
-    </message>
-    <message>
         <source>Wall board</source>
         <translation>看板</translation>
     </message>
@@ -24544,10 +24555,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Incomplete</source>
         <translation>不完整</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>没有</translation>
     </message>
     <message>
         <source>No reply</source>
@@ -24574,10 +24581,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>部分键无法读取</translation>
     </message>
     <message>
-        <source>the list is complete</source>
-        <translation>列表完整</translation>
-    </message>
-    <message>
         <source>large groups of similar keys were sampled</source>
         <translation>已对包含大量相似键的分组进行抽样</translation>
     </message>
@@ -24600,6 +24603,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>quiet since %1</source>
         <translation>自 %1 起无活动</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
