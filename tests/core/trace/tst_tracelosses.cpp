@@ -978,8 +978,10 @@ void TraceLossesTest::aForceReleaseIsNoMistake()
         capture.command(deleter, { "DEL", lostKey });
         capture.command(deleter,
             { "PUBLISH", "lockscope:actions",
-                QByteArray(R"({"version":1,"id":"a1","action":"force_release","db":0,"user":"ann","host":"h","reason":"x",)"
-                R"("keys":["KEY"],"locks":[{"key":"KEY"}]})").replace("KEY", announcedKey) });
+                QByteArray(
+                    R"({"version":1,"id":"a1","action":"force_release","db":0,"user":"ann","host":"h","reason":"x",)"
+                    R"("keys":["KEY"],"locks":[{"key":"KEY"}]})")
+                    .replace("KEY", announcedKey) });
         return capture.findings(LossKind::ForeignRelease).size();
     };
     QCOMPARE(mistakesAfter(Losing::client(2), "worker", "lock:other"), 1);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
+#include "watch/load/readbatching.h"
 #include "watch/watchengine.h"
 
 #include "support/testsupport.h"
@@ -539,4 +540,3 @@ void TestWatchEngine::batchedReadsSeeEveryHolder()
 
 QTEST_GUILESS_MAIN(TestWatchEngine)
 #include "tst_watchengine.moc"
-#include "watch/load/readbatching.h"
