@@ -2,6 +2,7 @@
 #include "trace/monitorparser.h"
 
 #include "base/text/letters.h"
+#include "locks/announcement.h"
 
 #include <algorithm>
 #include <charconv>
@@ -206,13 +207,16 @@ void MonitorParser::endArgument()
 {
     const std::string_view argument(m_arena.data() + m_argumentBegin, m_arenaSize - m_argumentBegin);
     const bool isFull = m_arenaSize == m_arena.size() || m_arguments.size() == mostArguments;
-    if (!std::exchange(m_hasVerb, true))
+    if (!std::exchange(m_hasVerb, true)) {
         m_line.verb = monitorVerbOf(argument);
-    else if (!isFull)
+        m_mayAnnounce = argument == "PUBLISH"; // as Lockscope spells it
+    } else if (!isFull) {
+        m_mayAnnounce = m_mayAnnounce && m_arguments.empty() && argument == announcementChannel;
         m_arguments.push_back(argument);
+    }
     m_lastDiscarded = '"';
     const bool hasEnough = needsNoArguments(m_line.verb) || (needsOnlyKey(m_line.verb) && !m_arguments.empty());
-    m_state = isFull || hasEnough ? State::Discarding : State::Between;
+    m_state = isFull || (hasEnough && !m_mayAnnounce) ? State::Discarding : State::Between;
 }
 
 MonitorParser::Cursor MonitorParser::readBetween(Cursor at)

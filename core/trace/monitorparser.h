@@ -65,6 +65,7 @@ private:
     size_t m_argumentBegin = 0;
     std::vector<std::string_view> m_arguments;
     bool m_hasVerb = false;
+    bool m_mayAnnounce = false; // the line may be one of Lockscope's announcements, whose arguments are needed
     bool m_hasTimeSuffix = false; // the server appends a digit to its timestamps
     char m_lastDiscarded = 0; // the last visible byte of a line whose arguments are discarded
     unsigned m_hexValue = 0;

@@ -248,7 +248,9 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     auto* list = m_fixture->visible<QTreeWidget>("incidents");
     QTRY_VERIFY_WITH_TIMEOUT(!list->findItems(u"force"_s, Qt::MatchContains, 3).isEmpty(), patience);
     QCOMPARE(list->topLevelItem(0)->text(3), u"ongoing"_s);
-    QCOMPARE(list->topLevelItem(0)->text(1), u"Possibly blocking: lock:import"_s);
+    // The last lock of the stopped workers may be a current problem too.
+    const QTreeWidgetItem* current = list->findItems(u"Possibly blocking: lock:import"_s, Qt::MatchExactly, 1).value(0);
+    QVERIFY(current && current->text(3) == u"ongoing");
     list->setCurrentItem(list->findItems(u"force"_s, Qt::MatchContains, 3).constFirst());
     QCoreApplication::processEvents(); // shows the new lines
     const QString story = allText(*m_tab->findChild<IncidentStory*>());
