@@ -52,15 +52,17 @@ QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
+    const QString seen = durationText(record.heldFor(now));
+    const QString age = record.mayBeHeldLonger(now) ? SuspicionText::tr("at least %1").arg(seen) : seen;
     if (doubts.holdLength() == HoldLength::LongForItsTtl && certainHabitsOf(record).renewal == Renewal::Manual)
         return SuspicionText::tr("The lock has been held for %1. It expires in %2.")
-            .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
+            .arg(age, durationText(record.remaining(now)));
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("The lock has been held for %1 without a renewal. It expires in %2.")
-            .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
+            .arg(age, durationText(record.remaining(now)));
     return SuspicionText::tr(
         "The lock has been held for %1. Locks matching %3 are usually held for at most %4 (sample size: %2).")
-        .arg(durationText(record.heldFor(now)))
+        .arg(age)
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
 }

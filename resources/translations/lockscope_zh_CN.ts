@@ -22729,6 +22729,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>the library does not renew this lock by itself</source>
         <translation>锁组件不会自动为此锁续期</translation>
     </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TabSummaryText</name>

@@ -100,9 +100,9 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
     for (const Notice& alert : alerts) {
         if (alert.state == NoticeState::Resolved)
             events.append({ alert.sinceMs, IncidentStory::tr("The condition of the alert %1 began.").arg(alert.rule) });
-        const QString text = alert.state == NoticeState::Resolved
-            ? IncidentStory::tr("The alert %1 was resolved.")
-            : IncidentStory::tr("An alert fired. Its latest rule is %1.");
+        const QString text = alert.state == NoticeState::Resolved ? IncidentStory::tr("The alert %1 was resolved.")
+            : alert.state == NoticeState::Pending ? IncidentStory::tr("The condition of the alert %1 began.")
+                                                  : IncidentStory::tr("An alert fired. Its latest rule is %1.");
         events.append({ alert.changedMs, text.arg(alert.rule) });
     }
     // In a deadlock, the other holder lives on after one lock has been released.

@@ -26,6 +26,12 @@ bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& proble
         || (problem.locks.empty() && incident.kind == problem.kind && incident.endedMs >= problem.startedAtMs);
 }
 
+bool isLockOfEntry(const NoticedLock& lock, const ProblemListEntry& entry)
+{
+    return (entry.problem && lock.database == entry.problem->database && entry.problem->keys.contains(lock.key))
+        || (entry.incident && lock.database == entry.incident->database && entry.incident->keys.contains(lock.key));
+}
+
 bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
 {
     const bool isResolved = alert.state == NoticeState::Resolved;
@@ -33,10 +39,7 @@ bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
     if ((entry.endedMs != 0 && !entry.problem && alert.sinceMs > entry.endedMs + alertDelayMs)
         || (isResolved && alert.changedMs < entry.startedMs))
         return false;
-    return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) {
-        return (entry.problem && lock.database == entry.problem->database && entry.problem->keys.contains(lock.key))
-            || (entry.incident && lock.database == entry.incident->database && entry.incident->keys.contains(lock.key));
-    });
+    return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) { return isLockOfEntry(lock, entry); });
 }
 
 bool hasFiredAndLasts(const Notice& alert)
@@ -54,16 +57,18 @@ void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& a
     for (const Notice& alert : alerts) {
         const bool isResolved = alert.state == NoticeState::Resolved;
         // Only an entry's first alert can be silenced, so each further one that has fired is an entry of its own.
-        // Of several entries, one that lasts comes first, and then the one that began last.
+        // The alert's text describes its first lock, so the entries of that lock are preferred. Among them, one that
+        // lasts comes first, and then the one that began last.
         auto owner = entries.end();
-        const auto recency = [](const ProblemListEntry& entry) {
-            return entry.endedMs == 0 || entry.problem ? std::numeric_limits<qint64>::max() : entry.startedMs;
+        const auto claim = [&alert](const ProblemListEntry& entry) {
+            return std::pair(isLockOfEntry(alert.locks.constFirst(), entry),
+                entry.endedMs == 0 || entry.problem ? std::numeric_limits<qint64>::max() : entry.startedMs);
         };
         for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
             if (isAlertOfEntry(alert, *entry)
                 && (!hasFiredAndLasts(alert) || entry->alerts.isEmpty()
                     || !hasFiredAndLasts(entry->alerts.constFirst()))
-                && (owner == entries.end() || recency(*entry) > recency(*owner)))
+                && (owner == entries.end() || claim(*entry) > claim(*owner)))
                 owner = entry;
         }
         if (owner == entries.end())

@@ -118,6 +118,8 @@ void TestSuspicion::eachKindHasItsEvidence()
     QVERIFY2(held.contains(QStringLiteral("214")) && held.contains(QStringLiteral("lock:orders:*"))
             && held.contains(QStringLiteral("4.2 s")),
         qPrintable(held));
+    record.acquiredAt = unknownTime;
+    QVERIFY(suspicionEvidence(record, SuspicionKind::HeldLong, now).contains(QStringLiteral("held for at least")));
 }
 
 void TestSuspicion::severalWeighMoreThanOne()

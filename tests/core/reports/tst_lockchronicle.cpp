@@ -18,6 +18,7 @@ private Q_SLOTS:
     void onlyPlainFiltersAreSearches();
     void aHoldDoesNotCoverAWait();
     void anEndedIncidentKeepsItsAlert();
+    void anAlertStandsBesideTheLockThatItDescribes();
 
 private:
     static constexpr qint64 startMs = 1'700'000'000'000;
@@ -183,6 +184,20 @@ void LockChronicleTest::anEndedIncidentKeepsItsAlert()
     const QList<ProblemListEntry> entries = problemList({}, { incident, later }, { alert });
     QCOMPARE(entries.size(), 2);
     QVERIFY(entries[0].endedMs == 0 && entries[0].alerts.size() == 1 && entries[1].alerts.isEmpty());
+}
+
+void LockChronicleTest::anAlertStandsBesideTheLockThatItDescribes()
+{
+    QList<RecordedIncident> incidents(2);
+    incidents[0].keys = { "lock:a" };
+    incidents[1].keys = { "lock:b" };
+    Notice alert;
+    alert.state = NoticeState::Firing;
+    alert.locks.emplace_back().key = "lock:b";
+    alert.locks.emplace_back().key = "lock:a";
+    const QList<ProblemListEntry> entries = problemList({}, incidents, { alert });
+    QCOMPARE(entries.size(), 2);
+    QVERIFY(entries[0].alerts.isEmpty() && entries[1].alerts.size() == 1);
 }
 
 QTEST_GUILESS_MAIN(LockChronicleTest)
