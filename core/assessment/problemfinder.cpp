@@ -324,6 +324,19 @@ void addFindingProblems(std::vector<Problem>& problems, const std::vector<Assess
     }
 }
 
+/// The warning of a finished trace replaces the group's lead, so it must tell of the expiries since that trace.
+void addLaterExpiries(std::vector<Problem>& problems, const LockAccount& account, const EvidenceMoment& now)
+{
+    for (Problem& problem : problems) {
+        const LockAccount::Totals* group = problem.finding && problem.kind != ProblemKind::Deadlock
+            ? account.totalsOf(problem.database, problem.keys.value(0))
+            : nullptr;
+        const qint64 seenMs = now.wallMs - problem.verdict.findingAge.count();
+        if (group && group->lapses.lastMs > seenMs + threshold::slack.count())
+            problem.values.lastSeenMs = group->lapses.lastMs;
+    }
+}
+
 /// Adds the problems whose cause is not reported yet. A trace and the watch can see the same expiries or losses, and a
 /// problem that has recurred is current.
 void addUnexplained(std::vector<Problem>& problems, std::vector<Problem> more)
@@ -652,6 +665,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
         = assessCandidates(unlisted, m_candidates, now.steady, diagnosis.otherSuspects);
     addFindingProblems(diagnosis.problems, locks, trace, now);
     joinLateReleases(diagnosis.problems);
+    addLaterExpiries(diagnosis.problems, m_account, now);
     addHoldProblems(diagnosis.problems, locks, now.wallMs);
     addUnexplained(diagnosis.problems, rules::deniedReleases(m_account, m_errors));
     if (trace)

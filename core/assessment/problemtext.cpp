@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/results/blockedclients.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/unconfirmedblocking.h"
@@ -63,6 +64,13 @@ QString phraseOfProblem(const Problem& problem)
         return ProblemText::tr("clients wait for a semaphore that has no permits");
     if (problem.rule == Rule::DroppedByServer)
         return lossText(problem.values.loss);
+    if (!problem.hasEnded() && problem.values.lastSeenMs != 0) {
+        // The expiries continue, so the age of the trace is not that of the problem.
+        if (problem.kind == ProblemKind::LeaseTooShort)
+            verdict.findingAge = Milliseconds(0);
+        return ProblemText::tr("%1; latest expiry at %2")
+            .arg(problemPhrase(verdict), wallTimeText(problem.values.lastSeenMs).section(u'.', 0, -2));
+    }
     if (!problem.hasEnded())
         return problemPhrase(verdict);
     verdict.evidenceAge = verdict.findingAge = Milliseconds(0);
@@ -211,6 +219,33 @@ QString holderHeadline(const Problem& problem)
         shortClientName(evidence->holders.first().client), QString(u"\u2265 " + evidenceAgeText(verdict.heldFor)));
 }
 
+QString blockedRowText(const Problem& problem)
+{
+    if (problem.waiters <= 0)
+        return {};
+    const bool blocks = isKnownToBlock(problem);
+    QString counted = (problem.isWaiterCountExact ? u"" : u"\u2265")
+        + (!blocks && (isBlockingUnconfirmed(problem) || problem.kind == ProblemKind::Misuse)
+                ? ProblemText::tr("%1 waiting").arg(problem.waiters)
+                : ProblemText::tr("%n blocked", "clients", problem.waiters));
+    if (!isWaiterCountOld(problem) || problem.hasEnded())
+        return counted;
+    const QString age = evidenceAgeText(problem.verdict.evidenceAge);
+    const qint32 current = blocks ? currentlyBlocked(problem) : 0;
+    return current > 0
+        ? ProblemText::tr("≥%1 blocked now (%2 ago: %3)")
+              .arg(QString::number(current), age, waiterCountNumber(problem.waiters, problem.isWaiterCountExact))
+        : ProblemText::tr("%1 ago: %2", "an old count of clients").arg(age, counted);
+}
+
+/// An address tells an operator less than the key, and leaves little room for it in a narrow row.
+bool doesKeyLeadRow(const Problem& problem)
+{
+    const auto isUnnamed = [](const TracedClient& client) { return client.name.isEmpty() && client.host.isEmpty(); };
+    return problem.kind == ProblemKind::Blocking
+        || (problem.finding && std::ranges::any_of(problem.finding->clients, isUnnamed));
+}
+
 } // namespace
 
 QString problemSubject(const Problem& problem)
@@ -252,11 +287,7 @@ QString problemHolderText(const Problem& problem, SteadyTime now) { return probl
 ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool namesClients)
 {
     ProblemRowText row;
-    if (problem.waiters > 0)
-        row.blocked = (problem.isWaiterCountExact ? u"" : u"\u2265")
-            + (isBlockingUnconfirmed(problem) || problem.kind == ProblemKind::Misuse
-                    ? ProblemText::tr("%1 waiting").arg(problem.waiters)
-                    : ProblemText::tr("%n blocked", "clients", problem.waiters));
+    row.blocked = blockedRowText(problem);
     const QString subject = problemSubject(problem);
     const QString holder = namesClients ? problemHolder(problem, now, true) : QString();
     const bool isDeadlock = problem.kind == ProblemKind::Deadlock;
@@ -264,6 +295,9 @@ ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool names
     if (row.headline.isEmpty()) {
         row.headline = ProblemText::tr("%1: %2", "locks and their problem").arg(subject, phraseOfProblem(problem));
         row.detail = holder.isEmpty() && namesClients ? periodEvidence(problem) : holder;
+    } else if (doesKeyLeadRow(problem)) {
+        row.headline = ProblemText::tr("%1: %2", "locks and their problem").arg(subject, row.headline);
+        row.detail = isDeadlock ? QString() : holder;
     } else {
         row.detail = isDeadlock ? subject : QString(subject + u" \u00b7 " + holder);
     }

@@ -4,6 +4,7 @@
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
 #include "base/async/workerpool.h"
+#include "monitor/problemstarts.h"
 #include "monitor/problemtally.h"
 
 namespace lockscope {
@@ -162,6 +163,7 @@ void ProblemWatch::updateNow()
 void ProblemWatch::show(ProblemReport diagnosis)
 {
     rankByEvidence(diagnosis.problems);
+    keepEarlierStarts(diagnosis, m_diagnosis);
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
     if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
         || (m_diagnosis.memory && m_diagnosis.memory->groups.size() + m_diagnosis.memory->leads.size() > 0))

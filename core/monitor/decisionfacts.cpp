@@ -19,6 +19,18 @@ QString usualLengthText(qint64 ms)
     return ms < 1000 ? DecisionText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
 }
 
+/// Why the lead about an open hold would remain after the declaration of `role`; empty if nothing says so.
+QString openHoldContradiction(const Lead& lead, LockRole role)
+{
+    if (role == LockRole::Leader) {
+        return DecisionText::tr(
+            "A leader renews its lock, but this lock is not being renewed. The group would remain unverified.");
+    }
+    if ((role == LockRole::Throttle || role == LockRole::Schedule) && lead.ttlMs < 0)
+        return DecisionText::tr("This role needs a TTL, but the key has none. The group would remain unverified.");
+    return {};
+}
+
 } // namespace
 
 QString usualHoldText(const LockRecord& lock, const ProblemReport& report)
@@ -55,6 +67,10 @@ QString roleContradiction(const QByteArray& key, LockRole role, const ProblemRep
                                 "after %2. This role can hide a stuck lock.")
             .arg(group.releases)
             .arg(usualLengthText(group.holdP50Ms));
+    }
+    for (const GroupSummary& group : report.groups) {
+        if (group.glob == pattern && group.result == GroupResult::Unverified && isAboutOpenHolds(group.lead.cause))
+            return openHoldContradiction(group.lead, role);
     }
     return {};
 }

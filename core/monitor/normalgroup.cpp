@@ -5,6 +5,7 @@
 #include "base/files/savefile.h"
 #include "families/familyfilewatcher.h"
 #include "families/suggestedgroup.h"
+#include "monitor/decisionfacts.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -48,7 +49,27 @@ template <typename Edit> Status editFamiliesFile(const QString& file, Edit edit)
         .and_then([&](const QByteArray& text) { return saveFile(file, text); });
 }
 
+std::optional<LockRole> roleExplainingLead(const Lead& lead)
+{
+    using enum LeadCause;
+    if (lead.cause == SilentHold || lead.cause == ManySilentHolds || lead.cause == RefusingHold)
+        return lead.ttlMs >= 0 ? LockRole::Throttle : LockRole::QueuedJob;
+    return lead.cause == Expiries && lead.count == lead.total ? std::optional(LockRole::Throttle) : std::nullopt;
+}
+
 } // namespace
+
+std::optional<LockRole> preselectedRole(const QByteArray& key, LockRole likely, const ProblemReport& report)
+{
+    std::optional<LockRole> role = likely;
+    if (likely == LockRole::Mutex) {
+        const auto group = std::ranges::find_if(report.groups, [pattern = groupPatternOf(key)](const auto& one) {
+            return one.glob == pattern && one.result == GroupResult::Unverified;
+        });
+        role = group == report.groups.end() ? std::nullopt : roleExplainingLead(group->lead);
+    }
+    return role && roleContradiction(key, *role, report).isEmpty() ? role : std::nullopt;
+}
 
 std::optional<LockRole> normalRoleOf(const Problem& problem)
 {

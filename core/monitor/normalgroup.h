@@ -9,6 +9,10 @@ namespace lockscope {
 
 /// The role that would make this problem normal; empty if no declaration should silence it.
 [[nodiscard]] std::optional<LockRole> normalRoleOf(const Problem& problem);
+/// The role to preselect for the group of `key`: `likely`, or for a mutex the role that would explain its lead. Empty
+/// if there is none, or the group's behavior contradicts it.
+[[nodiscard]] std::optional<LockRole> preselectedRole(
+    const QByteArray& key, LockRole likely, const ProblemReport& report);
 
 /// The `[group]` section that would declare the group of `key`, with a name that the file does not use yet.
 /// Errors: Unreadable; Usage if the file has errors, already declares the key, or has no room for another group.

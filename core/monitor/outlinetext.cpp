@@ -9,6 +9,7 @@
 #include "base/text/bytetext.h"
 #include "locks/evidence/holdevidence.h"
 #include "monitor/decisionfacts.h"
+#include "monitor/rowfacts.h"
 
 #include <QCoreApplication>
 
@@ -70,7 +71,7 @@ FindingRowText findingRowText(const OutlineRow& row, const ProblemReport& report
     const Urgency urgency = urgencyOf(problem);
     const bool isRemark = urgency == Urgency::WorthChecking;
     const bool hasHold = problem.isAboutCurrentHolds() && !problem.locks.empty();
-    const qsizetype released = suggestedReleaseCount(problem);
+    const qsizetype released = isReleaseMainAction(problem) ? suggestedReleaseCount(problem) : 0;
     return { urgency, isRemark ? urgencyText(urgency) : problemTitle(problem.kind, urgency), text.headline,
         joinedOutlineParts({ isRemark ? QString() : text.blocked,
             hasHold ? usualHoldComparison(*problem.locks.front(), report) : QString(), text.detail }),
@@ -113,10 +114,7 @@ QString groupRowStatus(const OutlineRow& row, const GroupTrend& group, const QSt
 {
     if (group.activity.seconds().empty() || !group.activity.seconds().back().isObserved)
         return OutlineText::tr("Not observed");
-    QStringList parts;
-    if (const qint64 since = group.activity.quietSinceMs(); since != 0)
-        parts += OutlineText::tr("Quiet since %1").arg(wallTimeText(since).section(u'.', 0, -2));
-    parts += outlineRoleText(row, group);
+    QStringList parts { quietSinceText(group), outlineRoleText(row, group) };
     if (!hold.isEmpty())
         parts += hold;
     else

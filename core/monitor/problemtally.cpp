@@ -2,6 +2,7 @@
 #include "monitor/problemtally.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/results/blockedclients.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
@@ -28,16 +29,9 @@ void addToTally(ProblemTally& tally, const Problem& problem)
         tally.isBlockedExact = false;
     if (urgency != Urgency::Blocking)
         return;
-    // The clients that an earlier trace counted may have left since.
-    if (problem.verdict.evidenceAge > threshold::freshWaiters) {
-        const auto isPolled
-            = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };
-        tally.blocked += std::ranges::any_of(problem.locks, isPolled) ? 1 : 0;
-        tally.isBlockedExact = false;
-        return;
-    }
-    tally.blocked += std::max(problem.waiters, problem.isContended ? 1 : 0);
-    tally.isBlockedExact = tally.isBlockedExact && problem.waiters >= 0 && problem.isWaiterCountExact;
+    tally.blocked += currentlyBlocked(problem);
+    tally.isBlockedExact
+        = tally.isBlockedExact && !isWaiterCountOld(problem) && problem.waiters >= 0 && problem.isWaiterCountExact;
 }
 
 } // namespace
@@ -46,10 +40,7 @@ Urgency urgencyOf(const Problem& problem)
 {
     if (problem.severity == TraceSeverity::Info)
         return Urgency::WorthChecking;
-    // Misuse is a risk. The clients that wait for such a lock are not blocked by it.
-    const bool blocks = problem.kind == ProblemKind::Deadlock || problem.rule == Rule::WritesRefused
-        || (problem.isContended && problem.kind != ProblemKind::Misuse && !isBlockingUnconfirmed(problem));
-    return blocks && !problem.hasEnded() ? Urgency::Blocking : Urgency::Warning;
+    return isKnownToBlock(problem) ? Urgency::Blocking : Urgency::Warning;
 }
 
 void rankByEvidence(std::vector<Problem>& problems)

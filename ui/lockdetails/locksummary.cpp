@@ -41,8 +41,9 @@ QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
     if (verdict.finding)
         problem.finding = *verdict.finding;
     QStringList steps;
+    // A step's warning is about its command, which is not shown here.
     for (const QList<NextStep> all = nextSteps(problem, {}, 1); const NextStep& step : all)
-        steps += step.declaration.isEmpty() ? step.text : QString();
+        steps += step.declaration.isEmpty() ? step.text.chopped(step.warning.size()).trimmed() : QString();
     steps.removeAll(QString());
     return steps.join(u' ');
 }

@@ -5,6 +5,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/tablefreeze.h"
 #include "monitor/locktreepaint.h"
+#include "monitor/rowfacts.h"
 
 #include <QApplication>
 #include <QHeaderView>
@@ -254,7 +255,7 @@ void LockTree::mouseReleaseEvent(QMouseEvent* event)
         Q_EMIT periodSelected(period);
     else if (!button)
         QTreeWidget::mouseReleaseEvent(event);
-    else if (button->isFinding() && button->row.problem && suggestedReleaseCount(*button->row.problem) > 0)
+    else if (button->isFinding() && button->row.problem && isReleaseMainAction(*button->row.problem))
         sendLockRequest(*this, LockRequest::Action::Release, button->subject());
     else
         open(*button);

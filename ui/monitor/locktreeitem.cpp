@@ -8,12 +8,18 @@
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 #include "monitor/locktree.h"
+#include "monitor/rowfacts.h"
 #include "monitor/trendpaint.h"
 #include "problems/problemsubject.h"
 
 namespace lockscope {
 
-FindingRowText LockTreeItem::findingText() const { return findingRowText(row, sources.report, !Presentation::isOn()); }
+FindingRowText LockTreeItem::findingText() const
+{
+    FindingRowText text = findingRowText(row, sources.report, !Presentation::isOn());
+    text.evidence = withQuietSince(text.evidence, row, group());
+    return text;
+}
 
 const LockRecord* LockTreeItem::heldLock() const { return row.lock ? sources.table.record(row.lock->id) : nullptr; }
 
@@ -88,8 +94,10 @@ QString LockTreeItem::explanation(int column) const
 {
     if (column == Timeline)
         return group() ? laneSentence(group()->activity, sources.trends.span()) : statusText();
-    if (isFinding() && column != Ttl)
-        return findingRowExplanation(row, sources.report, !Presentation::isOn());
+    if (isFinding() && column != Ttl) {
+        const QString text = findingRowExplanation(row, sources.report, !Presentation::isOn());
+        return QString(text + u'\n' + withQuietSince({}, row, group())).trimmed();
+    }
     if (column != Name)
         return cellText(column);
     const QString summary = QString(cellText(Name) + u'\n' + statusText()).trimmed();

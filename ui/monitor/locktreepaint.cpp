@@ -6,6 +6,7 @@
 #include "common/urgencytone.h"
 #include "common/widgets/messagestrip.h"
 #include "locktable/locktablemodel.h"
+#include "monitor/rowfacts.h"
 #include "monitor/trendpaint.h"
 
 #include <QDateTime>
@@ -83,7 +84,7 @@ void paintTreeFinding(QPainter& painter, const QRect& rect, QRect area, const Lo
     if (item.isOutdated)
         return;
     const QRect button = treeCells(*item.treeWidget(), badge, TreeColumn::Ttl, TreeColumn::Ttl).adjusted(-4, 0, 0, 0);
-    const bool releases = item.row.problem && suggestedReleaseCount(*item.row.problem) > 0;
+    const bool releases = item.row.problem && isReleaseMainAction(*item.row.problem);
     paintTreeBox(painter, button, colors.alternate, colors.border);
     paintTreeText(
         painter, button, text.action, releases ? colors.danger : colors.text, Qt::ElideRight, Qt::AlignHCenter);

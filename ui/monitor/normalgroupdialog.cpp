@@ -35,9 +35,8 @@ NormalGroupDialog::NormalGroupDialog(QString file, QByteArray key, LockRole role
     m_role->addItem(tr("Queued job: another process releases the lock later"), int(LockRole::QueuedJob));
     m_role->addItem(tr("Not a lock"), int(LockRole::None));
     m_role->setPlaceholderText(tr("Choose a role"));
-    const int likely = std::max(m_role->findData(int(role)), 0);
-    m_role->setCurrentIndex(
-        roleContradiction(m_key, LockRole(m_role->itemData(likely).toInt()), m_report).isEmpty() ? likely : -1);
+    const std::optional<LockRole> likely = preselectedRole(m_key, role, m_report);
+    m_role->setCurrentIndex(likely ? m_role->findData(int(*likely)) : -1);
     m_preview->setObjectName(QStringLiteral("groupPreview"));
     m_preview->setFont(fixedFont());
     m_preview->setFrameShape(QFrame::StyledPanel);

@@ -4,6 +4,7 @@
 #include "common/figure.h"
 #include "common/selectedperiod.h"
 #include "common/urgencytone.h"
+#include "monitor/rowfacts.h"
 #include "monitor/trendpaint.h"
 
 #include <QHBoxLayout>
@@ -130,10 +131,8 @@ void TrendStrip::showRate(bool isExact)
 {
     const std::optional<double> rate = m_trends.activity().currentRate();
     const qint64 stoppedMs = m_trends.activity().quietSinceMs();
-    const qsizetype quiet = m_trends.quietGroupCount();
-    const QString note = stoppedMs != 0 ? tr("none since %1").arg(wallSecondText(stoppedMs))
-        : quiet > 0                     ? tr("%Ln groups are quiet", nullptr, int(quiet))
-                                        : QString();
+    const QString note
+        = stoppedMs != 0 ? tr("none since %1").arg(wallSecondText(stoppedMs)) : quietGroupsText(m_trends);
     m_rate->setValue((rate && !isExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
         note.isEmpty() ? Tone::Neutral : Tone::Warning, note);
 }

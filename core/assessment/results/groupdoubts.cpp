@@ -56,8 +56,7 @@ MaybeDoubt doubtOfTrace(
     return doubt.lead.count > 0 ? MaybeDoubt(doubt) : std::nullopt;
 }
 
-/// The server's error counters name no key, so they concern only a group in which clients try and nothing succeeds.
-MaybeDoubt failingDoubt(const GroupCase& group, const ErrorTrend::Failure& errors)
+MaybeDoubt failingDoubt(const GroupCase& group)
 {
     if (MaybeDoubt rejected = doubtOfTrace(LeadCause::RejectedAttempts, group, &TracedLock::rejectedAttempts))
         return rejected;
@@ -65,16 +64,34 @@ MaybeDoubt failingDoubt(const GroupCase& group, const ErrorTrend::Failure& error
         failed->lead.errorCode = "WRONGTYPE";
         return failed;
     }
+    return {};
+}
+
+/// The server's error counters name no key, so the errors never replace the direct evidence in `direct`. They are added
+/// to it if they could be the failed releases of a group in which no release succeeds: its holds expired while the
+/// errors were observed, and the errors are not too few. Without direct evidence, a current hold must refuse clients.
+MaybeDoubt withErrorReplies(
+    MaybeDoubt direct, const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
+{
     const GroupSummary& seen = group.summary;
-    const bool isStalled = (seen.refusals > 0 && seen.acquisitions == 0) || seen.expiries > 0;
-    if (errors.count == 0 || seen.role != LockRole::Mutex || seen.releases != 0 || !isStalled)
-        return {};
-    GroupDoubt doubt { { .cause = LeadCause::ErrorReplies, .count = errors.count, .errorCode = errors.code } };
-    for (const TracedLock* lock : group.tracedLocks)
-        doubt.keys += lock->key;
-    if (group.watched)
-        doubt.keys += group.watched->lapses.keys;
-    return doubt;
+    if (errors.count == 0 || seen.role != LockRole::Mutex || seen.releases != 0)
+        return direct;
+    if (!direct) {
+        if (seen.refusals <= 0 || seen.acquisitions != 0 || group.holds.empty())
+            return {};
+        return GroupDoubt { { .cause = LeadCause::ErrorReplies, .count = errors.count, .errorCode = errors.code },
+            { group.holds.front()->key } };
+    }
+    Lead& lead = direct->lead;
+    const Milliseconds observed = std::max(report.duration, threshold::oldHold);
+    const bool isRecent = lead.lastMs == 0 || Milliseconds(report.takenAtMs - lead.lastMs) <= observed;
+    // The counters are sampled, so they lag behind the expiries.
+    if (lead.cause == LeadCause::Expiries && seen.expiries > 0 && isRecent && 2 * errors.count >= seen.expiries) {
+        lead.cause = LeadCause::ErrorReplies;
+        lead.total = std::exchange(lead.count, errors.count);
+        lead.errorCode = errors.code;
+    }
+    return direct;
 }
 
 MaybeDoubt unservedDoubt(const GroupCase& group)
@@ -402,12 +419,13 @@ std::optional<GroupDoubt> doubtAbout(
     if (!group.remarkedKeys.isEmpty())
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
     for (const MaybeDoubt& doubt :
-        { failingDoubt(group, errors), unservedDoubt(group), unbalancedDoubt(group, report.takenAtMs),
-            earlyReleaseDoubt(group), stalledJobDoubt(group), stoppedDoubt(group, report),
-            openHoldDoubt(group, report.takenAt), possibleLockDoubt(group, report.takenAt) }) {
+        { failingDoubt(group), unservedDoubt(group), unbalancedDoubt(group, report.takenAtMs), earlyReleaseDoubt(group),
+            stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report.takenAt),
+            possibleLockDoubt(group, report.takenAt) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }
+    strongest = withErrorReplies(std::move(strongest), group, report, errors);
     return strongest ? strongest : earlierDoubt(group);
 }
 

@@ -27,6 +27,33 @@ QString leadWait(qint64 ms) { return ms < 1000 ? LeadWords::tr("%1 ms").arg(ms) 
 
 QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
 
+QString withExpiryDetails(const QString& count, const Lead& lead)
+{
+    QStringList facts { count };
+    if (lead.usualMs > 0)
+        facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
+    if (lead.lastMs > 0)
+        facts += LeadWords::tr("The latest expiry was at %1.").arg(leadTime(lead.lastMs));
+    return facts.join(u' ');
+}
+
+/// `Lead::total` counts the expiries, and `Lead::count` the errors.
+QString errorRepliesFacts(const Lead& lead)
+{
+    if (lead.total == 0) {
+        return LeadWords::tr("Clients use this lock, but none has released it, and the server sent %n replies with "
+                             "error %1.",
+            nullptr, pluralCount(lead.count))
+            .arg(displayText(lead.errorCode));
+    }
+    return withExpiryDetails(
+               LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead)
+        + u' '
+        + LeadWords::tr(
+            "The server also sent %n replies with error %1, for unknown keys.", nullptr, pluralCount(lead.count))
+              .arg(displayText(lead.errorCode));
+}
+
 LeadText failingLeadText(const Lead& lead)
 {
     if (lead.cause == LeadCause::RejectedAttempts && !lead.errorCode.isEmpty()) {
@@ -41,10 +68,7 @@ LeadText failingLeadText(const Lead& lead)
             LeadWords::tr("A client may compute its TTL from a deadline that had just passed."),
             LeadWords::tr("Search the application's log for \"invalid expire time\".") };
     }
-    return { {},
-        LeadWords::tr("Clients use this lock, but none has released it, and the server sent %n replies with error %1.",
-            nullptr, pluralCount(lead.count))
-            .arg(displayText(lead.errorCode)),
+    return { {}, errorRepliesFacts(lead),
         LeadWords::tr("The server does not say which keys caused the errors, so they may concern other commands."),
         LeadWords::tr("Search the application's log for errors of its lock commands or scripts.") };
 }
@@ -95,14 +119,10 @@ LeadText unbalancedLeadText(const Lead& lead)
             LeadWords::tr("The application may delete these keys as a precaution."),
             LeadWords::tr("Check whether the code that starts the work acquires the lock, and under the same key.") };
     }
-    QStringList facts { LeadWords::tr(
-        "%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
-                            .arg(lead.count) };
-    if (lead.usualMs > 0)
-        facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
-    if (lead.lastMs > 0)
-        facts += LeadWords::tr("The latest expiry was at %1.").arg(leadTime(lead.lastMs));
-    return { {}, facts.join(u' '),
+    const QString count
+        = LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
+              .arg(lead.count);
+    return { {}, withExpiryDetails(count, lead),
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
         LeadWords::tr("Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that "
                       "returns to its expired lock.") };

@@ -4,6 +4,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -29,6 +30,8 @@ struct ChronicleText {
 constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
 constexpr qsizetype mostChronicleWaiters = 40;
 constexpr qint64 shortestChronicleMs = 20;
+/// Two mishaps are drawn together only if the later one keeps at least this fraction of the width.
+constexpr qint64 widestChronicleFactor = 12;
 
 void numberStoryClients(LockStory& story)
 {
@@ -45,6 +48,20 @@ void numberStoryClients(LockStory& story)
     }
 }
 
+QString fixOfDoubleRun(const LockStory& story, bool isProven)
+{
+    const auto has = [&story](StoryStep step) { return std::ranges::count(story, step, &StoryEvent::step) > 0; };
+    QStringList fixes;
+    if (has(StoryStep::Expired) && isProven)
+        fixes += traceKindFix(TraceFinding::Kind::WorkOutlastsTtl);
+    else if (has(StoryStep::Expired))
+        fixes += ChronicleText::tr("If the work can take longer than the TTL, renew the lock or raise the TTL. A trace "
+                                   "shows whether a holder returns to its expired lock.");
+    if (has(StoryStep::Deleted))
+        fixes += traceKindFix(TraceFinding::Kind::ForeignRelease);
+    return fixes.isEmpty() ? traceKindFix(TraceFinding::Kind::LostLock) : fixes.join(u' ');
+}
+
 class ChronicleWriter {
 public:
     explicit ChronicleWriter(const ChronicleSources& sources)
@@ -57,7 +74,7 @@ public:
     {
         findProblem();
         if (m_focusMs == 0 && !m_sources.selection.isEverything() && !(m_problem && m_problem->isAboutCurrentHolds()))
-            m_focusMs = latestMishapMs();
+            focusOnLatestMishap();
         if (m_sources.history)
             addRecordedHolds(*m_sources.history);
         addTraces();
@@ -88,7 +105,8 @@ private:
     void findProblem();
     [[nodiscard]] bool expectsRelease(qint32 database, const QByteArray& key) const;
     [[nodiscard]] QList<LockStory> tracedStories() const;
-    [[nodiscard]] qint64 latestMishapMs() const;
+    [[nodiscard]] qint64 latestRecordedMishapMs(qint64 afterMs) const;
+    void focusOnLatestMishap();
     void addRecordedHolds(const LockHistory& history);
     void addTraces();
     void addTracedHolders(const TraceReport& trace);
@@ -99,10 +117,13 @@ private:
     [[nodiscard]] bool tellDoubleRun();
     [[nodiscard]] bool tellIncidentOrLead();
     void tellLatestHold();
+    void tellMishapAfterTrace(const StoryEvent& proof);
+    void widenPeriodTo(const StoryEvent& proof);
 
     const ChronicleSources& m_sources;
     const Problem* m_problem = nullptr;
     const HoldOverlap* m_overlap = nullptr; // the recorded one that is nearest to the focus
+    LockStory m_earlierRun; // a traced double run before the mishap at the focus; its last event is the proof
     qint64 m_focusMs;
     qint64 m_endMs = 0;
     LockChronicle m_result;
@@ -155,18 +176,33 @@ QList<LockStory> ChronicleWriter::tracedStories() const
     return stories;
 }
 
-/// A proven double run says more than a later hold that only may have caused one.
-qint64 ChronicleWriter::latestMishapMs() const
+/// A proven double run says more than the other mishaps of its trace, but it must not hide what happened afterwards.
+void ChronicleWriter::focusOnLatestMishap()
+{
+    LockStory run;
+    qint64 tracedUntilMs = 0;
+    for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
+        for (qsizetype i = 0; i < story.size(); ++i) {
+            tracedUntilMs = std::max(tracedUntilMs, story[i].atMs);
+            if (story[i].overlapMs > 0 && (run.isEmpty() || story[i].atMs >= run.constLast().atMs))
+                run = story.first(i + 1);
+        }
+    }
+    m_focusMs = latestRecordedMishapMs(run.isEmpty() ? 0 : tracedUntilMs + threshold::slack.count());
+    if (m_focusMs != 0)
+        m_earlierRun = run;
+    else if (!run.isEmpty())
+        m_focusMs = run.constLast().atMs;
+}
+
+/// 0 if there is none after `afterMs`.
+qint64 ChronicleWriter::latestRecordedMishapMs(qint64 afterMs) const
 {
     qint64 latestMs = 0;
-    for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
-        for (const StoryEvent& event : story)
-            latestMs = std::max(latestMs, event.overlapMs > 0 ? event.atMs : 0);
-    }
     const LockHistory* history = m_sources.history;
-    if (latestMs != 0 || !history || history->intervals.empty())
+    if (!history || history->intervals.empty())
         return latestMs;
-    if (!history->overlaps.empty())
+    if (!history->overlaps.empty() && history->overlaps.back().fromMs > afterMs)
         return history->overlaps.back().fromMs;
     const RecordedName& name = history->locks[history->intervals.back().lock];
     const bool isExpiryMishap = expectsRelease(name.database, name.key);
@@ -176,7 +212,7 @@ qint64 ChronicleWriter::latestMishapMs() const
                 : held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
             latestMs = std::max(latestMs, held.untilMs);
     }
-    return latestMs;
+    return latestMs > afterMs ? latestMs : 0;
 }
 
 void ChronicleWriter::addRecordedHolds(const LockHistory& history)
@@ -332,6 +368,10 @@ void ChronicleWriter::choosePeriod()
 
 bool ChronicleWriter::tellMistake()
 {
+    if (!m_earlierRun.isEmpty()) {
+        tellMishapAfterTrace(m_earlierRun.constLast());
+        return true;
+    }
     if (m_overlap && !m_sources.hidesClients) {
         m_result.sentence = capitalized(overlapText(*m_sources.history, *m_overlap)) + u'.';
         m_result.urgency = Urgency::Blocking;
@@ -359,24 +399,52 @@ bool ChronicleWriter::tellDoubleRun()
     LockStory shown = m_result.story;
     shown.removeIf(
         [this](const StoryEvent& event) { return event.atMs < m_result.fromMs || event.atMs > m_result.untilMs; });
-    const auto has
-        = [&shown](StoryStep step) { return std::ranges::count(std::as_const(shown), step, &StoryEvent::step) > 0; };
     const bool isProven
         = std::ranges::any_of(std::as_const(shown), [](const StoryEvent& event) { return event.overlapMs > 0; });
     m_result.sentence = doubleRunText(shown);
     if (m_result.sentence.isEmpty() || (!isProven && !expectsRelease(shown.at(0).database, shown.at(0).key)))
         return false;
     m_result.urgency = isProven ? Urgency::Blocking : Urgency::Warning;
-    QStringList fixes;
-    if (has(StoryStep::Expired) && isProven)
-        fixes += traceKindFix(TraceFinding::Kind::WorkOutlastsTtl);
-    else if (has(StoryStep::Expired))
-        fixes += ChronicleText::tr("If the work can take longer than the TTL, renew the lock or raise the TTL. A trace "
-                                   "shows whether a holder returns to its expired lock.");
-    if (has(StoryStep::Deleted))
-        fixes += traceKindFix(TraceFinding::Kind::ForeignRelease);
-    m_result.fix = fixes.isEmpty() ? traceKindFix(TraceFinding::Kind::LostLock) : fixes.join(u' ');
+    m_result.fix = fixOfDoubleRun(shown, isProven);
     return true;
+}
+
+void ChronicleWriter::tellMishapAfterTrace(const StoryEvent& proof)
+{
+    LockStory later = m_result.story;
+    later.removeIf([this](const StoryEvent& event) {
+        return event.atMs < m_result.fromMs || event.atMs > m_result.untilMs || (event.isTraced && event.overlapMs > 0);
+    });
+    m_result.sentence = doubleRunText(later);
+    if (m_result.sentence.isEmpty())
+        tellLatestHold();
+    const QString time = wallTimeText(proof.atMs).section(u'.', 0, -2);
+    m_result.sentence += u' '
+        + (m_sources.hidesClients || proof.client.isEmpty() || proof.other.isEmpty()
+                ? ChronicleText::tr("Earlier, at %1, a trace saw two clients rely on %2 at the same time.")
+                      .arg(time, displayText(proof.key))
+                : ChronicleText::tr("Earlier, at %1, a trace saw %2 and %3 rely on %4 at the same time.")
+                      .arg(time, displayText(proof.client.toUtf8()), displayText(proof.other.toUtf8()),
+                          displayText(proof.key)));
+    m_result.urgency = Urgency::Blocking;
+    m_result.fix = fixOfDoubleRun(m_earlierRun, true);
+    widenPeriodTo(proof);
+}
+
+void ChronicleWriter::widenPeriodTo(const StoryEvent& proof)
+{
+    qint64 fromMs = proof.atMs;
+    int holds = 2;
+    for (auto event = m_earlierRun.crbegin(); event != m_earlierRun.crend() && holds > 0; ++event) {
+        if (event->key == proof.key && event->step <= StoryStep::Acquired) {
+            fromMs = event->atMs;
+            --holds;
+        }
+    }
+    const qint64 lengthMs = m_result.untilMs - fromMs;
+    if (fromMs >= m_result.story.value(0).atMs
+        && lengthMs <= widestChronicleFactor * (m_result.untilMs - m_result.fromMs))
+        m_result.fromMs = std::min(m_result.fromMs, fromMs - lengthMs / 25);
 }
 
 bool ChronicleWriter::tellIncidentOrLead()

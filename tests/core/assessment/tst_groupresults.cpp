@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/observationperiod.h"
+#include "assessment/problemtext.h"
 #include "assessment/results/heldgroups.h"
 #include "assessment/results/leadtext.h"
 #include "base/text/cellwidth.h"
+#include "families/declared/familyfile.h"
 #include "families/model/lockholders.h"
+#include "families/suggestedgroup.h"
+#include "monitor/decisionfacts.h"
+#include "monitor/normalgroup.h"
+#include "monitor/problemstarts.h"
 #include "monitor/problemtally.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/diagnosisreport.h"
@@ -12,6 +18,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace lockscope;
@@ -92,6 +99,9 @@ private Q_SLOTS:
     void aContinuousWatchKeepsTheOldestHolds();
     void aReleasedFlagIsNoPossibleLock();
     void aFieldOfARefusingHashIsNoAllClear();
+    void errorsWithoutAKeyNeverReplaceAnExpiry();
+    void aFindingTellsOfLaterExpiries();
+    void thePreselectedRoleSettlesItsLead();
 };
 
 void GroupResultsTest::aRegularJobThatStopsIsALead()
@@ -399,6 +409,82 @@ void GroupResultsTest::aFieldOfARefusingHashIsNoAllClear()
         addGroupResults(report, locks.finder, held, nullptr);
         QCOMPARE(resultWords(report), refusals > 0 ? u"open_hold" : u"expected");
     }
+}
+
+void GroupResultsTest::errorsWithoutAKeyNeverReplaceAnExpiry()
+{
+    const auto leadAfter = [](std::chrono::seconds pause) {
+        AssessedLocks locks;
+        locks.connectTo("run");
+        locks.acquire("lock:close", resultToken, 8000);
+        locks.clock.advance(8s);
+        locks.end("lock:close", LockEventKind::Expired);
+        locks.publish();
+        locks.clock.advance(pause);
+        for (const qint64 sample : { 0, 1, 2 }) {
+            locks.status.nodes.first().errors = { 100 + 5 * sample, { { "ERR", 2 * sample } } };
+            locks.publish();
+        }
+        const ProblemReport report = resultsOf(locks, {});
+        return QString(resultWords(report) + u": " + leadText(report.groups.first(), report).facts);
+    };
+    const QString unrelated = leadAfter(150s);
+    QVERIFY2(unrelated.startsWith(u"unbalanced: 1 of") && !unrelated.contains(u"ERR"), qPrintable(unrelated));
+    const QString related = leadAfter(5s);
+    QVERIFY2(related.startsWith(u"failing: 1 holds expired") && related.contains(u"The latest expiry was at")
+            && related.contains(u"4 replies with error ERR"),
+        qPrintable(related));
+}
+
+void GroupResultsTest::aFindingTellsOfLaterExpiries()
+{
+    AssessedLocks locks;
+    const auto overrun = [&locks] {
+        locks.acquire("lock:payroll", resultToken, 8000);
+        locks.clock.advance(8s);
+        locks.end("lock:payroll", LockEventKind::Expired);
+        locks.publish();
+    };
+    overrun();
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
+    finding.severity = TraceSeverity::Warning;
+    finding.keys = { "lock:payroll" };
+    TraceReport trace = locks.report({ locks.traced("lock:payroll", 8000, 0) }, { finding });
+    const ProblemReport first = locks.finder.diagnose(&trace, locks.now());
+
+    // The trace continues, and reports the same finding again.
+    locks.clock.advance(30s);
+    trace.durationMs += 30'000;
+    ProblemReport second = locks.finder.diagnose(&trace, locks.now());
+    keepEarlierStarts(second, first);
+    QCOMPARE(second.problems.at(0).startedAtMs, first.problems.at(0).startedAtMs);
+
+    locks.clock.advance(1min);
+    const auto summary = [&] { return problemSummary(locks.finder.diagnose(&trace, locks.now()).problems.at(0)); };
+    QVERIFY2(summary().endsWith(u"(observed 1 m 00 s earlier)"), qPrintable(summary()));
+    overrun();
+    QVERIFY2(summary().contains(u"; latest expiry at ") && !summary().contains(u"earlier"), qPrintable(summary()));
+}
+
+void GroupResultsTest::thePreselectedRoleSettlesItsLead()
+{
+    const QByteArray key = "job-lock:default:weeklyInvoice";
+    const auto declare = [](const QByteArray& text) {
+        FamilyRegistry::install(
+            FamilyRegistry::instance().withDeclared({}, {}, parseFamilyFile(text, {}).groups).value());
+    };
+    const auto undeclare = qScopeGuard([&declare] { declare({}); });
+    AssessedLocks locks;
+    putIdleLock(locks, key, 3min, 2'800'000);
+    const ProblemReport report = resultsOf(locks, { key });
+    QCOMPARE(resultWords(report), u"open_hold");
+    QVERIFY(roleContradiction(key, LockRole::Leader, report).contains(u"not being renewed"));
+    QVERIFY(!preselectedRole(key, LockRole::Leader, report));
+    QVERIFY(!preselectedRole("lock:other", LockRole::Mutex, report));
+    declare(declarationOfKeys({ key }, preselectedRole(key, LockRole::Mutex, report).value_or(LockRole::Leader))
+                .toLatin1());
+    QCOMPARE(resultWords(resultsOf(locks, { key })), u"expected");
 }
 
 QTEST_GUILESS_MAIN(GroupResultsTest)

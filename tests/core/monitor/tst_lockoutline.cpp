@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/problemtext.h"
 #include "monitor/laneruns.h"
 #include "monitor/outlinetext.h"
 #include "support/steppedclock.h"
@@ -19,6 +20,7 @@ struct OutlinedWatch {
         LockRecord lock;
         lock.id = { nextSlot++, 1 };
         lock.key = key;
+        lock.token = "7f9c2ba4e88f827d616045507605853e";
         lock.confidence = 1.0F;
         lock.firstSeen = lock.verifiedAt = clock.now();
         lock.deadline = clock.now() + 1h;
@@ -76,6 +78,8 @@ private Q_SLOTS:
     void onlyAStuckLockSuggestsARelease();
     void theAnswerDoesNotRepeatTheCount();
     void aLaneKeepsAShortProblem();
+    void anOldCountIsMarkedAndTheRowsMatchTheTotal();
+    void theKeyComesBeforeAnAddress();
 };
 
 void LockOutlineTest::problemsComeFirstAndAppearOnce()
@@ -173,13 +177,16 @@ void LockOutlineTest::problemsHaveTheFirstClaimToRoom()
 void LockOutlineTest::onlyAStuckLockSuggestsARelease()
 {
     OutlinedWatch watch;
-    watch.addProblem(watch.hold("lock:billing"));
+    watch.addProblem(watch.hold("lock:billing")).verdict.liveness = Liveness::Silent;
     watch.addProblem(watch.hold("lock:export")).kind = ProblemKind::LeaseTooShort;
     watch.addProblem(watch.hold("lock:reindex"), TraceSeverity::Info);
+    // Both holders are alive, but those of a deadlock can never finish.
+    watch.addProblem(watch.hold("lock:hung"));
+    watch.addProblem(watch.hold("lock:cycle")).kind = ProblemKind::Deadlock;
     QStringList actions;
     for (const OutlineRow& row : watch.pass())
         actions += findingRowText(row, watch.report, true).action;
-    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s }));
+    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s, u"History"_s, u"Release…"_s }));
     const QString remark = findingRowExplanation(watch.outline.rows().at(2), watch.report, true);
     QVERIFY2(remark.startsWith(u"Worth checking") && remark.contains(u"lock:reindex"), qPrintable(remark));
 }
@@ -204,6 +211,45 @@ void LockOutlineTest::aLaneKeepsAShortProblem()
     QVERIFY(runs[1].mark == TrendMark::Blocking && runs[1].left == 5 && runs[1].width == 1);
     const QList<LaneRun> calm = laneRuns(trend, 60, 10, false);
     QVERIFY(calm.size() == 1 && calm[0].mark == TrendMark::Active && calm[0].width == 10);
+}
+
+void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()
+{
+    OutlinedWatch watch;
+    LockRecord polled = *watch.hold("lock:billing");
+    LockDoubts doubts;
+    doubts.polledSince = watch.clock.now();
+    polled.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    for (const SharedLock& lock : { SharedLock(polled), watch.hold("lock:export") }) {
+        Problem& problem = watch.addProblem(lock);
+        problem.isContended = true;
+        problem.waiters = 3;
+    }
+    const auto counts = [&watch] {
+        QStringList texts { blockedCountText(ProblemCounter().count(watch.report, Health::Live, false, {})) };
+        for (const Problem& problem : watch.report.problems)
+            texts += problemRowText(problem, watch.clock.now()).blocked;
+        return texts.join(u" | ");
+    };
+    QCOMPARE(counts(), u"6 | 3 blocked | 3 blocked"_s);
+    for (Problem& problem : watch.report.problems)
+        problem.verdict.evidenceAge = 87s;
+    QCOMPARE(counts(), u"≥ 1 | ≥1 blocked now (1 m 27 s ago: 3) | 1 m 27 s ago: 3 blocked"_s);
+}
+
+void LockOutlineTest::theKeyComesBeforeAnAddress()
+{
+    OutlinedWatch watch;
+    LockRecord lock = *watch.hold("lock:billing");
+    HoldEvidence evidence;
+    evidence.holders.emplace_back().client.address = "10.0.0.7:53535";
+    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    Problem& problem = watch.addProblem(lock);
+    const auto headline = [&] { return problemRowText(problem, watch.clock.now()).headline; };
+    QVERIFY2(headline().startsWith(u"lock:billing: 10.0.0.7:53535 is alive"), qPrintable(headline()));
+    problem.kind = ProblemKind::Deadlock;
+    problem.finding.emplace().clients = { evidence.holders.first().client, evidence.holders.first().client };
+    QVERIFY2(headline().startsWith(u"lock:billing: "), qPrintable(headline()));
 }
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "monitor/locktrends.h"
 #include "monitor/normalgroup.h"
 #include "monitor/releaseadvice.h"
+#include "monitor/rowfacts.h"
 #include "support/steppedclock.h"
 
 #include <QFile>
@@ -139,6 +140,13 @@ void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
         QCOMPARE(watch.trends.activity().quietSinceMs(), stoppedMs);
         QCOMPARE(watch.trends.quietGroupCount(), 1);
     }
+    QCOMPARE(quietGroupsText(watch.trends), u"lock:order:* is quiet");
+    // The last locks of the stopped workers have expired, so a lead has replaced the group's row.
+    const OutlineRow lead { .lead = std::make_shared<const GroupSummary>() };
+    const QString facts = QStringLiteral("4 holds expired.");
+    const QString text = withQuietSince(facts, lead, &watch.group(1));
+    QVERIFY2(text.startsWith(u"Quiet since ") && text.endsWith(facts), qPrintable(text));
+    QCOMPARE(withQuietSince(facts, lead, &watch.group(0)), facts);
 }
 
 void LockTrendsTest::aSlowGroupIsNotQuietBetweenItsRuns()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
 #include "deployment/search/filtersearch.h"
 #include "reports/diagnosis/lockchronicle.h"
 #include "reports/diagnosis/problemlist.h"
@@ -19,6 +20,7 @@ private Q_SLOTS:
     void aHoldDoesNotCoverAWait();
     void anEndedIncidentKeepsItsAlert();
     void anAlertStandsBesideTheLockThatItDescribes();
+    void aFinishedTraceHidesNoLaterRun();
 
 private:
     static constexpr qint64 startMs = 1'700'000'000'000;
@@ -198,6 +200,38 @@ void LockChronicleTest::anAlertStandsBesideTheLockThatItDescribes()
     const QList<ProblemListEntry> entries = problemList({}, incidents, { alert });
     QCOMPARE(entries.size(), 2);
     QVERIFY(entries[0].alerts.isEmpty() && entries[1].alerts.size() == 1);
+}
+
+void LockChronicleTest::aFinishedTraceHidesNoLaterRun()
+{
+    const auto event = [](StoryStep step, qint64 atMs, const QString& client) {
+        return StoryEvent {
+            .step = step, .atMs = startMs + atMs, .key = "lock:job", .client = client, .isTraced = true
+        };
+    };
+    TraceReport trace;
+    trace.startedMs = startMs;
+    trace.durationMs = 20'000;
+    trace.story = { event(StoryStep::Acquired, 0, u"job-a"_s), event(StoryStep::Expired, 8000, u"job-a"_s),
+        event(StoryStep::Acquired, 8010, u"job-b"_s), event(StoryStep::Deleted, 12'010, u"job-a"_s) };
+    trace.story.last().other = u"job-b"_s;
+    trace.story.last().overlapMs = 4000;
+    for (const int minute : { 2, 30, 500 }) {
+        LockHistory history = historyOfJob(minute + 2, minute);
+        std::ranges::copy(historyOfJob(2, 0).intervals, history.intervals.begin());
+        ChronicleSources sources = sourcesOf(history);
+        sources.trace = &trace;
+        const LockChronicle chronicle = lockChronicle(sources);
+        const qint64 laterMs = startMs + minute * minuteMs;
+        QVERIFY(chronicle.fromMs < laterMs && chronicle.untilMs > laterMs + 12'000);
+        QCOMPARE(chronicle.fromMs < startMs, minute == 2); // both runs are drawn while they fit
+        QVERIFY2(chronicle.sentence.contains(wallTimeText(laterMs + 8000))
+                && chronicle.sentence.contains(u"a trace saw job-a and job-b"),
+            qPrintable(chronicle.sentence));
+        QVERIFY(chronicle.fix.contains(traceKindFix(TraceFinding::Kind::ForeignRelease)));
+        sources.hidesClients = true;
+        QVERIFY(!lockChronicle(sources).sentence.contains(u"job-a"));
+    }
 }
 
 QTEST_GUILESS_MAIN(LockChronicleTest)

@@ -110,6 +110,13 @@ void LockSummaryTest::theAdviceFits()
 {
     QCOMPARE(lockAdvice(renewed(0), m_now), QString());
     QVERIFY(lockAdvice(renewed(2), m_now).contains(u"release the lock"));
+    LockRecord immortal = lock();
+    immortal.token = "1"; // which a release command cannot tell from the next holder's
+    immortal.deadline = noDeadline;
+    immortal.state = LockState::NoTtl;
+    immortal.firstSeen = immortal.acquiredAt = m_now - 1h;
+    const QString advice = lockAdvice(immortal, m_now);
+    QVERIFY2(advice.contains(u"release the lock") && !advice.contains(u"command"), qPrintable(advice));
     LockRecord contended = renewed(0);
     contended.extras.set(&LockExtras::waiters, 3);
     QVERIFY(lockAdvice(contended, m_now).contains(u"second worker"));

@@ -227,7 +227,7 @@ void MonitorTest::stoppedWorkersAreObvious()
 
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
 {
-    clickMainAction(*m_tab, rowOf("lock:poller"));
+    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Release…"_s));
     ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
     QCoreApplication::processEvents(); // the dialog makes room for what it has read

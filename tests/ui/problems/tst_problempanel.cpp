@@ -142,7 +142,14 @@ private:
     [[nodiscard]] LockTreeItem* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
     [[nodiscard]] Problem problem(ProblemKind kind) const { return row(kind) ? *row(kind)->row.problem : Problem(); }
     void select(ProblemKind kind) const { clickCell(*m_tab, row(kind), LockTreeItem::Status); }
-    void release(ProblemKind kind) const { clickMainAction(*m_tab, row(kind)); }
+    /// Only the menu offers to release the lock of a live holder.
+    void release(ProblemKind kind) const
+    {
+        if (kind == ProblemKind::Blocking)
+            QVERIFY(triggerRowAction(*m_tab, row(kind), u"Release…"_s));
+        else
+            clickMainAction(*m_tab, row(kind));
+    }
     [[nodiscard]] TraceFlow& flow() const { return *m_tab->findChild<TraceFlow*>(); }
     [[nodiscard]] ForceReleaseDialog* dialog() const
     {
@@ -257,7 +264,7 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         qPrintable(blocking));
     QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
     QVERIFY(blocking.startsWith(u"Blocks clients"));
-    QCOMPARE(row(ProblemKind::Blocking)->text(LockTreeItem::Ttl), u"Release…"_s);
+    QCOMPARE(row(ProblemKind::Blocking)->text(LockTreeItem::Ttl), u"History"_s);
     QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
     QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topRow(2), row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topLevelItemCount(), 3, incidentPatience); // no group repeats a problem

@@ -12,6 +12,7 @@
 #include "monitor/groupdeclarer.h"
 #include "monitor/locktree.h"
 #include "monitor/normalgroup.h"
+#include "monitor/rowfacts.h"
 #include "operations/model/safetysettings.h"
 #include "tab/tablecontrol.h"
 #include "table/filterterms.h"
@@ -99,8 +100,10 @@ void TreeControl::fillMenu()
         const LockSubject subject = item->subject();
         const auto request = [this, subject](LockRequest::Action action) { sendLockRequest(*this, action, subject); };
         const std::shared_ptr<const Problem> problem = item->row.problem;
-        if (problem && subject.mostReleased > 0)
-            m_menu->addAction(item->findingText().action, this, [request] { request(LockRequest::Action::Release); });
+        if (problem && subject.mostReleased > 0) {
+            m_menu->addAction(isReleaseMainAction(*problem) ? item->findingText().action : tr("Release…"), this,
+                [request] { request(LockRequest::Action::Release); });
+        }
         m_menu->addAction(tr("History"), this, [request] { request(LockRequest::Action::History); });
         m_menu->addAction(tr("Show in the table"), this, [this, request, problem, pattern = item->row.place.second] {
             if (problem)
