@@ -94,6 +94,16 @@ QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report
     return joinedOutlineParts(lines, u"\n");
 }
 
+QString findingRowDetails(const OutlineRow& row, const ProblemReport& report, bool namesClients)
+{
+    QStringList parts = findingRowExplanation(row, report, namesClients).split(u'\n');
+    if (row.problem && namesClients) {
+        for (const QList<NextStep> steps = nextSteps(*row.problem, {}, 1); const NextStep& step : steps)
+            parts += step.declaration.isEmpty() ? step.text : QString();
+    }
+    return joinedOutlineParts(parts, u"\n\n");
+}
+
 QString suggestedCommandsText(const Problem& problem, const CommandTarget& target, int mostReleased)
 {
     QStringList lines;

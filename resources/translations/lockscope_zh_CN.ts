@@ -958,7 +958,7 @@
     </message>
     <message>
         <source>Presentation mode: hide tokens and hosts, and disable force-release</source>
-        <translation>演示模式：隐藏令牌和主机，并禁用强制释放</translation>
+        <translation>投屏模式：隐藏令牌和主机，并禁用强制释放</translation>
     </message>
     <message>
         <source>Switch to full screen</source>
@@ -1689,7 +1689,7 @@
     </message>
     <message>
         <source>S&amp;ilences…</source>
-        <translation>各项静默(&amp;I)…</translation>
+        <translation>静默列表(&amp;I)…</translation>
     </message>
     <message>
         <source>&amp;Rules…</source>
@@ -2053,7 +2053,7 @@
     </message>
     <message>
         <source>did not finish within %1 and was killed</source>
-        <translation>未在 %1 内完成，已被终止</translation>
+        <translation>未在 %1内完成，已被终止</translation>
     </message>
     <message>
         <source>exited with status %1</source>
@@ -2061,7 +2061,7 @@
     </message>
     <message>
         <source>%1; retrying in %2</source>
-        <translation>%1；%2 后重试</translation>
+        <translation>%1；%2后重试</translation>
     </message>
     <message>
         <source>%1 matches the rule %2</source>
@@ -2532,7 +2532,7 @@
     </message>
     <message>
         <source>The holder is gone: its connection closed, and the lock has not been renewed for %1.</source>
-        <translation>持有者已不存在：其连接已关闭，且锁已有 %1 未续期。</translation>
+        <translation>持有者已不存在：其连接已关闭，且锁已有 %1未续期。</translation>
     </message>
     <message>
         <source>the holder is gone</source>
@@ -2544,7 +2544,7 @@
     </message>
     <message>
         <source>held much longer than similar locks, no renewal for at least %1</source>
-        <translation>持有时间远超同类锁，且已至少 %1 未续期</translation>
+        <translation>持有时间远超同类锁，且已至少 %1未续期</translation>
     </message>
     <message>
         <source>Deadlock</source>
@@ -2576,19 +2576,19 @@
     </message>
     <message>
         <source>The holder is alive: it renewed the lock %1 ago.</source>
-        <translation>持有者仍存活：%1 前刚续期过该锁。</translation>
+        <translation>持有者仍存活：%1前刚续期过该锁。</translation>
     </message>
     <message>
         <source>The holder is alive: it checked its lock %1 ago.</source>
-        <translation>持有者仍存活：%1 前检查过该锁。</translation>
+        <translation>持有者仍存活：%1前检查过该锁。</translation>
     </message>
     <message>
         <source>The holder is silent: it renewed the lock every %1, but stopped %2 ago.</source>
-        <translation>持有者无活动：原本每 %1 续期一次，但已于 %2 前停止。</translation>
+        <translation>持有者无活动：原本每 %1续期一次，但已于 %2前停止。</translation>
     </message>
     <message>
         <source>The holder is silent: no renewal for at least %1. It may still be working.</source>
-        <translation>持有者无活动：已至少 %1 未续期，但可能仍在工作。</translation>
+        <translation>持有者无活动：已至少 %1未续期，但可能仍在工作。</translation>
     </message>
     <message>
         <source>No waiters detected.</source>
@@ -2608,7 +2608,7 @@
     </message>
     <message>
         <source>The last trace of this lock ended %1 ago.</source>
-        <translation>该锁的上一次追踪在 %1 前结束。</translation>
+        <translation>该锁的上一次追踪在 %1前结束。</translation>
     </message>
     <message>
         <source>Only the first %1 possibly stuck locks were assessed</source>
@@ -2794,7 +2794,7 @@
     </message>
     <message>
         <source>%1 waiting (last seen %2 ago): %3</source>
-        <translation>%1 个等待者（最后一次观察到是在 %2 前）：%3</translation>
+        <translation>%1 个等待者（最后一次观察到是在 %2前）：%3</translation>
     </message>
     <message>
         <source>the holders are waiting for each other</source>
@@ -2806,11 +2806,11 @@
     </message>
     <message>
         <source>The holder is gone: its connection (%1) was last seen %2 ago.</source>
-        <translation>持有者已不存在：最后一次发现其连接 %1 是在 %2 前。</translation>
+        <translation>持有者已不存在：最后一次发现其连接 %1 是在 %2前。</translation>
     </message>
     <message>
         <source>The holder&apos;s status is unknown: it was last active %1 ago.</source>
-        <translation>持有者状态未知：其最后一次活动在 %1 前。</translation>
+        <translation>持有者状态未知：其最后一次活动在 %1前。</translation>
     </message>
     <message>
         <source>The holder (client %1) is probably still connected. No renewal was observed.</source>
@@ -2822,7 +2822,7 @@
     </message>
     <message>
         <source>held for at least %1 with no TTL and no activity</source>
-        <translation>无 TTL，已持有至少 %1 且无活动</translation>
+        <translation>无 TTL，已持有至少 %1且无活动</translation>
     </message>
     <message>
         <source>One process, identified only by its tokens. %1</source>
@@ -2844,15 +2844,15 @@
     </message>
     <message>
         <source>%1 is alive, no handover for %2</source>
-        <translation>%1 仍存活，持有者已 %2 未变</translation>
+        <translation>%1 仍存活，持有者已 %2未变</translation>
     </message>
     <message>
         <source>%1 is silent, no handover for %2</source>
-        <translation>%1 无活动，持有者已 %2 未变</translation>
+        <translation>%1 无活动，持有者已 %2未变</translation>
     </message>
     <message>
         <source>%1 holds the lock, no handover for %2</source>
-        <translation>%1 持有该锁，持有者已 %2 未变</translation>
+        <translation>%1 持有该锁，持有者已 %2未变</translation>
     </message>
     <message>
         <source>The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it was not released</source>
@@ -2880,7 +2880,7 @@
     </message>
     <message>
         <source>The holder&apos;s status is unknown: the lock was renewed within the last %1.</source>
-        <translation>持有者状态未知：该锁在最近 %1 内被续期过。</translation>
+        <translation>持有者状态未知：该锁在最近 %1内被续期过。</translation>
     </message>
     <message>
         <source>clients are probably waiting</source>
@@ -2923,7 +2923,7 @@
     </message>
     <message>
         <source>%1, same holder for at least %2</source>
-        <translation>%1，持有者至少 %2 未变</translation>
+        <translation>%1，持有者至少 %2未变</translation>
     </message>
     <message>
         <source>the server refuses writes, so no lock can be acquired</source>
@@ -2955,7 +2955,7 @@
     </message>
     <message>
         <source>%1 (observed %2 earlier)</source>
-        <translation>%1（%2 前观察到）</translation>
+        <translation>%1（%2前观察到）</translation>
     </message>
     <message>
         <source>Some of this evidence is from an earlier observation. The lock has the same token as then, but it may have been released and acquired again.</source>
@@ -2999,7 +2999,7 @@
     </message>
     <message>
         <source>An earlier trace observed this %1 ago.</source>
-        <translation>先前的一次追踪在 %1 前观察到此情况。</translation>
+        <translation>先前的一次追踪在 %1前观察到此情况。</translation>
     </message>
     <message>
         <source>An operator has taken this lock over with Lockscope.</source>
@@ -3007,7 +3007,7 @@
     </message>
     <message>
         <source>If the holder requested the same TTL as the other clients (%1), the lock was last acquired or renewed about %2 ago. This is an estimate.</source>
-        <translation>如果持有者请求的 TTL 与其他客户端相同（%1），则该锁最近一次获取或续期大约在 %2 前。这是估计值。</translation>
+        <translation>如果持有者请求的 TTL 与其他客户端相同（%1），则该锁最近一次获取或续期大约在 %2前。这是估计值。</translation>
     </message>
     <message>
         <source>No action is needed if one skipped attempt is expected during this work.</source>
@@ -3142,7 +3142,7 @@
     </message>
     <message>
         <source>Without a renewal, the TTL clears the problem in %1.</source>
-        <translation>如果不再续期，此问题将在 %1 后随 TTL 到期而消除。</translation>
+        <translation>如果不再续期，此问题将在 %1后随 TTL 到期而消除。</translation>
     </message>
     <message>
         <source>Latest holds:</source>
@@ -3158,7 +3158,7 @@
     </message>
     <message>
         <source>The holder is alive: it renewed or reacquired the lock within the last %1.</source>
-        <translation>持有者存活：它在最近 %1 内续期或重新获取过该锁。</translation>
+        <translation>持有者存活：它在最近 %1内续期或重新获取过该锁。</translation>
     </message>
     <message>
         <source>%1 (the age is unproven)</source>
@@ -3214,7 +3214,7 @@
     </message>
     <message>
         <source>Within %1, %2 hosts acquired and released the lock one after another, without waiting.</source>
-        <translation>在 %1 内，%2 台主机先后获取并释放了该锁，且均未等待。</translation>
+        <translation>在 %1内，%2 台主机先后获取并释放了该锁，且均未等待。</translation>
     </message>
     <message>
         <source>The key counts the free permits of a semaphore, and names no holders.</source>
@@ -3254,11 +3254,11 @@
     </message>
     <message>
         <source>The lock was acquired again after %1.</source>
-        <translation>该锁在 %1 后被再次获取。</translation>
+        <translation>该锁在 %1后被再次获取。</translation>
     </message>
     <message>
         <source>No client has acquired the lock for %1.</source>
-        <translation>已有 %1 没有客户端获取该锁。</translation>
+        <translation>已有 %1没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>During the trace, %1 holds expired and none was released. Longest wait: at least %2.</source>
@@ -3274,7 +3274,7 @@
     </message>
     <message>
         <source>The lock has no TTL, but its value contains a deadline in %1. A waiter may take the lock over then.</source>
-        <translation>该锁没有 TTL，但其值包含一个 %1 后的截止时间。届时等待者可能接管该锁。</translation>
+        <translation>该锁没有 TTL，但其值包含一个 %1后的截止时间。届时等待者可能接管该锁。</translation>
     </message>
     <message>
         <source>An operator has taken this lock over. Ask that operator before you change it. If a recorder was running, history --actions names the operator.</source>
@@ -3302,11 +3302,11 @@
     </message>
     <message>
         <source>Clients keep trying, but the key has not changed for at least %1.</source>
-        <translation>客户端一直在尝试，但该键已至少 %1 没有变化。</translation>
+        <translation>客户端一直在尝试，但该键已至少 %1没有变化。</translation>
     </message>
     <message>
         <source>Clients keep trying, but the key has not changed for at least %1, and has no TTL.</source>
-        <translation>客户端一直在尝试，但该键已至少 %1 没有变化，且没有 TTL。</translation>
+        <translation>客户端一直在尝试，但该键已至少 %1没有变化，且没有 TTL。</translation>
     </message>
     <message>
         <source>Longest wait: at least %1.</source>
@@ -3350,7 +3350,7 @@
     </message>
     <message>
         <source>Waiting clients: %1. No permit has been taken or returned for at least %2.</source>
-        <translation>等待的客户端：%1。至少 %2 内没有许可被获取或归还。</translation>
+        <translation>等待的客户端：%1。至少 %2内没有许可被获取或归还。</translation>
     </message>
     <message>
         <source>acquisitions fail because their TTL is invalid</source>
@@ -3568,11 +3568,11 @@
     </message>
     <message>
         <source>This key may be a lock, and has not changed for at least %1.</source>
-        <translation>此键是疑似锁，且至少 %1 没有变化。</translation>
+        <translation>此键是疑似锁，且至少 %1没有变化。</translation>
     </message>
     <message>
         <source>The lock has not been renewed for at least %1, and a renewal is overdue.</source>
-        <translation>锁已至少 %1 未续期，续期已逾期。</translation>
+        <translation>锁已至少 %1未续期，续期已逾期。</translation>
     </message>
     <message>
         <source>The lock has been held for at least %1, and its job was not found.</source>
@@ -3596,7 +3596,7 @@
     </message>
     <message>
         <source>The key expires in %1.</source>
-        <translation>该键将在 %1 后过期。</translation>
+        <translation>该键将在 %1后过期。</translation>
     </message>
     <message>
         <source>A running job and a killed one look the same.</source>
@@ -3628,7 +3628,7 @@
     </message>
     <message>
         <source>This lock was acquired every %1 until %2, but has not been acquired for at least %3.</source>
-        <translation>此锁在 %2 之前每 %1 被获取一次，但已至少 %3 未被获取。</translation>
+        <translation>此锁在 %2 之前每 %1被获取一次，但已至少 %3未被获取。</translation>
     </message>
     <message>
         <source>The job may have been paused, or may have no work to do.</source>
@@ -3652,7 +3652,7 @@
     </message>
     <message>
         <source>No lock activity was seen in %1.</source>
-        <translation>在 %1 内未见任何锁活动。</translation>
+        <translation>在 %1内未见任何锁活动。</translation>
     </message>
     <message>
         <source>No lock activity was seen.</source>
@@ -3795,7 +3795,7 @@
     </message>
     <message>
         <source>The holder is silent: no activity for at least %1. It may still be working, because a working holder does not touch this kind of lock.</source>
-        <translation>持有者没有动静：至少 %1 没有活动。它可能仍在工作，因为正在工作的持有者不会访问这类锁。</translation>
+        <translation>持有者没有动静：至少 %1没有活动。它可能仍在工作，因为正在工作的持有者不会访问这类锁。</translation>
     </message>
     <message>
         <source>If this is a leader with standbys, add these lines to %1:</source>
@@ -3827,7 +3827,7 @@
     </message>
     <message>
         <source>At %1, a holder released this lock after %2, and at once acquired %3 again, which it had held inside this lock. It then continued without this lock.</source>
-        <translation>在 %1，某持有者在持有 %2 后释放了此锁，并立即重新获取了此前嵌套在此锁内持有的 %3，随后在没有此锁的情况下继续工作。</translation>
+        <translation>在 %1，某持有者在持有 %2后释放了此锁，并立即重新获取了此前嵌套在此锁内持有的 %3，随后在没有此锁的情况下继续工作。</translation>
     </message>
     <message>
         <source>The remaining work may need only the inner lock.</source>
@@ -3875,7 +3875,7 @@
     </message>
     <message>
         <source>The TTL clears the problem in %1.</source>
-        <translation>TTL 将在 %1 后消除此问题。</translation>
+        <translation>TTL 将在 %1后消除此问题。</translation>
     </message>
     <message>
         <source>One thread holds these locks. If they form a multi-lock, its waiters stay blocked until all of them are free.</source>
@@ -4010,7 +4010,7 @@
     </message>
     <message>
         <source>Restored. The lock expires in %1.</source>
-        <translation>已恢复。锁将在 %1 后过期。</translation>
+        <translation>已恢复。锁将在 %1后过期。</translation>
     </message>
     <message>
         <source>The key is free. The lock will be restored without a TTL.</source>
@@ -4097,7 +4097,7 @@
     </message>
     <message>
         <source>%1 after %2</source>
-        <translation>%1，于 %2 后</translation>
+        <translation>%1，于 %2后</translation>
     </message>
     <message>
         <source>undoes entry %1</source>
@@ -4173,7 +4173,7 @@
     </message>
     <message>
         <source>none within %1</source>
-        <translation>%1 内无人获取</translation>
+        <translation>%1内无人获取</translation>
     </message>
     <message>
         <source>restored by entry %1</source>
@@ -4528,7 +4528,7 @@ are recorded here before any command is sent to the server.</source>
     <name>lockscope::CautionBox</name>
     <message>
         <source>This key is a lock: release it any&amp;way</source>
-        <translation>此键是锁：仍然释放(&amp;D)</translation>
+        <translation>此键是锁：仍然释放(&amp;W)</translation>
     </message>
     <message>
         <source>Release even thou&amp;gh this cannot be undone</source>
@@ -5063,7 +5063,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>in %1, unless it is renewed</source>
-        <translation>%1 后（除非续期）</translation>
+        <translation>%1后（除非续期）</translation>
     </message>
     <message>
         <source>Held since</source>
@@ -5381,7 +5381,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>NO REPLY: the data is %1 old</source>
-        <translation>无响应：当前显示的是 %1 前的数据</translation>
+        <translation>无响应：当前显示的是 %1前的数据</translation>
     </message>
     <message>
         <source>show only possibly stuck locks</source>
@@ -6335,7 +6335,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>(no client acquired the lock within %1)</source>
-        <translation>（%1 内没有客户端获取该锁）</translation>
+        <translation>（%1内没有客户端获取该锁）</translation>
     </message>
     <message>
         <source>verify the hash chain; exit with code 1 if the chain is broken</source>
@@ -6621,7 +6621,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>the lock was not released and will expire in %1</source>
-        <translation>锁未释放，将在 %1 后过期</translation>
+        <translation>锁未释放，将在 %1后过期</translation>
     </message>
     <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
@@ -7433,7 +7433,7 @@ are recorded here before any command is sent to the server.</source>
     <message numerus="yes">
         <source>%1 events recorded in %2 and saved to %3</source>
         <translation>
-            <numerusform>%2 内共录制 %1 个事件，已保存到 %3</numerusform>
+            <numerusform>%2内共录制 %1 个事件，已保存到 %3</numerusform>
         </translation>
     </message>
     <message>
@@ -7622,7 +7622,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>(acquired by %1 after %2)</source>
-        <translation>（%2 后被 %1 获取）</translation>
+        <translation>（%2后被 %1 获取）</translation>
     </message>
     <message>
         <source>whole: %1 in %2 (file %3); last hash %4</source>
@@ -8776,7 +8776,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>No reply for %1</source>
-        <translation>已 %1 没有响应</translation>
+        <translation>已 %1没有响应</translation>
     </message>
     <message>
         <source>Partial, scanning</source>
@@ -8784,7 +8784,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The server is not responding. The data shown is %1 old.</source>
-        <translation>服务器没有响应。当前显示的是 %1 前的数据。</translation>
+        <translation>服务器没有响应。当前显示的是 %1前的数据。</translation>
     </message>
     <message>
         <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
@@ -9977,7 +9977,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Tokens and hosts are hidden in presentation mode.</source>
-        <translation>演示模式下，令牌和主机已隐藏。</translation>
+        <translation>投屏模式下，令牌和主机已隐藏。</translation>
     </message>
 </context>
 <context>
@@ -11496,7 +11496,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Run chec&amp;ks</source>
-        <translation>运行检查(&amp;A)</translation>
+        <translation>运行检查(&amp;K)</translation>
     </message>
     <message>
         <source>The checks have not run yet. They are read-only and take a few seconds.</source>
@@ -12602,7 +12602,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Search a&amp;gain</source>
-        <translation>重新搜索(&amp;L)</translation>
+        <translation>重新搜索(&amp;G)</translation>
     </message>
     <message>
         <source>Searching for matches</source>
@@ -12960,7 +12960,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Search a&amp;gain</source>
-        <translation>重新搜索(&amp;L)</translation>
+        <translation>重新搜索(&amp;G)</translation>
     </message>
     <message>
         <source>Searching for locks</source>
@@ -13060,7 +13060,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave presentation mode.</source>
-        <translation>演示模式会隐藏持有者，因此无法强制释放。按 F8 退出演示模式。</translation>
+        <translation>投屏模式会隐藏持有者，因此无法强制释放。按 F8 退出投屏模式。</translation>
     </message>
     <message>
         <source>This production connection is read-only. Enable writes first.</source>
@@ -13268,7 +13268,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1, %2 ago</source>
-        <translation>%1，%2 前</translation>
+        <translation>%1，%2前</translation>
     </message>
     <message>
         <source>Enter an absolute or relative time, or paste a timestamp from a log.</source>
@@ -13643,7 +13643,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>If you release the locks, other clients can acquire them immediately. If you keep them, they are no longer renewed and will expire within %1.</source>
-        <translation>如果释放这些锁，其他客户端可以立即获取。如果保留这些锁，续期将停止，锁会在 %1 内过期。</translation>
+        <translation>如果释放这些锁，其他客户端可以立即获取。如果保留这些锁，续期将停止，锁会在 %1内过期。</translation>
     </message>
 </context>
 <context>
@@ -13936,7 +13936,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Clear inac&amp;tive</source>
-        <translation>清除非活动项(&amp;D)</translation>
+        <translation>清除非活动项(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -14198,11 +14198,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The old holder reacquired the lock after %1, so it is still running.</source>
-        <translation>原持有者在 %1 后重新获取了锁，说明其仍在运行。</translation>
+        <translation>原持有者在 %1后重新获取了锁，说明其仍在运行。</translation>
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>
-        <translation>%1 内没有客户端获取该锁。</translation>
+        <translation>%1内没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>The next holder is unknown because the lock could not be read.</source>
@@ -14242,11 +14242,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The release was undone after %1.</source>
-        <translation>该释放已在 %1 后被撤销。</translation>
+        <translation>该释放已在 %1后被撤销。</translation>
     </message>
     <message>
         <source>A client acquired the lock after %1. The token does not identify the client.</source>
-        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
+        <translation>某个客户端在 %1后获取了该锁。无法从令牌判断是哪个客户端。</translation>
     </message>
     <message>
         <source>The fencing counter is at %1. Resources that check fencing tokens will reject requests from the old holder.</source>
@@ -14274,7 +14274,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The lock was acquired by %2 after %1</source>
-        <translation>该锁在 %1 后被 %2 获取</translation>
+        <translation>该锁在 %1后被 %2 获取</translation>
     </message>
     <message>
         <source>An operator has taken this lock over. Ask that operator before you change it.</source>
@@ -14456,7 +14456,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>
-        <translation>%1 内没有客户端获取该锁。</translation>
+        <translation>%1内没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>the server did not reply at %1; this note shows the last known state</source>
@@ -14480,11 +14480,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Another holder (token %2) acquired the lock %1 later.</source>
-        <translation>%1 后，另一个持有者（令牌 %2）获取了该锁。</translation>
+        <translation>%1后，另一个持有者（令牌 %2）获取了该锁。</translation>
     </message>
     <message>
         <source>in %1, unless it is renewed</source>
-        <translation>%1 后（除非续期）</translation>
+        <translation>%1后（除非续期）</translation>
     </message>
     <message>
         <source>the holder information could not be read</source>
@@ -15356,7 +15356,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>violation</source>
-        <translation>破坏</translation>
+        <translation>违规</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %2 clients</source>
@@ -15457,7 +15457,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Locks held for less than %1 may be missed.</source>
-        <translation>持有时间不足 %1 的锁可能被漏掉。</translation>
+        <translation>持有时间不足 %1的锁可能被漏掉。</translation>
     </message>
     <message>
         <source>Locks held for less than the scan interval may be missed.</source>
@@ -15774,7 +15774,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>lock %1 (%2 %3 ago), last held by %4</source>
-        <translation>锁 %1（%3 前%2），最后的持有者 %4</translation>
+        <translation>锁 %1（%3前%2），最后的持有者 %4</translation>
     </message>
     <message>
         <source>Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started watching. The ≤ sign marks an upper bound, and ~ marks an estimate.</source>
@@ -15877,7 +15877,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The holder renews the lock about every %1.</source>
-        <translation>持有者大约每 %1 续期一次。</translation>
+        <translation>持有者大约每 %1续期一次。</translation>
     </message>
     <message>
         <source>No events since Lockscope started watching.</source>
@@ -16301,7 +16301,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The server confirmed the token and TTL %1 ago.</source>
-        <translation>服务器在 %1 前确认了令牌和 TTL。</translation>
+        <translation>服务器在 %1前确认了令牌和 TTL。</translation>
     </message>
     <message>
         <source>at most %1</source>
@@ -16321,7 +16321,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
-        <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
+        <translation>按本机时钟，锁已于 %1前过期。正在等待服务器确认。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -16752,7 +16752,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>In the last %1: in use for %2, a problem for %3, not observed for %4.</source>
-        <translation>最近 %1 内：使用 %2，存在问题 %3，未观测 %4。</translation>
+        <translation>最近 %1内：使用 %2，存在问题 %3，未观测 %4。</translation>
     </message>
     <message>
         <source>Click Diagnose to identify holders and waiters.</source>
@@ -16807,7 +16807,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 did not reply within %2.</source>
-        <translation>%1 在 %2 内未响应。</translation>
+        <translation>%1 在 %2内未响应。</translation>
     </message>
     <message>
         <source>Server %1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.</source>
@@ -16873,7 +16873,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>&amp;Enable for the whole server</source>
-        <translation>为整个服务器启用(&amp;S)</translation>
+        <translation>为整个服务器启用(&amp;E)</translation>
     </message>
     <message>
         <source>Enable keyspace notifications?</source>
@@ -17423,7 +17423,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>History: viewing %1 (%2 ago).</source>
-        <translation>历史：正在查看 %1（%2 前）。</translation>
+        <translation>历史：正在查看 %1（%2前）。</translation>
     </message>
 </context>
 <context>
@@ -17621,7 +17621,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Holders, servers and commands are hidden in presentation mode.</source>
-        <translation>演示模式下隐藏持有者、服务器和命令。</translation>
+        <translation>投屏模式下隐藏持有者、服务器和命令。</translation>
     </message>
 </context>
 <context>
@@ -18632,7 +18632,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>, reacquired %1 later</source>
-        <translation>，%1 后被其他客户端获取</translation>
+        <translation>，%1后被其他客户端获取</translation>
     </message>
 </context>
 <context>
@@ -20069,7 +20069,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Violations</source>
-        <translation>破坏</translation>
+        <translation>违规</translation>
     </message>
     <message>
         <source>%1/s</source>
@@ -20357,7 +20357,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>%1 is lagging: it did not catch up with the master within %2</source>
-        <translation>%1 存在延迟：未能在 %2 内追上主节点</translation>
+        <translation>%1 存在延迟：未能在 %2内追上主节点</translation>
     </message>
 </context>
 <context>
@@ -20577,7 +20577,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>C&amp;ontinue anyway</source>
-        <translation>仍然继续(&amp;G)</translation>
+        <translation>仍然继续(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Wait for the reply</source>
@@ -20852,7 +20852,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>outdated: no reply for %1</source>
-        <translation>已过时：已有 %1 未收到响应</translation>
+        <translation>已过时：已有 %1未收到响应</translation>
     </message>
     <message>
         <source>locks may be evicted when memory is full</source>
@@ -20860,7 +20860,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>polling only: locks held for less than %1 may be missed</source>
-        <translation>仅轮询：可能遗漏持有时间短于 %1 的锁</translation>
+        <translation>仅轮询：可能遗漏持有时间短于 %1的锁</translation>
     </message>
     <message>
         <source>Pause the plots without stopping data collection (Space)</source>
@@ -20911,7 +20911,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>Traces show client addresses, so they are disabled in presentation mode. Press F8 to leave presentation mode.</source>
-        <translation>追踪会显示客户端地址，因此在演示模式下不可用。按 F8 退出演示模式。</translation>
+        <translation>追踪会显示客户端地址，因此在投屏模式下不可用。按 F8 退出投屏模式。</translation>
     </message>
 </context>
 <context>
@@ -20958,7 +20958,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>no reply within %1</source>
-        <translation>%1 内没有响应</translation>
+        <translation>%1内没有响应</translation>
     </message>
     <message>
         <source>the connection was closed</source>
@@ -21054,7 +21054,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>the reply is too slow: less than 16 KiB arrived within %1</source>
-        <translation>响应过慢：%1 内收到的数据不足 16 KiB</translation>
+        <translation>响应过慢：%1内收到的数据不足 16 KiB</translation>
     </message>
     <message>
         <source>a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB. With --since, the limit is 1024 MiB</source>
@@ -21144,7 +21144,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>&amp;Match:</source>
-        <translation>匹配(&amp;W)：</translation>
+        <translation>匹配(&amp;M)：</translation>
     </message>
     <message>
         <source>There are no active silences.</source>
@@ -21834,7 +21834,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>no reply to %1 within %2.</source>
-        <translation>%2 内未收到对 %1 的响应。</translation>
+        <translation>%2内未收到对 %1 的响应。</translation>
     </message>
     <message>
         <source>A reply must end with a line feed. The adapter wrote &apos;%1&apos;</source>
@@ -22679,11 +22679,11 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>renewed %1 ago; too few renewals to determine an interval</source>
-        <translation>%1 前续期；续期次数太少，无法确定间隔</translation>
+        <translation>%1前续期；续期次数太少，无法确定间隔</translation>
     </message>
     <message>
         <source>renewed every %1, most recently %2 ago</source>
-        <translation>每 %1 续期一次，最近一次在 %2 前</translation>
+        <translation>每 %1续期一次，最近一次在 %2前</translation>
     </message>
     <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.</source>
@@ -22703,11 +22703,11 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
-        <translation>该锁原本每 %1 续期一次，但续期已停止。上次续期：%2前。错过的续期：%3 次。如果不再续期，该锁将会过期。</translation>
+        <translation>该锁原本每 %1续期一次，但续期已停止。上次续期：%2前。错过的续期：%3 次。如果不再续期，该锁将会过期。</translation>
     </message>
     <message>
         <source>The lock has been held for %1 without a renewal. It expires in %2.</source>
-        <translation>该锁已被持有 %1，期间未续期，将在 %2 后过期。</translation>
+        <translation>该锁已被持有 %1，期间未续期，将在 %2后过期。</translation>
     </message>
     <message>
         <source>The token refers to connection %1 (%2), which no longer exists. The connection was last seen %3 ago.</source>
@@ -22723,7 +22723,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>The lock has been held for %1. It expires in %2.</source>
-        <translation>此锁已被持有 %1，将在 %2 后过期。</translation>
+        <translation>此锁已被持有 %1，将在 %2后过期。</translation>
     </message>
     <message>
         <source>the library does not renew this lock by itself</source>
@@ -22811,7 +22811,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>&amp;Remove mark</source>
-        <translation>移除标记(&amp;F)</translation>
+        <translation>移除标记(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</source>
@@ -22940,7 +22940,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>The server has not replied for %1. The current holder is unknown.</source>
-        <translation>服务器已有 %1 没有响应。当前持有者未知。</translation>
+        <translation>服务器已有 %1没有响应。当前持有者未知。</translation>
     </message>
     <message>
         <source>The lock is still held.</source>
@@ -23250,11 +23250,11 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>renewed %1 ago</source>
-        <translation>%1 前续期</translation>
+        <translation>%1前续期</translation>
     </message>
     <message>
         <source>last active %1 ago</source>
-        <translation>最后活动于 %1 前</translation>
+        <translation>最后活动于 %1前</translation>
     </message>
     <message>
         <source>connection closed</source>
@@ -23540,7 +23540,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
-        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
+        <translation>有客户端正在等待 %1，但其持有者已至少 %2未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
     </message>
     <message>
         <source>This may be a deadlock: the holder of %1 is also inactive, and each holder may be waiting for the other&apos;s lock. To check, take thread dumps of the waiters. A trace can confirm a deadlock only if the holders renew their locks.</source>
@@ -24060,7 +24060,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>so far</source>
-        <translation>截至目前</translation>
+        <translation>（暂计）</translation>
     </message>
     <message>
         <source>none since %1</source>
@@ -24432,7 +24432,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <name>lockscope::ViolationModel</name>
     <message>
         <source>Violation</source>
-        <translation>破坏</translation>
+        <translation>违规</translation>
     </message>
     <message>
         <source>Cause</source>
@@ -24566,7 +24566,7 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
     <message>
         <source>the data is %1 old</source>
-        <translation>数据已有 %1 未更新</translation>
+        <translation>数据已有 %1未更新</translation>
     </message>
     <message>
         <source>Rescanning</source>

@@ -18,6 +18,8 @@ private Q_SLOTS:
     void lupdateFindsNothingNew();
     void everyMessageIsFinished();
     void placeholdersAreKept();
+    void mnemonicsAreKept();
+    void noSpaceFollowsADuration();
     void faultsAreFound();
 };
 
@@ -189,6 +191,36 @@ void TranslationFilesTest::everyMessageIsFinished()
 void TranslationFilesTest::placeholdersAreKept()
 {
     const QStringList names = withOtherPlaceholders(readMessages(readText(translationFile(QStringLiteral("zh_CN")))));
+    QVERIFY2(names.isEmpty(), qPrintable(names.join(QLatin1Char('\n'))));
+}
+
+// Then mnemonics that are unique in English are also unique in Chinese, in every dialog and state.
+void TranslationFilesTest::mnemonicsAreKept()
+{
+    static const QRegularExpression mnemonic(QStringLiteral("(?<!&)&([A-Za-z])"));
+    QStringList names;
+    for (const QList<Message> all = readMessages(readText(translationFile(QStringLiteral("zh_CN"))));
+         const Message& message : all) {
+        if (mnemonic.match(message.source).captured(1).toUpper()
+            != mnemonic.match(message.translations.first()).captured(1).toUpper())
+            names += message.name();
+    }
+    QVERIFY2(names.isEmpty(), qPrintable(names.join(QLatin1Char('\n'))));
+}
+
+// A Chinese duration ends with its unit, and Chinese has no spaces between words.
+void TranslationFilesTest::noSpaceFollowsADuration()
+{
+    static const QRegularExpression duration(QStringLiteral("(?|(%\\d) (?:ago|old|later)|[Ww]ithin (%\\d)(?! s| ms))"));
+    QStringList names;
+    for (const QList<Message> all = readMessages(readText(translationFile(QStringLiteral("zh_CN"))));
+         const Message& message : all) {
+        const QString placeholder = duration.match(message.source).captured(1);
+        for (const QChar word : QStringView(u"前后内未")) {
+            if (!placeholder.isEmpty() && message.translations.first().contains(placeholder + u' ' + word))
+                names += message.name();
+        }
+    }
     QVERIFY2(names.isEmpty(), qPrintable(names.join(QLatin1Char('\n'))));
 }
 

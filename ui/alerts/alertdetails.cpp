@@ -75,8 +75,7 @@ AlertDetails::AlertDetails(QWidget* parent)
     m_locks->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_silence->setObjectName(QStringLiteral("silenceNotice"));
     auto* top = addParts(new QHBoxLayout, { { m_cause, 1 }, { m_silence, 0, Qt::AlignTop } });
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }),
-        { top, m_evidence, { m_actions, 0, Qt::AlignLeading }, m_locks });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }), { top, m_evidence, m_locks });
     m_actions->setCommands([this] {
         return QList<LockActionBar::Command> { { tr("Command to inspect"), m_notice.look },
             { tr("Command to diagnose"), m_notice.diagnose }, { tr("Command to trace"), m_notice.trace },

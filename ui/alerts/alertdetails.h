@@ -32,6 +32,8 @@ public:
 
     void showNotice(const Notice& notice);
     [[nodiscard]] LockSubject subject() const; ///< the selected lock, or else all locks of the alert
+    /// For the page to place outside the area that scrolls.
+    [[nodiscard]] LockActionBar* actionBar() const { return m_actions; }
 
 Q_SIGNALS:
     void silenceWanted(const QString& noticeId);

@@ -51,7 +51,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     , m_elsewhere(new QCheckBox(this))
     , m_reason(new QLineEdit(this))
     , m_missing(new QLabel(this))
-    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("&Restore"), this))
+    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("Re&store"), this))
     , m_close(new QPushButton(tr("&Cancel"), this))
 {
     build(entry);

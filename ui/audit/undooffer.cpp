@@ -2,7 +2,6 @@
 #include "audit/undooffer.h"
 
 #include "base/text/bytetext.h"
-#include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/session.h"
 #include "common/widgets/messagestrip.h"
@@ -30,7 +29,6 @@ UndoOffer::UndoOffer(MessageStrip& strip, const Session& session, QWidget* windo
     connect(m_strip.addButton(tr("&Restore…")), &QPushButton::clicked, this, &UndoOffer::take);
     connect(&m_strip, &MessageStrip::closed, this, &UndoOffer::withdraw);
     connect(&session, &Session::deploymentChanged, this, &UndoOffer::withdraw);
-    connect(&Presentation::instance(), &Presentation::changed, this, &UndoOffer::withdraw);
     connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::drop);
     connect(&session.sentActs(), &SentActs::acquiredAgain, this, &UndoOffer::drop);
     m_check.setSingleShot(true);

@@ -176,7 +176,7 @@ QWidget* IncidentsPage::buildStory()
             Q_EMIT exportRequested(*incident);
     });
     m_incidentButtons = { visit, save };
-    auto* buttons = addParts(new QHBoxLayout, { m_actions, boxStretch(), visit, save });
+    auto* buttons = addParts(new QHBoxLayout, { m_actions, m_alert->actionBar(), boxStretch(), visit, save });
     addParts(flushLayout<QVBoxLayout>(pane), { { area, 1 }, buttons });
     return pane;
 }
@@ -316,6 +316,7 @@ void IncidentsPage::showStory()
     m_alert->setVisible(hasAlert);
     m_actions->setSubject(hasAlert && !hasStory ? m_alert->subject() : subjectOfEntry(entry));
     m_actions->setVisible(!hasAlert); // the alert has the same buttons
+    m_alert->actionBar()->setVisible(hasAlert);
     for (QWidget* button : std::as_const(m_incidentButtons))
         button->setVisible(entry.incident.has_value());
     m_incidentButtons.constLast()->setEnabled(!Presentation::isOn()); // an export names clients

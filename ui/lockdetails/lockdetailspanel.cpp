@@ -80,6 +80,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
     m_token->setMaximumLines(4);
     m_pages->addWidget(buildEmptyPage());
     m_pages->addWidget(buildPage(actions));
+    m_pages->addWidget(buildFindingPage());
     flushLayout<QVBoxLayout>(this)->addWidget(m_pages);
     setMinimumWidth(280);
     connect(&session, &Session::deploymentChanged, this, [this] {
@@ -108,9 +109,20 @@ QWidget* LockDetailsPanel::buildEmptyPage()
     return text;
 }
 
+QWidget* LockDetailsPanel::buildFindingPage()
+{
+    auto* area = new QScrollArea;
+    setUpScrolling(area, tr("Details of the selected problem"));
+    area->setWidget(new QWidget);
+    m_finding = textLabel({}, area->widget());
+    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, boxStretch(1) });
+    return area;
+}
+
 QWidget* LockDetailsPanel::buildPage(const Actions& actions)
 {
     auto* content = new QWidget;
+    m_database = mutedLabel({}, content);
     auto* top = addParts(new QHBoxLayout, { m_state, boxStretch() });
     auto* copy = new QToolButton(content);
     copy->setText(tr("Copy as"));
@@ -120,7 +132,7 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     copy->setMenu(actions.copyMenu);
     addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_summary, makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more,
+        { top, m_key, m_database, m_summary, makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more,
             buildRest(actions), boxStretch() });
     auto* area = new QScrollArea;
     setUpScrolling(area, tr("Details of the selected lock"));
@@ -256,8 +268,15 @@ void LockDetailsPanel::showNothing()
 {
     m_record.reset();
     m_lookDelay->stop();
-    m_pages->setCurrentIndex(0);
+    m_pages->setCurrentIndex(m_hasFinding ? 2 : 0);
     Q_EMIT lockChanged();
+}
+
+void LockDetailsPanel::setFinding(const QString& text)
+{
+    m_finding->setText(text);
+    if (std::exchange(m_hasFinding, !text.isEmpty()) == text.isEmpty() && !m_record)
+        showNothing();
 }
 
 std::optional<LockRecord> LockDetailsPanel::unlisted() const
@@ -304,6 +323,9 @@ void LockDetailsPanel::refresh()
             lock, now, m_isRecorded ? QString() : usualHoldText(lock, m_session.trace().problems().diagnosis()));
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
+    const WatchStatus& status = m_session.shownStatus();
+    m_database->setText(tr("Database %1").arg(lock.database));
+    m_database->setVisible(status.databases.size() > 1 || lock.database != status.databases.value(0, status.database));
     // A recorded lock has no meaningful times or token in the live view, nor has a live one in the past.
     const bool isOfShownTime = m_isRecorded == m_session.past().has_value();
     m_more->setVisible(isOfShownTime);
@@ -316,7 +338,7 @@ void LockDetailsPanel::refresh()
     const QString holders = holdersText(lock, now);
     m_holders->setHidden(holders.isEmpty());
     setLiveText(m_holders, holders);
-    m_facts->show(lock, m_session.shownStatus(), now, m_gone);
+    m_facts->show(lock, status, now, m_gone);
     refreshHabits(lock, now);
 }
 

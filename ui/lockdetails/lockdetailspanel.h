@@ -47,6 +47,9 @@ public:
     /// The shown lock as it is now; null: it is gone.
     void updateLock(const LockRecord* record);
     void showNothing();
+    /// The evidence and advice of a problem or lead, which are shown while there is no lock; empty: none.
+    void setFinding(const QString& text);
+    [[nodiscard]] bool hasFinding() const { return m_hasFinding; }
     /// Puts the keyboard on the words that say why it is in its state.
     void showExplanation();
     void look(); ///< asks the server again, at once
@@ -56,7 +59,7 @@ public:
     [[nodiscard]] std::optional<LockRecord> unlisted() const;
 
 Q_SIGNALS:
-    void lockChanged(); ///< lock() is another one, has changed or is gone
+    void lockChanged(); ///< lock() is another one, has changed or is gone, or hasFinding() has changed
 
 private:
     QWidget* buildPage(const Actions& actions);
@@ -66,6 +69,7 @@ private:
     QWidget* buildSuspicions();
     QWidget* buildHistory();
     QWidget* buildEmptyPage();
+    QWidget* buildFindingPage();
     void refresh();
     void refreshHabits(const LockRecord& lock, SteadyTime now);
     void forgetSelections();
@@ -78,8 +82,11 @@ private:
     const Session& m_session;
     std::optional<LockRecord> m_record;
     bool m_gone = false;
+    bool m_hasFinding = false;
     bool m_isRecorded = false; // m_record comes from a recording, and its times are on the recording's clock
     QWidget* m_rest = nullptr;
+    QLabel* m_database = nullptr;
+    QLabel* m_finding = nullptr;
     ActivityModel* m_history;
     QStackedWidget* m_pages;
     Badge* m_state;

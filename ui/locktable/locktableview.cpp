@@ -390,6 +390,7 @@ void LockTableView::setEmptyText(const QString& title, const QString& detail)
 {
     d->emptyTitle = title;
     d->emptyDetail = detail;
+    setAccessibleDescription(d->model->rowCount() == 0 ? title : QString());
     if (d->model->rowCount() == 0)
         viewport()->update();
 }

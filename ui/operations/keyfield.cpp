@@ -49,6 +49,7 @@ void KeyField::setKey(const QByteArray& key)
 {
     const QSignalBlocker quiet(m_edit);
     m_edit->setText(displayText(key));
+    m_edit->selectAll(); // typing replaces the suggestion
     m_typing->stop();
     ++m_question;
     m_typed = m_edit->text().toUtf8();

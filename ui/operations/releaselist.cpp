@@ -56,7 +56,7 @@ QString stateText(const ReleaseCandidate& candidate, bool isStale)
 {
     if (!candidate.result)
         return candidate.excluded ? ReleaseList::tr("skipped") : lookWord(candidate, isStale);
-    QString text = releaseSummary({ *candidate.result }).section(QLatin1Char(' '), 1);
+    QString text = releaseOutcomeWord(*candidate.result);
     if (const std::optional<LockInspection>& later = candidate.result->afterwards) {
         const bool isSame = later->exists && later->token == candidate.result->target.expectedToken;
         text += QStringLiteral(", ")

@@ -162,9 +162,13 @@ QString releaseSummary(const QList<ForceReleaseResult>& results)
         const auto count = std::count_if(results.begin(), results.end(),
             [outcome](const ForceReleaseResult& result) { return shownOutcome(result) == outcome; });
         if (count > 0)
-            parts += QStringLiteral("%1 %2").arg(count).arg(outcomeWord(outcome));
+            parts += ReleaseWords::tr("%L1 %2", "a number of locks and their outcome")
+                         .arg(count)
+                         .arg(outcomeWord(outcome));
     }
     return parts.join(QStringLiteral(", "));
 }
+
+QString releaseOutcomeWord(const ForceReleaseResult& result) { return outcomeWord(shownOutcome(result)); }
 
 } // namespace lockscope

@@ -15,6 +15,8 @@ namespace lockscope {
 [[nodiscard]] QString releaseResultLines(const QList<ForceReleaseResult>& results);
 /// `2 released, 1 holder changed`.
 [[nodiscard]] QString releaseSummary(const QList<ForceReleaseResult>& results);
+/// The outcome of one lock, as the summary names it.
+[[nodiscard]] QString releaseOutcomeWord(const ForceReleaseResult& result);
 
 /// For a released lock: who acquired it next, or what happens to its row.
 [[nodiscard]] QString afterReleaseText(const ForceReleaseResult& result);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/searchresults.h"
 
+#include "base/async/workerpool.h"
 #include "base/text/bytetext.h"
 #include "common/session.h"
 #include "common/style/icons.h"
@@ -39,12 +40,15 @@ SearchResults::SearchResults(const Session& session, const LockTableModel& table
 void SearchResults::setRecording(const QString& file)
 {
     m_recording = file;
-    setText(m_query ? QString::fromUtf8(m_query->text()) : QString());
+    setText(m_text);
 }
 
 void SearchResults::setText(const QString& text)
 {
+    m_text = text;
     m_query = queryOfFilter(text);
+    ++m_latestStart;
+    Q_EMIT matchesChanged(false);
     m_choosesFirst = false;
     m_search.reset();
     m_progress.stop();
@@ -72,8 +76,15 @@ void SearchResults::start()
             listed += *lock;
     }
     m_choosesFirst = m_choosesFirst && listed.isEmpty();
-    m_search = std::make_unique<FilterSearch>(m_session.deployment(), *m_query, m_recording, listed);
-    m_progress.start(std::chrono::milliseconds(150));
+    m_search.reset();
+    runInPool<ExcludedLockSearch>(this, { m_table.census(), LockFilter::parse(m_text), *m_query }, &findExcludedLocks,
+        [this, listed, number = ++m_latestStart](const ExcludedLockSearch& job) {
+            if (number != m_latestStart)
+                return;
+            m_search
+                = std::make_unique<FilterSearch>(m_session.deployment(), job.query, m_recording, listed, job.found);
+            m_progress.start(std::chrono::milliseconds(150));
+        });
 }
 
 void SearchResults::refresh()
@@ -87,6 +98,7 @@ void SearchResults::refresh()
         = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
     const bool hasRows = m_table.rowCount() > 0;
     m_matches = answer.matches;
+    Q_EMIT matchesChanged(!m_matches.isEmpty());
     QStringList lines = answer.lines;
     if (isFinal && lines.isEmpty() && !hasRows && !m_recording.isEmpty() && m_query->mayBeName())
         lines += tr("Search the recorded holders for \"%1\"").arg(displayText(m_query->text()));
@@ -109,8 +121,9 @@ void SearchResults::refresh()
 
 void SearchResults::choose(int row)
 {
-    if (row < m_matches.size())
-        Q_EMIT keyChosen(m_matches.at(row).key, m_matches.at(row).database, m_matches.at(row).lastHeldMs == 0);
+    // A held lock is selected like any row. A key that was never recorded has no history, but the details can read it.
+    if (const LockMatch match = m_matches.value(row); row < m_matches.size())
+        Q_EMIT keyChosen(match.key, match.database, match.isHeld || match.lastHeldMs == 0);
     else if (m_query)
         Q_EMIT holderChosen(QString::fromUtf8(m_query->text()));
 }

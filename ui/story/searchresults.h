@@ -29,7 +29,8 @@ public:
     void chooseFirst();
 
 Q_SIGNALS:
-    void keyChosen(const QByteArray& key, qint32 database, bool isOnlyOnServer);
+    void keyChosen(const QByteArray& key, qint32 database, bool showsDetails);
+    void matchesChanged(bool hasMatches);
     void holderChosen(const QString& text);
 
 private:
@@ -44,6 +45,8 @@ private:
     QTimer m_typing;
     QTimer m_progress;
     QString m_recording;
+    QString m_text;
+    quint64 m_latestStart = 0; // the result of an earlier one is outdated
     std::optional<LockQuery> m_query;
     std::unique_ptr<FilterSearch> m_search;
     QList<LockMatch> m_matches; // in the order of the rows

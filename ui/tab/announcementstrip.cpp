@@ -3,7 +3,6 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
-#include "common/presentation.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QCoreApplication>
@@ -15,7 +14,6 @@ MessageStrip* makeAnnouncementStrip(QWidget* parent)
     auto* strip = new MessageStrip(parent);
     strip->setObjectName(QStringLiteral("announcements"));
     strip->setClosable(true);
-    QObject::connect(&Presentation::instance(), &Presentation::changed, strip, &MessageStrip::clear);
     QObject::connect(strip, &MessageStrip::closed, strip, &MessageStrip::clear);
     return strip;
 }
@@ -25,7 +23,7 @@ void showAnnouncements(MessageStrip& strip, const QList<Announcement>& announcem
     constexpr qsizetype mostEarlier = 3;
     constexpr int longestLine = 300;
     for (const Announcement& announcement : announcements) {
-        if (isOwnAnnouncement(announcement) || Presentation::isOn())
+        if (isOwnAnnouncement(announcement))
             continue;
         const QStringList earlier = QString(strip.text() + u'\n' + strip.detail()).split(u'\n', Qt::SkipEmptyParts);
         const QString text = QCoreApplication::translate("lockscope::Announcements", "Announced at %1: %2")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/bannerarea.h"
 
+#include "common/presentation.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 
@@ -10,6 +11,16 @@
 #include <algorithm>
 
 namespace lockscope {
+
+namespace {
+
+bool isAlarmingBanner(const QWidget* banner)
+{
+    const auto* strip = qobject_cast<const MessageStrip*>(banner);
+    return strip && (strip->tone() == Tone::Warning || strip->tone() == Tone::Danger);
+}
+
+} // namespace
 
 BannerArea::BannerArea(QWidget* parent)
     : QWidget(parent)
@@ -23,7 +34,13 @@ BannerArea::BannerArea(QWidget* parent)
     m_next->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_next->hide();
     connect(m_next, &QToolButton::clicked, this, [this] {
-        m_queue.move(0, m_queue.size() - 1);
+        if (const auto shown = std::ranges::find(m_queue, false, &Entry::isWithheld); shown != m_queue.end())
+            std::rotate(shown, shown + 1, m_queue.end());
+        showFirst();
+    });
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
+        for (Entry& entry : m_queue)
+            entry.isWithheld = Presentation::isOn() && (entry.kind == Kind::Result || entry.kind == Kind::Private);
         showFirst();
     });
     addParts(flushLayout<QHBoxLayout>(this, 0), { { m_column, 1 }, m_next });
@@ -41,7 +58,8 @@ void BannerArea::add(QWidget* banner, Kind kind)
     m_column->addWidget(holder);
     m_all.append({ banner, kind });
     banner->installEventFilter(this);
-    if (const auto* strip = qobject_cast<MessageStrip*>(banner); strip && kind == Kind::Result)
+    if (const auto* strip = qobject_cast<MessageStrip*>(banner);
+        strip && (kind == Kind::Result || kind == Kind::Private))
         connect(strip, &MessageStrip::messageShown, this, [this, banner] { enqueue(banner); });
     if (hasMessage)
         enqueue(banner);
@@ -61,9 +79,13 @@ bool BannerArea::eventFilter(QObject* watched, QEvent* event)
 void BannerArea::enqueue(const QObject* banner)
 {
     const auto isIt = [banner](const Entry& entry) { return entry.banner == banner; };
-    const Entry added = *std::ranges::find_if(m_all, isIt);
+    Entry added = *std::ranges::find_if(m_all, isIt);
+    added.isWithheld = added.kind == Kind::Private && Presentation::isOn();
     m_queue.removeIf(isIt);
     qsizetype place = added.kind == Kind::Hint ? m_queue.size() : 0;
+    while (place > 0 && m_queue.at(place - 1).kind == Kind::Hint && isAlarmingBanner(added.banner)
+        && !isAlarmingBanner(m_queue.at(place - 1).banner))
+        --place;
     while (added.kind != Kind::Question && place < m_queue.size() && m_queue.at(place).kind == Kind::Question)
         ++place;
     m_queue.insert(place, added);
@@ -72,10 +94,12 @@ void BannerArea::enqueue(const QObject* banner)
 
 void BannerArea::showFirst()
 {
+    QList<Entry> offered = m_queue;
+    offered.removeIf([](const Entry& entry) { return entry.isWithheld; });
     for (const Entry& entry : std::as_const(m_all))
-        entry.banner->parentWidget()->setVisible(!m_queue.isEmpty() && entry.banner == m_queue.constFirst().banner);
-    m_next->setText(tr("%Ln more", "messages", int(m_queue.size()) - 1));
-    m_next->setVisible(m_queue.size() > 1);
+        entry.banner->parentWidget()->setVisible(!offered.isEmpty() && entry.banner == offered.constFirst().banner);
+    m_next->setText(tr("%Ln more", "messages", int(offered.size()) - 1));
+    m_next->setVisible(offered.size() > 1);
 }
 
 } // namespace lockscope

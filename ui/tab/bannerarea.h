@@ -9,15 +9,17 @@ class QVBoxLayout;
 namespace lockscope {
 
 /// Shows at most one of a tab's banners. Each banner shows and hides itself as usual; the area decides which one the
-/// user sees, and offers the others through a button. GUI thread.
+/// user sees, and offers the others through a button. Presentation mode withholds earlier results, which may name
+/// hosts, until the mode ends. GUI thread.
 class BannerArea final : public QWidget {
     Q_OBJECT
 public:
     enum class Kind : quint8 {
         Question, ///< needs an answer; no other kind replaces it
         Result, ///< a MessageStrip that comes to the front with each new message
+        Private, ///< a Result that is never shown in presentation mode
         State, ///< comes to the front when it appears
-        Hint, ///< waits behind the others
+        Hint, ///< waits behind the others, but a warning passes hints that are none
     };
     explicit BannerArea(QWidget* parent);
 
@@ -30,6 +32,7 @@ private:
     struct Entry {
         QWidget* banner;
         Kind kind;
+        bool isWithheld = false;
     };
     void enqueue(const QObject* banner);
     void showFirst();
@@ -37,7 +40,7 @@ private:
     QVBoxLayout* m_column;
     QToolButton* m_next;
     QList<Entry> m_all;
-    QList<Entry> m_queue; // those with a message; the first is visible
+    QList<Entry> m_queue; // those with a message; the first that is not withheld is visible
 };
 
 } // namespace lockscope

@@ -111,7 +111,7 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     buildLocksPage(context);
     buildCentre();
     buildStatusBar();
-    new PresentationSwitch(context);
+    new PresentationSwitch(context, *findChild<BannerArea*>());
     buildMenus();
     wireActions();
     wireTable();
@@ -200,8 +200,10 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
         { m_problems->panel(), filterBar(), m_connection->completeness(), tree, view(), details(),
             m_operations->holdings(), m_story->results(), control->menu() });
     // Open details stay while the selection passes a group, so that the columns do not jump.
-    connect(details(), &LockDetailsPanel::lockChanged, page,
-        [this, page, tree] { page->setHasLock(details()->lock() || (details()->isVisible() && tree->selectedRow())); });
+    connect(details(), &LockDetailsPanel::lockChanged, page, [this, page, tree] {
+        page->setHasLock(
+            details()->lock() || details()->hasFinding() || (details()->isVisible() && tree->selectedRow()));
+    });
     connect(m_table, &TableControl::tableWanted, page, &LocksPage::showTable);
     connect(page, &LocksPage::viewChanged, control, &TreeControl::followDetails);
     connect(control, &TreeControl::lockShown, this, [this](const LockRecord& lock) {
@@ -235,9 +237,9 @@ void DeploymentTab::buildCentre()
     banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
     banners->add(m_families, BannerArea::Kind::Hint);
     m_announcements = makeAnnouncementStrip(this);
-    banners->add(m_announcements, BannerArea::Kind::Result);
+    banners->add(m_announcements, BannerArea::Kind::Private);
     banners->add(m_notice, BannerArea::Kind::Result);
-    banners->add(m_operations->undoStrip(), BannerArea::Kind::Result);
+    banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
     auto* content = new QVBoxLayout;
     content->addWidget(banners);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);

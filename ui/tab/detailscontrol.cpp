@@ -7,6 +7,8 @@
 #include "lockdetails/lockcopy.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "lockdetails/valueviewer.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "past/recordingkeeper.h"
 #include "tab/lockshare.h"
@@ -31,6 +33,12 @@ DetailsControl::DetailsControl(
     wireCopying();
     connect(m_panel, &LockDetailsPanel::lockChanged, this, &DetailsControl::updateActions);
     connect(&context.session, &Session::statusChanged, this, &DetailsControl::updateActions);
+    // Beside a search, the details would be mistaken for its result.
+    connect(table.filterBar(), &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
+        if (const std::optional<LockRecord>& lock = m_panel->lock();
+            lock && filter.errors().isEmpty() && !filter.accepts(*lock, m_table.model()->now()))
+            m_panel->showNothing();
+    });
 }
 
 LockDetailsPanel* DetailsControl::makePanel()

@@ -3,7 +3,10 @@
 
 #include "board/wallboard.h"
 #include "common/presentation.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "tab/bannerarea.h"
 #include "tab/pagelist.h"
 
 #include <QActionGroup>
@@ -20,11 +23,19 @@ constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, Ac
 
 } // namespace
 
-PresentationSwitch::PresentationSwitch(const WindowContext& context)
+PresentationSwitch::PresentationSwitch(const WindowContext& context, BannerArea& banners)
     : QObject(context.window)
     , m_context(context)
     , m_resting(new QActionGroup(this))
+    , m_notice(new MessageStrip(context.window))
 {
+    m_notice->setClosable(true);
+    banners.add(m_notice, BannerArea::Kind::Hint);
+    const TraceFlow* flow = &context.session.trace().flow();
+    connect(flow, &TraceFlow::changed, this, [this, flow] {
+        if (!Presentation::isOn())
+            m_wasTracing = flow->step() == TraceFlow::Step::Running;
+    });
     m_resting->setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     for (const ActionId id : resting)
         m_resting->addAction(context.registry.action(id));
@@ -36,16 +47,35 @@ PresentationSwitch::PresentationSwitch(const WindowContext& context)
 void PresentationSwitch::follow()
 {
     const bool isOn = Presentation::isOn();
-    m_context.notice.clear();
+    QAction* holdings = m_context.registry.action(ActionId::ShowHoldings);
+    m_notice->clear();
     if (isOn) {
+        m_page = m_context.pages.current();
+        m_hadHoldings = holdings->isChecked();
         closeWindows();
         for (QAction* action : m_resting->actions())
             action->setChecked(false); // a panel
-        m_context.notice.showMessage(Tone::Info, tr("Tokens and hosts are hidden until you press F8 again."));
+        showNotice();
     }
     m_resting->setEnabled(!isOn);
+    if (!isOn && m_hadHoldings)
+        holdings->setChecked(true);
+    if (!isOn && m_context.pages.current() == ActionId::FocusTable && std::ranges::count(resting, m_page) > 0)
+        m_context.pages.open(m_page);
     for (QWidget* widget : m_context.window->findChildren<QWidget*>())
         widget->update();
+}
+
+void PresentationSwitch::showNotice()
+{
+    const bool hidesError = !m_context.notice.isHidden() && m_context.notice.tone() == Tone::Danger;
+    QStringList effects;
+    if (hidesError)
+        effects += tr("An error message is hidden too, because it may name a host.");
+    if (std::exchange(m_wasTracing, false))
+        effects += tr("The running trace was stopped.");
+    m_notice->showMessage(hidesError ? Tone::Danger : Tone::Info,
+        tr("Tokens and hosts are hidden until you press F8 again."), effects.join(u'\n'));
 }
 
 void PresentationSwitch::closeWindows() const

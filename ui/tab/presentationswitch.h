@@ -7,18 +7,27 @@ class QActionGroup;
 
 namespace lockscope {
 
-/// Presentation mode as one window keeps it: what would show tokens or hosts is closed, and rests until it is over.
+class BannerArea;
+
+/// Presentation mode in one tab: closes and disables what would show tokens or hosts, and reopens the page and the
+/// panel afterwards. GUI thread.
 class PresentationSwitch final : public QObject {
     Q_OBJECT
 public:
-    explicit PresentationSwitch(const WindowContext& context);
+    PresentationSwitch(const WindowContext& context, BannerArea& banners);
 
 private:
     void follow();
+    void showNotice();
     void closeWindows() const;
 
     const WindowContext m_context;
     QActionGroup* m_resting; // while it is off they are as their owners want them
+    MessageStrip* m_notice;
+    // The state before the mode was turned on.
+    ActionId m_page = ActionId::FocusTable;
+    bool m_hadHoldings = false;
+    bool m_wasTracing = false;
 };
 
 } // namespace lockscope

@@ -60,12 +60,12 @@ void StoryControl::wireSearch()
     connect(filter, &FilterBar::filterChanged, this, [this, filter] { m_results->setText(filter->text()); });
     connect(qobject_cast<QLineEdit*>(filter->searchBox()), &QLineEdit::returnPressed, m_results,
         &SearchResults::chooseFirst);
-    connect(m_results, &SearchResults::keyChosen, this,
-        [this](const QByteArray& key, qint32 database, bool isOnlyOnServer) {
-            // A key that was never recorded has no history, but the details can read it.
-            sendLockRequest(*m_results, isOnlyOnServer ? LockRequest::Action::Show : LockRequest::Action::History,
+    connect(
+        m_results, &SearchResults::keyChosen, this, [this](const QByteArray& key, qint32 database, bool showsDetails) {
+            sendLockRequest(*m_results, showsDetails ? LockRequest::Action::Show : LockRequest::Action::History,
                 { { { key, database } } });
         });
+    connect(m_results, &SearchResults::matchesChanged, &m_table, &TableControl::setHasOtherMatches);
     connect(m_results, &SearchResults::holderChosen, this,
         [this](const QString& holder) { show({})->showHoldsOf(holder); });
 }

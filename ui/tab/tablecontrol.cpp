@@ -172,12 +172,16 @@ void TableControl::wireLooks()
         m_context.notice.showMessage(Tone::Info, tr("At most %Ln locks can be selected at a time.", nullptr, limit),
             tr("Use the filter to narrow the list first."));
     });
-    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
-        // Who holds what may stand in the filter as well.
+    connect(&Presentation::instance(), &Presentation::changed, this, [this, hidden = QString()]() mutable {
+        if (const QString text = std::exchange(hidden, {}); !text.isEmpty() && m_filterBar->text().isEmpty())
+            m_filterBar->setText(text);
+        // A filter can name a holder, too.
         if (Presentation::isOn()
             && std::ranges::any_of(parseFilterClauses(m_filterBar->text()),
-                [](const FilterClause& clause) { return clause.field == FilterField::Holder; }))
+                [](const FilterClause& clause) { return clause.field == FilterField::Holder; })) {
+            hidden = m_filterBar->text();
             m_filterBar->setText({});
+        }
     });
     QAction* pause = m_context.registry.action(ActionId::PauseTable);
     connect(pause, &QAction::toggled, m_view, &LockTableView::setPaused);
@@ -218,6 +222,12 @@ void TableControl::setTreeSelection(const QList<LockRecord>& locks)
 {
     m_treeSelection = locks;
     Q_EMIT treeSelectionChanged();
+}
+
+void TableControl::setHasOtherMatches(bool hasMatches)
+{
+    if (std::exchange(m_hasOtherMatches, hasMatches) != hasMatches)
+        showEmptyText();
 }
 
 void TableControl::apply(LockDelta&& delta)
@@ -285,7 +295,9 @@ void TableControl::showEmptyText()
         reason = EmptyReason::Filtered;
     const bool isSandbox = m_session.deployment() && m_session.deployment()->isSandbox();
     const bool isPast = m_session.past() && reason == EmptyReason::NoLocks;
-    const EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
+    EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
+    if (m_hasOtherMatches)
+        text = { tr("The matches are listed above"), tr("Click a match to open it.") };
     m_view->setEmptyText(text.title, text.detail);
     const bool isEmpty = m_model->totalCount() == 0 && !m_session.past();
     const bool isReached = status.link == LinkState::Ready;

@@ -6,6 +6,7 @@
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/storyreport.h"
 #include "table/filtersyntax.h"
+#include "table/lockrows.h"
 
 #include <QCoreApplication>
 
@@ -31,7 +32,7 @@ QString searchResultLine(const LockMatch& match, const LockStory& story, const Q
     if (!match.isLock && databases.contains(match.database))
         ending = FilterSearchText::tr("not recognized as a lock");
     const QString line = matchLines({ match }, databases, 1).value(0);
-    return ending.isEmpty() ? line : QString(line.chopped(1) + u", " + ending + u')');
+    return ending.isEmpty() || match.isHeld ? line : QString(line.chopped(1) + u", " + ending + u')');
 }
 
 } // namespace
@@ -50,10 +51,21 @@ std::optional<LockQuery> queryOfFilter(const QString& filter)
     return text.size() < shortestSearchText ? std::nullopt : std::optional(LockQuery::ofArgument(text));
 }
 
-FilterSearch::FilterSearch(
-    Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed)
+void findExcludedLocks(ExcludedLockSearch& job)
+{
+    constexpr qsizetype mostFound = 100;
+    for (quint32 slot = 0; slot < job.all.rows->slotEnd() && job.found.size() < mostFound; ++slot) {
+        const LockRecord* lock = job.all.rows->at(slot);
+        if (lock && job.query.fit(lock->key) != NameFit::None && !job.filter.accepts(*lock, job.all.now))
+            job.found += *lock;
+    }
+}
+
+FilterSearch::FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording,
+    QList<LockRecord> listed, QList<LockRecord> excluded)
     : m_query(query)
     , m_listed(std::move(listed))
+    , m_excluded(std::move(excluded))
     , m_lookup(deployment && m_listed.isEmpty()
               ? std::make_unique<NameLookup>(*deployment, query, recording, longestKeySearch)
               : std::make_unique<NameLookup>(query, recording))
@@ -68,7 +80,7 @@ FilterSearch::Answer FilterSearch::answer(const QList<qint32>& databases) const
     const FoundKeys keys = m_lookup->keys();
     const RecordedMatches recorded = m_lookup->recorded();
     QueryMatcher matcher(m_query);
-    for (const LockRecord& lock : m_listed)
+    for (const QList<LockRecord> held = m_listed + m_excluded; const LockRecord& lock : held)
         matcher.takeHeld(lock, 0);
     for (const QList<LockMatch> found = keys.matches + recorded.matches; const LockMatch& match : found)
         matcher.add(match);
@@ -78,7 +90,10 @@ FilterSearch::Answer FilterSearch::answer(const QList<qint32>& databases) const
         const auto isOfKey = [&match](const StoryEvent& event) { return event.key == match.key; };
         const auto latest = std::find_if(recorded.story.crbegin(), recorded.story.crend(), isOfKey);
         const bool isOpen = latest != recorded.story.crend() && latest->step < StoryStep::Released;
-        if (match.isHeld || (!m_listed.isEmpty() && (isOpen || match.lastHeldMs >= recorded.lastMs)))
+        const bool hasRow = match.isHeld || (!m_listed.isEmpty() && (isOpen || match.lastHeldMs >= recorded.lastMs));
+        const auto isMatch
+            = [&match](const LockRecord& lock) { return lock.key == match.key && lock.database == match.database; };
+        if (hasRow && std::ranges::none_of(m_excluded, isMatch))
             continue;
         result.matches += match;
         result.lines += searchResultLine(match, recorded.story, databases);

@@ -2,11 +2,22 @@
 #pragma once
 
 #include "deployment/search/namelookup.h"
+#include "table/locksearch.h"
 
 namespace lockscope {
 
 /// The key, pattern or name that a filter consists of; nothing if it has other conditions, or is too short to search.
 [[nodiscard]] std::optional<LockQuery> queryOfFilter(const QString& filter);
+
+/// A filter compares text literally, because it also selects locks to release. A name ignores separators, so it can
+/// fit held locks that the filter excludes. A value, for a worker.
+struct ExcludedLockSearch {
+    LockCensus all;
+    LockFilter filter;
+    LockQuery query { {}, LockQuery::Kind::Name };
+    QList<LockRecord> found {}; ///< at most 100
+};
+void findExcludedLocks(ExcludedLockSearch& job);
 
 /// Finds what a filtered table cannot show: locks that have ended, keys in other databases, and keys that were not
 /// recognized as locks. Use it from the deployment's thread.
@@ -20,8 +31,9 @@ public:
     };
 
     /// `listed` are the first rows of the table. Only without them does it scan the servers. `deployment` may be null,
-    /// and `recording` may be empty.
-    FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed);
+    /// and `recording` may be empty. `excluded` are held locks that fit the query, but not the filter's literal text.
+    FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed,
+        QList<LockRecord> excluded = {});
 
     [[nodiscard]] bool isRunning() const;
     /// The results so far. `databases` are those of the table.
@@ -30,6 +42,7 @@ public:
 private:
     const LockQuery m_query;
     const QList<LockRecord> m_listed;
+    const QList<LockRecord> m_excluded;
     std::unique_ptr<NameLookup> m_lookup;
 };
 

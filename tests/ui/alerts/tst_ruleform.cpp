@@ -2,6 +2,7 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/alertdetails.h"
 #include "alerts/rulestext.h"
+#include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "locktable/filterbar.h"
 #include "ui/livewindow.h"
@@ -184,9 +185,12 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     const AlertDetails& details = *live.part<AlertDetails>();
     const QString server = live.cli.server().socketPath();
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(details).contains(u"secret-host"), patienceMs);
+    details.window()->resize(1280, 480);
+    QTRY_COMPARE_WITH_TIMEOUT(details.actionBar()->visibleRegion(), QRegion(details.actionBar()->rect()), patienceMs);
+    QVERIFY(!details.isAncestorOf(details.actionBar())); // the details scroll
     // The commands under "Copy as" name the server.
     const auto copiedTexts = [&details] {
-        QMenu* menu = details.findChild<QToolButton*>(u"copyLocks"_s)->menu();
+        QMenu* menu = details.actionBar()->findChild<QToolButton*>(u"copyLocks"_s)->menu();
         Q_EMIT menu->aboutToShow();
         QString texts;
         for (const QList<QAction*> actions = menu->actions(); QAction * action : actions) {

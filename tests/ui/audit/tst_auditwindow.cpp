@@ -241,7 +241,7 @@ void AuditWindowTest::restoreAsksAndActs()
     QTRY_VERIFY(dialog->message()->text().contains(QStringLiteral("key is free")));
     const auto* reason = dialog->findChild<QLineEdit*>();
     QTRY_VERIFY(reason->height() >= reason->sizeHint().height()); // the dialog has made room for the message
-    auto* restore = named<QPushButton>(*dialog, QStringLiteral("&Restore"));
+    auto* restore = named<QPushButton>(*dialog, QStringLiteral("Re&store"));
     QVERIFY(reason->text().startsWith(u"undo: "));
     dialog->findChild<QLineEdit*>()->clear();
     QVERIFY(!restore->isEnabled());
@@ -288,7 +288,7 @@ void AuditWindowTest::anEntryOfAnotherServerComesHereOnlyIfWanted()
     QTRY_VERIFY(elsewhere->isVisible());
     QVERIFY(!elsewhere->isChecked());
     QVERIFY(elsewhere->text().contains((*here)->socketPath()));
-    auto* restore = named<QPushButton>(dialog, QStringLiteral("&Restore"));
+    auto* restore = named<QPushButton>(dialog, QStringLiteral("Re&store"));
     dialog.findChild<QLineEdit*>()->setText(QStringLiteral("moved"));
     QVERIFY(!restore->isEnabled());
     elsewhere->click();
@@ -335,7 +335,7 @@ void AuditWindowTest::enterNeverRestores()
     QTRY_COMPARE(deployment.restores().size(), 1);
     auto* reason = dialog->findChild<QLineEdit*>();
     QTest::keyClicks(reason, QStringLiteral("why not"));
-    auto* button = named<QPushButton>(*dialog, QStringLiteral("&Restore"));
+    auto* button = named<QPushButton>(*dialog, QStringLiteral("Re&store"));
     QTRY_VERIFY(button->isEnabled());
     QTest::keyClick(reason, Qt::Key_Return);
     QTest::keyClick(reason, Qt::Key_Enter);
@@ -382,7 +382,7 @@ void AuditWindowTest::aReadOnlyConnectionRefuses()
     RestoreDialog* dialog = window.restoreDialog();
     QTRY_COMPARE(deployment.restores().size(), 1);
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("it was alive"));
-    auto* restore = named<QPushButton>(*dialog, QStringLiteral("&Restore"));
+    auto* restore = named<QPushButton>(*dialog, QStringLiteral("Re&store"));
     QVERIFY(!restore->isEnabled());
     QTRY_VERIFY(says(*dialog, QStringLiteral("Enable writes first")));
     auto* strip = dialog->findChild<EnvironmentStrip*>();

@@ -291,6 +291,7 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
 
 void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
 {
+    QTest::failOnWarning(QRegularExpression(u"QPainter"_s));
     select(ProblemKind::Blocking);
     actionIn(m_tab, "moreDetails")->setChecked(true);
     QString details;

@@ -5,6 +5,7 @@
 #include "common/sessiontrace.h"
 #include "deployment/traceflow.h"
 #include "incidents/incidentstory.h"
+#include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
 #include "problems/problempanel.h"
@@ -35,6 +36,8 @@ private Q_SLOTS:
     void aNameLeadsToAnExpiryWithoutATrace();
     void aTracedDoubleRunSurvivesInTheRecording();
     void theSearchLooksBeyondTheTable();
+    void theSearchNeverContradictsItself();
+    void detailsExplainAProblemWithoutALock();
     void thePageWorksByKeyboard();
     void presentationModeNumbersTheClients();
     void theNextHolderHasItsNameEverywhere();
@@ -222,22 +225,60 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
 
 void StoryPageTest::theSearchLooksBeyondTheTable()
 {
-    m_server->client.run(
-        { "SET", "job-lock:default:weeklyInvoice", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
     m_server->client.run({ "SET", "myapp:jobs:tax-sync", "1" });
     m_server->client.run({ "SELECT", "2" });
     m_server->client.run({ "SET", "lock:daily-export", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
-    search(u"weekly-invoice"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->model()->rowCount(), 1, patience);
     search(u"daily export"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(
         found().startsWith(u"lock:daily-export") && found().contains(u"database 2"), qPrintable(found()), patience);
+    QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*m_tab->details()).contains(u"Database 2"), patience);
     search(u"tax-sync"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(found().contains(u"not recognized as a lock"), qPrintable(found()), patience);
     search(u"no-such-job"_s);
     QTRY_VERIFY_WITH_TIMEOUT(found().contains(u"recorded holders"), patience);
     QVERIFY(visibleText(*m_tab->findChild<SearchResults*>()).contains(u"(databases: 0, 2)"));
     keepPictures(u"search-nothing"_s);
+}
+
+void StoryPageTest::theSearchNeverContradictsItself()
+{
+    m_server->client.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    m_server->client.run({ "SET", "lock:other", "0b1d6c3f5a8e47d2b9c4f6a1e3d58702", "PX", "600000" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 2, patience);
+    const auto keyInDetails = [this] { return m_tab->details()->lock().value_or(LockRecord()).key; };
+    search(u"other"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 1, patience);
+    m_tab->showLock(m_tab->model()->recordAt(0)->id);
+    QCOMPARE(keyInDetails(), "lock:other");
+    search(u"monthly-close"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(found(), QLatin1StringView(key) + u"  (held)"_s, patience);
+    QVERIFY2(m_tab->view()->accessibleDescription().contains(u"listed above"),
+        qPrintable(m_tab->view()->accessibleDescription()));
+    QCOMPARE(keyInDetails(), QByteArray());
+    keepPictures(u"search-held"_s);
+    QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->selectedLocks().value(0).key, key, patience);
+    QVERIFY(!visibleText(*m_tab->details()).contains(u"Database"));
+}
+
+void StoryPageTest::detailsExplainAProblemWithoutALock()
+{
+    m_server->client.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 1, patience);
+    m_server->client.run({ "FLUSHALL" });
+    const auto row = [this] {
+        return treeRow(*m_tab, [](const LockTreeItem& item) { return item.row.problem && !item.row.mainLock(); });
+    };
+    showTree(*m_tab);
+    QTRY_VERIFY_WITH_TIMEOUT(row() && treeOf(*m_tab)->isVisible(), patience);
+    const QString headline = row()->findingText().headline;
+    treeOf(*m_tab)->setCurrentItem(row());
+    QVERIFY(m_tab->details()->isVisible());
+    QVERIFY2(visibleText(*m_tab->details()).contains(headline), qPrintable(visibleText(*m_tab->details())));
+    keepPictures(u"finding"_s);
+    treeOf(*m_tab)->clearSelection();
+    QVERIFY(!m_tab->details()->isVisible());
 }
 
 void StoryPageTest::thePageWorksByKeyboard()

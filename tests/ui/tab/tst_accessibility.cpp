@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/batchrestoredialog.h"
+#include "audit/restoredialog.h"
 #include "base/text/translations.h"
 #include "connections/connectioneditor.h"
 #include "connections/credentialsstrip.h"
@@ -53,6 +55,7 @@ private Q_SLOTS:
     void everyWidgetHasAName();
     void mnemonicsAreUnique_data();
     void mnemonicsAreUnique();
+    void typingReplacesTheSuggestedKey();
     void everyActionHasAShortcut();
     void shortcutsAreUnique();
     void shortcutListNamesEveryAction();
@@ -279,6 +282,12 @@ void AccessibilityTest::mnemonicsAreUnique()
     fixture.fake->put("lock:mine", "t", 60s);
     QTRY_VERIFY(fixture.select("lock:mine"));
     openEverything(fixture);
+    // No action opens these.
+    const Session& session = *fixture.window.findChild<Session*>();
+    RestoreDialog restore(session, {});
+    restore.show();
+    BatchRestoreDialog batch(session, { { 1, "lock:a", false }, { 2, "lock:b", false } }, nullptr);
+    batch.show();
     QStringList doubles;
     QStringList added;
     int dialogs = 0;
@@ -315,6 +324,19 @@ void AccessibilityTest::mnemonicsAreUnique()
     doubles.removeDuplicates();
     QVERIFY2(doubles.isEmpty(), qPrintable(doubles.join(QLatin1Char('\n'))));
     QVERIFY2(added.isEmpty(), qPrintable(added.join(QLatin1Char('\n'))));
+}
+
+void AccessibilityTest::typingReplacesTheSuggestedKey()
+{
+    WindowFixture fixture;
+    fixture.fake->put("lock:mine", "t", 60s);
+    QTRY_VERIFY(fixture.select("lock:mine"));
+    const QWidget* dialog = fixture.window.pages().open(ActionId::Acquire);
+    QTRY_VERIFY(dialog->isActiveWindow());
+    auto* key = qobject_cast<QLineEdit*>(dialog->focusWidget());
+    QVERIFY(key && key->text() == u"lock:mine");
+    QTest::keyClicks(key, QStringLiteral("lock:new"));
+    QCOMPARE(key->text(), QStringLiteral("lock:new"));
 }
 
 void AccessibilityTest::everyActionHasAShortcut()

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/presentation.h"
 
+#include "audit/undooffer.h"
 #include "board/boardfigure.h"
 #include "board/wallboard.h"
+#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
+#include "tab/bannerarea.h"
+#include "tab/pagelist.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -26,6 +30,8 @@ private Q_SLOTS:
     void copiesSayThatTheyAreHidden();
     void nothingIsEndedUnseen();
     void allIsBackAfterwards();
+    void hiddenStateComesBack();
+    void theNoticeWaitsBehindBadNews();
     void theBoardShowsThreeFigures();
     void theBoardNeverShowsOldFigures();
 };
@@ -124,6 +130,47 @@ void PresentationTest::allIsBackAfterwards()
         QVERIFY2(fixture.action(ActionId(id))->isEnabled() == before[id],
             qPrintable(fixture.action(ActionId(id))->objectName()));
     QTRY_VERIFY(everythingShown(fixture.window).contains(QStringLiteral("zebra-secret")));
+}
+
+void PresentationTest::hiddenStateComesBack()
+{
+    WindowFixture fixture;
+    fixture.fake->put("orders:42", "zebra-secret", 60s);
+    QTRY_VERIFY(fixture.select("orders:42"));
+    fixture.action(ActionId::CopyLink)->trigger();
+    ForceReleaseResult released;
+    released.canRestore = true;
+    fixture.window.findChild<UndoOffer*>()->offer({ released }, 0);
+    fixture.window.filterBar()->setText(QStringLiteral("holder:zebra"));
+    fixture.window.pages().open(ActionId::ShowHoldings);
+    fixture.window.pages().open(ActionId::ShowServer);
+    const auto* banners = fixture.window.findChild<BannerArea*>();
+    fixture.action(ActionId::Presentation)->trigger();
+    QVERIFY(visibleText(*banners).contains(u"F8") && !buttonIn(*banners, QStringLiteral("Restore")));
+    QVERIFY(!fixture.action(ActionId::ShowHoldings)->isChecked());
+    fixture.action(ActionId::Presentation)->trigger();
+    QVERIFY(buttonIn(*banners, QStringLiteral("Restore")));
+    banners->findChild<QAbstractButton*>(QStringLiteral("nextBanner"))->click();
+    QVERIFY(visibleText(*banners).contains(u"Link copied."));
+    QVERIFY(fixture.action(ActionId::ShowHoldings)->isChecked());
+    QCOMPARE(fixture.window.pages().current(), ActionId::ShowServer);
+    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder:zebra"));
+}
+
+void PresentationTest::theNoticeWaitsBehindBadNews()
+{
+    WindowFixture fixture;
+    QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
+    const auto* banners = fixture.window.findChild<BannerArea*>();
+    const auto showsBadNews = [banners] {
+        return std::ranges::any_of(banners->findChildren<MessageStrip*>(),
+            [](const MessageStrip* strip) { return strip->isVisible() && strip->tone() == Tone::Danger; });
+    };
+    fixture.fake->lose(makeError(ErrorKind::ConnectionLost));
+    QTRY_VERIFY(showsBadNews());
+    fixture.action(ActionId::Presentation)->trigger();
+    QVERIFY(showsBadNews());
+    QVERIFY(!everythingShown(fixture.window).contains(u"cache-1"));
 }
 
 void PresentationTest::theBoardShowsThreeFigures()

@@ -403,6 +403,8 @@ void TracePanelTest::hidesResultsInPresentationModeAndHistory()
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.fixture.waitUntilMonitored(false));
     QVERIFY(!showsHolder() && !action->isEnabled() && !ui.page().isVisible());
     QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
+    QVERIFY(std::ranges::any_of(ui.window.findChildren<QLabel*>(),
+        [](const QLabel* label) { return label->text() == u"The running trace was stopped."; }));
 }
 
 void TracePanelTest::namesSavesAndOffersKeys()

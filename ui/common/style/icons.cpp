@@ -72,6 +72,8 @@ QIcon themedIcon(const QString& name)
 
 QPixmap tintedPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio)
 {
+    if (size <= 0) // a button is painted before its layout has given it room
+        return {};
     // The table calls this for each row of each frame, and QString::arg() would take longer than drawing the icon.
     const QString cacheKey = QLatin1StringView("lockscope/") + name + u'/' + QString::number(color.rgb(), 16) + u'/'
         + QString::number(size) + u'/' + QString::number(qRound(devicePixelRatio * 1000));

@@ -31,6 +31,7 @@ TreeControl::TreeControl(const WindowContext& context, const Parts& parts)
     connect(&parts.tree, &LockTree::menuRequested, m_menu, [this](const QPoint& at) { m_menu->popup(at); });
     connect(&parts.tree, &LockTree::itemSelectionChanged, this, [this] { followSelection(true); });
     connect(&parts.tree, &LockTree::refreshed, this, [this] { followSelection(false); });
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] { followSelection(false); });
     connect(&parts.tree, &LockTree::groupChosen, this, [&table = parts.table](const QByteArray& pattern) {
         if (pattern.isEmpty())
             Q_EMIT table.tableWanted();
@@ -68,6 +69,9 @@ void TreeControl::followSelection(bool isNew)
     }
     publishSelection();
     const SharedLock lock = item ? item->row.mainLock() : SharedLock();
+    m_parts.details.setFinding(item && item->isFinding() && !lock
+            ? findingRowDetails(item->row, item->sources.report, !Presentation::isOn())
+            : QString());
     const LockRecord* held = lock ? m_parts.table.model()->record(lock->id) : nullptr;
     const bool isShown = lock && LockPlace(lock->database, lock->key) == m_shown;
     if (!item || (isShown ? !held || !m_parts.details.isGone() : !isNew && !held))
