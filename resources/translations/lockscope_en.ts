@@ -225,6 +225,20 @@
             <numerusform>%n more unverified groups are not shown. Use --verbose to show all.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n holds expired instead of being released.</source>
+        <translation>
+            <numerusform>%n hold expired instead of being released.</numerusform>
+            <numerusform>%n holds expired instead of being released.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The server also sent %n replies with error %1, for unknown keys.</source>
+        <translation>
+            <numerusform>The server also sent %n reply with error %1, for an unknown key.</numerusform>
+            <numerusform>The server also sent %n replies with error %1, for unknown keys.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditWindow</name>
@@ -1381,16 +1395,6 @@
         <translation>
             <numerusform>The Locks page lists %n more problem that this trace does not show.</numerusform>
             <numerusform>The Locks page lists %n more problems that this trace does not show.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::TrendStrip</name>
-    <message numerus="yes">
-        <source>%Ln groups are quiet</source>
-        <translation>
-            <numerusform>%Ln group is quiet</numerusform>
-            <numerusform>%Ln groups are quiet</numerusform>
         </translation>
     </message>
 </context>

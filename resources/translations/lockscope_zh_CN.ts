@@ -3885,6 +3885,31 @@
         <source>Seen by the diagnosis of %1.</source>
         <translation>此情况由 %1 的诊断发现。</translation>
     </message>
+    <message>
+        <source>%1; latest expiry at %2</source>
+        <translation>%1；最近一次过期发生在 %2</translation>
+    </message>
+    <message>
+        <source>≥%1 blocked now (%2 ago: %3)</source>
+        <translation>当前 ≥%1 个被阻塞（%2前：%3 个）</translation>
+    </message>
+    <message>
+        <source>%1 ago: %2</source>
+        <comment>an old count of clients</comment>
+        <translation>%1前：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n holds expired instead of being released.</source>
+        <translation>
+            <numerusform>%n 次持有过期而未被释放。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The server also sent %n replies with error %1, for unknown keys.</source>
+        <translation>
+            <numerusform>服务器还返回了 %n 次 %1 错误，涉及的键未知。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -15895,6 +15920,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Token</source>
         <translation>令牌</translation>
     </message>
+    <message>
+        <source>Details of the selected problem</source>
+        <translation>所选问题的详细信息</translation>
+    </message>
+    <message>
+        <source>Database %1</source>
+        <translation>数据库 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockFacts</name>
@@ -16763,6 +16796,22 @@ To declare what is normal for some keys, add lines like these to
         <comment>result and its limit</comment>
         <translation>%1（%2）</translation>
     </message>
+    <message>
+        <source>A leader renews its lock, but this lock is not being renewed. The group would remain unverified.</source>
+        <translation>领导者会为锁续期，但此锁没有被续期。该锁组仍将是未验证状态。</translation>
+    </message>
+    <message>
+        <source>This role needs a TTL, but the key has none. The group would remain unverified.</source>
+        <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍将是未验证状态。</translation>
+    </message>
+    <message>
+        <source>%1 is quiet</source>
+        <translation>%1 无活动</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more are quiet</source>
+        <translation>%1 及另外 %2 个锁组无活动</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::MonitorControl</name>
@@ -17599,6 +17648,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Tokens and hosts are hidden until you press F8 again.</source>
         <translation>令牌和主机已隐藏，直到您再次按 F8。</translation>
+    </message>
+    <message>
+        <source>An error message is hidden too, because it may name a host.</source>
+        <translation>另有一条错误消息也已隐藏，因为其中可能包含主机名。</translation>
+    </message>
+    <message>
+        <source>The running trace was stopped.</source>
+        <translation>正在运行的追踪已停止。</translation>
     </message>
 </context>
 <context>
@@ -18817,6 +18874,11 @@ To declare what is normal for some keys, add lines like these to
         <source>The row disappears when the server confirms the change.</source>
         <translation>服务器确认变更后，该行将消失。</translation>
     </message>
+    <message>
+        <source>%L1 %2</source>
+        <comment>a number of locks and their outcome</comment>
+        <translation>%L1 个%2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
@@ -19004,10 +19066,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::RestoreDialog</name>
     <message>
-        <source>&amp;Restore</source>
-        <translation>恢复(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
     </message>
@@ -19074,6 +19132,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This production connection is read-only. Enable writes first.</source>
         <translation>此生产连接为只读。请先启用写入。</translation>
+    </message>
+    <message>
+        <source>Re&amp;store</source>
+        <translation>恢复(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -21340,6 +21402,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>client %1</source>
         <translation>客户端 %1</translation>
     </message>
+    <message>
+        <source>Earlier, at %1, a trace saw two clients rely on %2 at the same time.</source>
+        <translation>此前在 %1，追踪发现两个客户端同时依赖 %2。</translation>
+    </message>
+    <message>
+        <source>Earlier, at %1, a trace saw %2 and %3 rely on %4 at the same time.</source>
+        <translation>此前在 %1，追踪发现 %2 和 %3 同时依赖 %4。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
@@ -22823,6 +22893,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>Use the filter to narrow the list first.</source>
         <translation>请先使用筛选条件缩小列表范围。</translation>
     </message>
+    <message>
+        <source>The matches are listed above</source>
+        <translation>匹配项已列在上方</translation>
+    </message>
+    <message>
+        <source>Click a match to open it.</source>
+        <translation>点击匹配项即可打开。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TargetCard</name>
@@ -24031,6 +24109,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>Copy suggested commands</source>
         <translation>复制建议的命令</translation>
     </message>
+    <message>
+        <source>Release…</source>
+        <translation>释放…</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TrendStrip</name>
@@ -24065,12 +24147,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>none since %1</source>
         <translation>自 %1 起没有获取</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln groups are quiet</source>
-        <translation>
-            <numerusform>%Ln 个锁组无活动</numerusform>
-        </translation>
     </message>
 </context>
 <context>
