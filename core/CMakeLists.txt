@@ -8,7 +8,7 @@ set_source_files_properties(base/version.cpp PROPERTIES
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
     "locks/(names/(keypattern|namevocabulary|namewords)|renewalrhythm|verdict)"
-    "families/(familyregistry|leasedefaults|lockrole|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
+    "families/(familyregistry|leasedefaults|libraryhabits|librarysection|lockrole|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/holds/(announcedholds|holdending|lossevidence)"
@@ -17,7 +17,7 @@ set(fast
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|loops/retryloops|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
     "monitor/groupcensus"
-    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|lockaccount|problemfinder|suspicions|rules/[a-z]+)"
+    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/lockjson"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
