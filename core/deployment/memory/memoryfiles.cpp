@@ -165,7 +165,8 @@ void MemoryReader::readEarlierLeads(const QString& file)
     if (!stored)
         return m_contents.memory.gaps.append(unreadableMemorySpot(stored.error()));
     m_contents.leadServers = stored->servers;
-    for (RememberedLead lead : stored->leads) {
+    for (const RememberedLead& earlier : stored->leads) {
+        RememberedLead lead = earlier;
         lead.keys.removeIf([&](const QByteArray& key) { return !m_places.selection.accepts(key, lead.database, {}); });
         if (lead.lastMs() >= m_sinceMs && !lead.keys.isEmpty())
             m_contents.memory.leads += lead;
