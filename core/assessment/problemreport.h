@@ -33,7 +33,7 @@ struct PeriodValues {
     bool mayBeData = false; ///< RefusingKey: a diagnosis of that key would treat it as a lock
     qint64 burstMs = 0; ///< RepeatedRun
     QStringList alerts {}; ///< the names of the alert rules that a recorder saw firing for it
-    qint64 lastSeenMs = 0; ///< of a remembered problem; wall clock
+    qint64 lastSeenMs = 0; ///< of a remembered problem, or the latest expiry after a trace; wall clock
 };
 
 /// One cause, with all the locks that it affects. A value.

@@ -56,7 +56,8 @@ enum class LeadCause : quint8 {
 struct Lead {
     LeadCause cause = LeadCause::Remark;
     qint64 count = 0; ///< occurrences, or open holds; a lower bound
-    qint64 total = 0; ///< Expiries: the holds that ended. Open holds: the refusals of the first hold.
+    /// Expiries: the holds that ended. ErrorReplies: the holds that expired. Open holds: the refusals of the first.
+    qint64 total = 0;
     qint64 durationMs = 0; ///< the longest wait, the age of the first hold, or the time without an acquisition
     qint64 usualMs = 0; ///< the usual hold or period, or the TTL of the expired holds; 0: unknown
     qint64 ttlMs = -1; ///< what remains for the first hold; -1: no TTL
