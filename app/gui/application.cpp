@@ -7,6 +7,7 @@
 #include "base/text/argumentmask.h"
 #include "base/text/translations.h"
 #include "base/version.h"
+#include "common/session.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "connections/givenpassword.h"
@@ -18,13 +19,16 @@
 #include "deployment/watchsession.h"
 #include "families/familyfilewatcher.h"
 #include "gui/guioptions.h"
+#include "operations/heldlocks.h"
 #include "shell/screenshot.h"
 #include "shell/shellwindow.h"
 #include "tab/deploymenttab.h"
 #include "tab/pastcontrol.h"
 
 #include <QApplication>
+#include <QDeadlineTimer>
 #include <QTextStream>
+#include <QThread>
 #include <QTimer>
 
 namespace lockscope {
@@ -33,6 +37,7 @@ namespace {
 
 constexpr QSize screenshotSize { 1280, 800 };
 constexpr Milliseconds signalPatience { 1500 };
+constexpr Milliseconds displayLossPatience { 10'000 }; // for releasing the window's own locks
 
 int printError(const Error& error)
 {
@@ -152,6 +157,44 @@ void suspendProcess(const ShellWindow& shell)
     disconnected();
 }
 
+/// An event loop would read from the display, and Xlib calls exit() as soon as a widget changes the cursor. The locks
+/// and recordings therefore come first, and no widget is touched for them.
+[[noreturn]] void endWithoutDisplay(const QList<DeploymentTab*>& tabs)
+{
+    (void)std::atexit([] { std::_Exit(EXIT_FAILURE); }); // runs first, because it is the latest
+    qsizetype releasing = tabs.size();
+    for (const DeploymentTab* tab : tabs) {
+        QObject::connect(tab->heldLocks(), &HeldLocks::allReleased, tab, [&releasing] { --releasing; });
+        tab->heldLocks()->releaseAll();
+    }
+    for (const QDeadlineTimer limit(displayLossPatience); releasing > 0 && !limit.hasExpired(); QThread::msleep(10)) {
+        for (const QEvent::Type type : { QEvent::MetaCall, QEvent::FutureCallOut })
+            QCoreApplication::sendPostedEvents(nullptr, type);
+    }
+    for (const DeploymentTab* tab : tabs) {
+        if (Deployment* deployment = tab->findChild<Session*>()->deployment())
+            (void)deployment->record(std::nullopt);
+    }
+    qDeleteAll(tabs);
+    std::_Exit(EXIT_FAILURE);
+}
+
+/// When the X server goes away, Qt calls exit(), which destroys static objects that other threads still use. Its
+/// warning is the only notice, and an exit handler would run after some of these objects are gone.
+int runEventLoop(const ShellWindow& shell)
+{
+    static const ShellWindow* const running = &shell;
+    static const QtMessageHandler former = qInstallMessageHandler(nullptr);
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext& context, const QString& message) {
+        former(type, context, message);
+        if (message.startsWith(u"The X11 connection broke") && QThread::currentThread() == running->thread())
+            endWithoutDisplay(QList(running->tabs()));
+    });
+    const int status = QApplication::exec();
+    qInstallMessageHandler(former);
+    return status;
+}
+
 } // namespace
 
 int runGui(int argc, char** argv)
@@ -220,7 +263,7 @@ int runGui(int argc, char** argv)
             shell.show();
         },
         Qt::QueuedConnection);
-    const int status = QApplication::exec();
+    const int status = runEventLoop(shell);
     return endedBy != 0 ? signalStatus + endedBy : status;
 }
 

@@ -164,6 +164,12 @@ void LockTrends::sample(const TrendReading& reading)
     m_totals.erase(m_totals.begin(), m_totals.end() - qsizetype(m_activity.seconds().size()));
 }
 
+void LockTrends::setHolds(const QHash<LockPlace, GroupHolds>& holds)
+{
+    for (GroupTrend& group : m_groups)
+        group.holds = holds.value(group.place);
+}
+
 void LockTrends::setRecorded(RecordedTrends recorded)
 {
     m_recorded = std::move(recorded);

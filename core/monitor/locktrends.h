@@ -51,6 +51,8 @@ class LockTrends {
 public:
     /// Call it about once a second.
     void sample(const TrendReading& reading);
+    /// Replaces the holds of the groups between two samples.
+    void setHolds(const QHash<LockPlace, GroupHolds>& holds);
     /// Extends the groups into the past. Groups that only the recording has appear with the next sample.
     void setRecorded(RecordedTrends recorded);
 

@@ -124,11 +124,7 @@ QString groupRowStatus(const OutlineRow& row, const GroupTrend& group, const QSt
 {
     if (group.activity.seconds().empty() || !group.activity.seconds().back().isObserved)
         return OutlineText::tr("Not observed");
-    QStringList parts { quietSinceText(group), outlineRoleText(row, group) };
-    if (!hold.isEmpty())
-        parts += hold;
-    else
-        parts += (row.hasProblemRow ? OutlineText::tr("%L1 more held") : OutlineText::tr("%L1 held")).arg(row.count);
+    QStringList parts { quietSinceText(group), outlineRoleText(row, group), hold };
     // Other roles refuse clients by design, and the row of a problem counts its own waiters.
     if (group.holds.waiters > 0 && group.role == LockRole::Mutex && !row.standbys && !row.hasProblemRow)
         parts += OutlineText::tr("%1 waiting")

@@ -26,7 +26,7 @@ struct FindingRowText {
 
 /// The pattern or the only key, with the database unless that is 0.
 [[nodiscard]] QString groupRowName(const GroupTrend& group);
-/// `semaphore · 9 held · 2.7/s · usually 4.0 s`. `hold` replaces the number of locks; it and `rate` may be empty.
+/// `semaphore · 9 held · 2.7/s · usually 4.0 s`. `hold` describes the held locks; it and `rate` may be empty.
 [[nodiscard]] QString groupRowStatus(
     const OutlineRow& row, const GroupTrend& group, const QString& hold, const QString& rate);
 /// What the last `span` seconds of a lane show, as a sentence.

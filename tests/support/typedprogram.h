@@ -20,6 +20,7 @@ public:
     /// Sends it a signal, waits five seconds for its end, and answers which signal a shell would say has ended it; 0:
     /// none, -1: it goes on.
     [[nodiscard]] int endBy(int signal);
+    [[nodiscard]] QProcess& process() { return m_process; }
     /// Closes the windows, waits for the end, and answers where the secret is in what is seen of the program, what it
     /// said, and `home`, if anywhere.
     [[nodiscard]] QString leftBehind(const QByteArray& secret, const QString& home);

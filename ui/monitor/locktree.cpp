@@ -33,6 +33,8 @@ LockTree::LockTree(const LockTreeSources& sources, QWidget* parent)
     setMouseTracking(true);
     connect(this, &QTreeWidget::itemExpanded, this, &LockTree::noteExpansion);
     connect(this, &QTreeWidget::itemCollapsed, this, &LockTree::noteExpansion);
+    // A row that is painted alone would be newer than the status of its group.
+    connect(this, &QTreeWidget::itemSelectionChanged, viewport(), qOverload<>(&QWidget::update));
     connect(m_freeze, &TableFreeze::changed, this, [this](bool isStill) { m_isStill = isStill; });
 }
 

@@ -12,7 +12,22 @@
 #include "monitor/trendpaint.h"
 #include "problems/problemsubject.h"
 
+#include <QRegularExpression>
+
 namespace lockscope {
+
+namespace {
+
+/// A narrow column omits the address, so that the name stays whole.
+QString fittedHolderText(QString text, const QTreeWidget& tree)
+{
+    static const QRegularExpression address(QStringLiteral(R"( \([^()]*\))"));
+    const bool fits = tree.fontMetrics().horizontalAdvance(text)
+        <= tree.columnWidth(LockTreeItem::Holder) - 2 * LockTreeItem::padding;
+    return fits ? text : text.remove(address);
+}
+
+} // namespace
 
 FindingRowText LockTreeItem::findingText() const
 {
@@ -45,6 +60,24 @@ bool LockTreeItem::operator<(const QTreeWidgetItem& other) const
     return rank < static_cast<const LockTreeItem&>(other).rank;
 }
 
+// The rows follow the table at every paint, but the census is older, so an expanded group counts its own rows.
+QString LockTreeItem::heldCountText() const
+{
+    const auto countOf = [this](const OutlineRow& one) -> qint64 {
+        return !one.lock ? one.count : sources.table.record(one.lock->id) ? 1 : 0;
+    };
+    qint64 held = isExpanded() || (!group()->hasOtherKeys && row.children.isEmpty()) ? 0 : row.count;
+    qint64 listed = held;
+    for (int i = 0; isExpanded() && i < childCount(); ++i)
+        listed += countOf(static_cast<const LockTreeItem*>(child(i))->row);
+    for (qsizetype i = 0; isExpanded() && i < row.children.size(); ++i)
+        held += countOf(row.children.at(i));
+    const QString text
+        = (row.hasProblemRow ? LockTree::tr("%L1 more held") : LockTree::tr("%L1 held")).arg(std::max(held, listed));
+    // No row is added while the user aims at one.
+    return held > listed ? LockTree::tr("%1 (%L2 not listed)").arg(text).arg(held - listed) : text;
+}
+
 QString LockTreeItem::statusText() const
 {
     QString hold;
@@ -63,7 +96,8 @@ QString LockTreeItem::statusText() const
         ? trend->activity.currentRate()
         : trend->activity.rate(std::max<qint64>((period.untilMs - period.fromMs) / 1000, 1),
             std::max<qint64>((sources.trends.endMs() - period.untilMs) / 1000, 0));
-    return groupRowStatus(row, *trend, hold, rate.value_or(0) > 0 ? acquisitionRateText(rate) : QString());
+    return groupRowStatus(row, *trend, hold.isEmpty() ? heldCountText() : hold,
+        rate.value_or(0) > 0 ? acquisitionRateText(rate) : QString());
 }
 
 QString LockTreeItem::cellText(int column) const
@@ -108,7 +142,7 @@ QVariant LockTreeItem::data(int column, int role) const
 {
     switch (role) {
     case Qt::DisplayRole:
-        return cellText(column);
+        return column == Holder ? fittedHolderText(cellText(column), *treeWidget()) : cellText(column);
     case Qt::AccessibleTextRole:
         return column == Name || column == Timeline ? explanation(column) : cellText(column);
     case Qt::ToolTipRole:

@@ -24,6 +24,7 @@ class LockTreeItem final : public QTreeWidgetItem {
 public:
     /// A problem or lead has its sentence in Name, its evidence in Status, and its main action in Ttl.
     enum Column : quint8 { Name, Status, Holder, Token, Ttl, Timeline, ColumnCount };
+    static constexpr int padding = 8; ///< pixels at each side of a cell
 
     LockTreeItem(const LockTreeSources& from, OutlineRow shown)
         : sources(from)
@@ -48,6 +49,7 @@ public:
 
 private:
     [[nodiscard]] QString cellText(int column) const;
+    [[nodiscard]] QString heldCountText() const;
     [[nodiscard]] QString statusText() const;
     [[nodiscard]] QString explanation(int column) const;
 };

@@ -18,7 +18,7 @@ namespace lockscope {
 namespace {
 
 using TreeColumn = LockTreeItem::Column;
-constexpr int treePadding = 8;
+constexpr int treePadding = LockTreeItem::padding;
 
 /// The part of `row` from one column to another, without the padding.
 QRect treeCells(const QTreeWidget& tree, const QRect& row, int first, int last)

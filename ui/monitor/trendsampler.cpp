@@ -84,11 +84,17 @@ void TrendSampler::restart()
     Q_EMIT sampled();
 }
 
-void TrendSampler::tick()
+void TrendSampler::recount()
 {
     // The table holds the past while the tab shows it.
     if (!m_session.past() && !m_isCounting)
         countHolds();
+    m_trends.setHolds(m_holds);
+}
+
+void TrendSampler::tick()
+{
+    recount();
     if (!m_isCounting || !m_trends.totals().empty())
         sample();
 }

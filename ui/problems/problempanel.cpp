@@ -48,7 +48,6 @@ ProblemPanel::ProblemPanel(const Session& session, QWidget* totals, QAction* exp
     orderTabs(layout);
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &ProblemPanel::refresh);
-    connect(&trace.flow(), &TraceFlow::changed, this, &ProblemPanel::startIfSafe, Qt::QueuedConnection);
     connect(&trace.problems(), &ProblemWatch::changed, this, &ProblemPanel::refresh);
     connect(&trace, &SessionTrace::refusalChanged, this, &ProblemPanel::refresh);
     connect(&trace, &SessionTrace::tallyChanged, this, &ProblemPanel::refresh);
@@ -73,7 +72,6 @@ void ProblemPanel::resizeEvent(QResizeEvent*)
 
 void ProblemPanel::askToDiagnose()
 {
-    m_hasConsent = false;
     m_session.trace().diagnose();
     m_consent->focusStartWhenReady();
 }
@@ -81,17 +79,8 @@ void ProblemPanel::askToDiagnose()
 void ProblemPanel::diagnoseNow()
 {
     m_session.trace().diagnose();
-    m_hasConsent = m_session.trace().flow().step() == TraceFlow::Step::Measuring;
-    refresh();
-}
-
-void ProblemPanel::startIfSafe()
-{
-    TraceFlow& flow = m_session.trace().flow();
-    if (flow.step() == TraceFlow::Step::Measuring || !std::exchange(m_hasConsent, false))
-        return;
-    if (m_session.trace().problems().isDiagnosing() && !flow.offersForce())
-        flow.start(false);
+    m_isUnasked = true;
+    m_consent->start();
     refresh();
 }
 
@@ -104,7 +93,8 @@ void ProblemPanel::refresh()
         m_isLatestTrace = isDiagnosing;
     // During an outage, the banner already has the error.
     const bool showsError = trace.flow().error() && trace.refusal().isEmpty();
-    m_question->setVisible(m_isLatestTrace && !m_hasConsent && (isDiagnosing || showsError));
+    m_isUnasked = m_isUnasked && m_consent->isStartPending();
+    m_question->setVisible(m_isLatestTrace && !m_isUnasked && (isDiagnosing || showsError));
     // The progress joins the line, so that no row moves when the trace ends.
     if (const bool isInLine = step == TraceFlow::Step::Running; isInLine != (m_line->indexOf(m_question) >= 0)) {
         (isInLine ? layout() : m_line)->removeWidget(m_question);

@@ -32,7 +32,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void startIfSafe();
     void refresh();
     void showSummary();
 
@@ -44,7 +43,7 @@ private:
     ElidedLabel* m_summary;
     QToolButton* m_export;
     QString m_withheld;
-    bool m_hasConsent = false;
+    bool m_isUnasked = false; // diagnoseNow() waits for the load check
     bool m_isLatestTrace = false; // so its error belongs here
 };
 

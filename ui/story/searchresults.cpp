@@ -29,8 +29,9 @@ SearchResults::SearchResults(const Session& session, const LockTableModel& table
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_places->setForegroundRole(QPalette::PlaceholderText);
     addParts(paddedLayout<QVBoxLayout>(this, { 8, 0, 8, 4 }, 2), { m_list, m_places });
-    m_typing.setSingleShot(true);
-    connect(&m_typing, &QTimer::timeout, this, &SearchResults::start);
+    m_next.setSingleShot(true);
+    connect(&m_next, &QTimer::timeout, this, &SearchResults::readTable);
+    connect(&session, &Session::deploymentChanged, this, [this] { setText(m_text); });
     connect(&m_progress, &QTimer::timeout, this, &SearchResults::refresh);
     for (const auto chosen : { &QListWidget::clicked, &QListWidget::activated })
         connect(m_list, chosen, this, [this](const QModelIndex& index) { choose(index.row()); });
@@ -47,43 +48,52 @@ void SearchResults::setText(const QString& text)
 {
     m_text = text;
     m_query = queryOfFilter(text);
-    ++m_latestStart;
-    Q_EMIT matchesChanged(false);
+    ++m_latestRead;
+    Q_EMIT matchesChanged(0, 0);
     m_choosesFirst = false;
     m_search.reset();
     m_progress.stop();
-    m_typing.start(std::chrono::milliseconds(400));
+    m_next.start(Milliseconds(400));
     hide();
 }
 
 void SearchResults::chooseFirst()
 {
     m_choosesFirst = true;
-    start();
+    readTable();
 }
 
-void SearchResults::start()
+void SearchResults::takeEvents(const std::vector<LockEvent>& events)
+{
+    if (m_search)
+        m_search->take(events);
+}
+
+void SearchResults::readTable()
 {
     constexpr int mostListedRows = 100;
-    m_typing.stop();
+    constexpr qsizetype locksPerRestMs = 100; // each read compares every key with the name
+    m_next.stop();
     if (!m_query)
         return;
-    if (m_table.isArranging())
-        return m_typing.start();
+    // A list that changes its height would move the rows that the user aims at.
+    if (m_table.isArranging() || (m_search && m_table.isStill()))
+        return m_next.start();
     QList<LockRecord> listed;
     for (int row = 0; row < std::min(m_table.rowCount(), mostListedRows); ++row) {
         if (const LockRecord* lock = m_table.recordAt(row); lock && !m_table.isGhost(row))
             listed += *lock;
     }
     m_choosesFirst = m_choosesFirst && listed.isEmpty();
-    m_search.reset();
     runInPool<ExcludedLockSearch>(this, { m_table.census(), LockFilter::parse(m_text), *m_query }, &findExcludedLocks,
-        [this, listed, number = ++m_latestStart](const ExcludedLockSearch& job) {
-            if (number != m_latestStart)
+        [this, listed, number = ++m_latestRead](const ExcludedLockSearch& job) {
+            if (number != m_latestRead)
                 return;
-            m_search
-                = std::make_unique<FilterSearch>(m_session.deployment(), job.query, m_recording, listed, job.found);
-            m_progress.start(std::chrono::milliseconds(150));
+            if (!m_search)
+                m_search = std::make_unique<FilterSearch>(m_session.deployment(), job.query, m_recording, listed);
+            m_search->setHeld(listed, job.found);
+            m_progress.start(Milliseconds(150));
+            m_next.start(Milliseconds(500 + m_table.totalCount() / locksPerRestMs));
         });
 }
 
@@ -98,14 +108,18 @@ void SearchResults::refresh()
         = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
     const bool hasRows = m_table.rowCount() > 0;
     m_matches = answer.matches;
-    Q_EMIT matchesChanged(!m_matches.isEmpty());
+    Q_EMIT matchesChanged(m_matches.size(), std::ranges::count(answer.matches, true, &LockMatch::isHeld));
     QStringList lines = answer.lines;
     if (isFinal && lines.isEmpty() && !hasRows && !m_recording.isEmpty() && m_query->mayBeName())
         lines += tr("Search the recorded holders for \"%1\"").arg(displayText(m_query->text()));
-    m_list->clear();
-    for (const QString& line : std::as_const(lines))
-        new QListWidgetItem(
-            themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")), line, m_list);
+    // The rows stay, and with them the selection, the scroll position and a click in progress.
+    while (m_list->count() > lines.size())
+        delete m_list->takeItem(m_list->count() - 1);
+    for (int row = 0; row < lines.size(); ++row) {
+        QListWidgetItem* item = row < m_list->count() ? m_list->item(row) : new QListWidgetItem(m_list);
+        item->setIcon(themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")));
+        item->setText(lines.at(row));
+    }
     m_list->setFixedHeight(
         std::min(m_list->count(), mostVisibleMatches) * m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() + 2);
     m_list->setHidden(lines.isEmpty());

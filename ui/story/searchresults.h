@@ -15,7 +15,7 @@ class LockTableModel;
 class Session;
 
 /// Lists what the search field's text matches besides the rows of the table, or says where the search has looked.
-/// Hidden while it has nothing to add. GUI thread.
+/// It follows the live locks, and is hidden while it has nothing to add. GUI thread.
 class SearchResults final : public QWidget {
     Q_OBJECT
 public:
@@ -27,14 +27,15 @@ public:
     void setText(const QString& text);
     /// Chooses the best match as soon as there is one, unless the table has rows.
     void chooseFirst();
+    void takeEvents(const std::vector<LockEvent>& events);
 
 Q_SIGNALS:
     void keyChosen(const QByteArray& key, qint32 database, bool showsDetails);
-    void matchesChanged(bool hasMatches);
+    void matchesChanged(qsizetype matches, qsizetype held);
     void holderChosen(const QString& text);
 
 private:
-    void start();
+    void readTable();
     void refresh();
     void choose(int row);
 
@@ -42,11 +43,11 @@ private:
     const LockTableModel& m_table;
     QListWidget* m_list;
     QLabel* m_places;
-    QTimer m_typing;
+    QTimer m_next;
     QTimer m_progress;
     QString m_recording;
     QString m_text;
-    quint64 m_latestStart = 0; // the result of an earlier one is outdated
+    quint64 m_latestRead = 0; // the result of an earlier one is outdated
     std::optional<LockQuery> m_query;
     std::unique_ptr<FilterSearch> m_search;
     QList<LockMatch> m_matches; // in the order of the rows

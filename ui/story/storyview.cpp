@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/lanepainter.h"
+#include "common/selectedperiod.h"
 #include "common/style/theme.h"
 #include "reports/diagnosis/storyreport.h"
 
@@ -42,6 +43,25 @@ QString storyLaneName(const StoryLane& lane)
         return StoryView::tr("Other clients: %1").arg(lane.clients);
     const QString name = lane.client.isEmpty() ? StoryView::tr("unknown client") : displayText(lane.client.toUtf8());
     return lane.isWaitsOnly ? StoryView::tr("Waits of %1").arg(name) : name;
+}
+
+/// The span that is nearest to the visible period; null if the lane has one within that period.
+const StorySpan* nearestHiddenSpan(const StoryLane& lane, const LaneFrame& frame)
+{
+    const auto distance
+        = [&frame](const StorySpan& span) { return std::max(frame.from - span.untilMs, span.fromMs - frame.until()); };
+    const auto nearest = std::ranges::min_element(lane.spans, {}, distance);
+    return nearest != lane.spans.end() && distance(*nearest) > 0 ? &*nearest : nullptr;
+}
+
+/// Says when the client of an otherwise empty lane was active.
+void paintHiddenSpan(QPainter& painter, const LaneFrame& frame, size_t lane, qint64 ms)
+{
+    const bool isEarlier = ms < frame.from;
+    painter.setPen(currentColors().muted);
+    painter.drawText(QRect(frame.margins.gutter + 4, frame.laneTop(lane), frame.plotWidth() - 4, LaneFrame::laneHeight),
+        int(Qt::AlignVCenter | (isEarlier ? Qt::AlignLeft : Qt::AlignRight)),
+        (isEarlier ? StoryView::tr("‹ earlier, at %1") : StoryView::tr("later, at %1 ›")).arg(wallSecondText(ms)));
 }
 
 void paintClockRuler(QPainter& painter, const LaneFrame& frame)
@@ -136,6 +156,10 @@ std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
 {
     const LaneFrame frame = m_axis.frame();
     const std::optional<size_t> lane = frame.laneAt(at.y());
+    if (const StorySpan* hidden = lane && at.x() >= storyMargins.gutter
+            ? nearestHiddenSpan(m_chronicle.lanes.at(qsizetype(*lane)), frame)
+            : nullptr)
+        return *hidden;
     std::optional<StorySpan> topmost;
     for (const QList<StorySpan> spans = lane ? m_chronicle.lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
          const StorySpan& span : spans) {
@@ -180,6 +204,8 @@ void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
     const bool hasSeveralKeys = std::ranges::any_of(
         story, [&story](const StoryEvent& event) { return !event.key.isEmpty() && event.key != story.first().key; });
     for (qsizetype lane = 0; lane < m_chronicle.lanes.size(); ++lane) {
+        if (const StorySpan* hidden = nearestHiddenSpan(m_chronicle.lanes.at(lane), frame))
+            paintHiddenSpan(painter, frame, size_t(lane), story.at(hidden->event).atMs);
         for (const StorySpan& span : m_chronicle.lanes.at(lane).spans) {
             const bool hasLabel = hasSeveralKeys && span.kind == StorySpan::Kind::Holding;
             paintLaneShape(painter, frame, size_t(lane), storySpanLooks.at(size_t(span.kind)).shape, span.fromMs,

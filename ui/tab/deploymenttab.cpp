@@ -469,6 +469,7 @@ void DeploymentTab::showDelta(LockDelta&& delta)
         m_monitor->sampler().noteDroppedEvents();
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     details()->appendEvents(events);
+    m_story->results()->takeEvents(*events);
     // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
     std::ranges::copy_if(
         *events, std::back_inserter(delta.events), [](const LockEvent& event) { return holdEndOf(event).has_value(); });

@@ -31,6 +31,8 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
             m_tree->refresh();
     };
     connect(m_sampler, &TrendSampler::sampled, this, refreshTree);
+    // The brief holds of the latest sample have ended by now, and others have begun.
+    connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, refreshTree);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);
     connect(m_sampler, &TrendSampler::sampled, this,

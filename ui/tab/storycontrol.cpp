@@ -65,7 +65,7 @@ void StoryControl::wireSearch()
             sendLockRequest(*m_results, showsDetails ? LockRequest::Action::Show : LockRequest::Action::History,
                 { { { key, database } } });
         });
-    connect(m_results, &SearchResults::matchesChanged, &m_table, &TableControl::setHasOtherMatches);
+    connect(m_results, &SearchResults::matchesChanged, &m_table, &TableControl::setOtherMatches);
     connect(m_results, &SearchResults::holderChosen, this,
         [this](const QString& holder) { show({})->showHoldsOf(holder); });
 }

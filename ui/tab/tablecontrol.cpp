@@ -224,10 +224,11 @@ void TableControl::setTreeSelection(const QList<LockRecord>& locks)
     Q_EMIT treeSelectionChanged();
 }
 
-void TableControl::setHasOtherMatches(bool hasMatches)
+void TableControl::setOtherMatches(qsizetype matches, qsizetype held)
 {
-    if (std::exchange(m_hasOtherMatches, hasMatches) != hasMatches)
-        showEmptyText();
+    m_hasOtherMatches = matches > 0;
+    m_otherHeldMatches = held;
+    refresh();
 }
 
 void TableControl::apply(LockDelta&& delta)
@@ -282,7 +283,7 @@ void TableControl::showCounts()
     if (health == Health::Scanning || health == Health::Rescanning)
         picture = FilterBar::Picture::Scanning;
     m_filterBar->setPossible(status.possible);
-    m_filterBar->setCounts(m_model->liveRowCount(), m_model->totalCount(), picture);
+    m_filterBar->setCounts(m_model->liveRowCount() + m_otherHeldMatches, m_model->totalCount(), picture);
 }
 
 void TableControl::showEmptyText()

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] QList<LockRecord> selectedLocks() const;
     [[nodiscard]] bool hasLiveSelection() const; ///< whether selectedLocks() has any; cheap
     void setTreeSelection(const QList<LockRecord>& locks);
-    void setHasOtherMatches(bool hasMatches); ///< the search lists some above the table
+    void setOtherMatches(qsizetype matches, qsizetype held); ///< that the search lists above the table
 
 Q_SIGNALS:
     void treeSelectionChanged();
@@ -71,6 +71,7 @@ private:
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
     QList<LockRecord> m_treeSelection;
     QString m_user;
+    qsizetype m_otherHeldMatches = 0;
     bool m_hasOtherMatches = false;
     bool m_isNewFilter = false; // and its rows are not there yet
 };

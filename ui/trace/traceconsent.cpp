@@ -26,7 +26,7 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     , m_durationLabel(new QLabel(tr("Duration:"), this))
     , m_duration(new QSpinBox(this))
     , m_progress(new QProgressBar(this))
-    , m_start(new QPushButton(themedIcon(QStringLiteral("trace")), tr("Start trace"), this))
+    , m_start(new QPushButton(themedIcon(QStringLiteral("trace")), {}, this))
     , m_cancel(new QPushButton(tr("Cancel trace"), this))
 {
     m_force->setObjectName(QStringLiteral("forceTrace"));
@@ -39,9 +39,13 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     connect(m_duration, &QSpinBox::valueChanged, this,
         [this](int seconds) { m_flow.setDuration(std::chrono::seconds(seconds)); });
     connect(m_force, &QCheckBox::toggled, this, &TraceConsent::refresh);
-    connect(m_start, &QPushButton::clicked, this, [this] { m_flow.start(m_force->isChecked()); });
+    connect(m_start, &QPushButton::clicked, this, &TraceConsent::start);
     connect(m_cancel, &QPushButton::clicked, &flow, &TraceFlow::cancel);
-    connect(&flow, &TraceFlow::changed, this, &TraceConsent::refresh);
+    connect(&flow, &TraceFlow::changed, this, [this] {
+        if (std::exchange(m_isStartPending, false) && !m_flow.offersForce())
+            m_flow.start(false);
+        refresh();
+    });
     connect(&flow, &TraceFlow::reportChanged, this, &TraceConsent::refreshProgress);
     refresh();
 }
@@ -62,6 +66,14 @@ QLayout* TraceConsent::buildControls()
 
 void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }
 
+void TraceConsent::start()
+{
+    m_duration->interpretText(); // on some platforms, a click does not take the focus from the field
+    m_isStartPending = m_flow.step() == TraceFlow::Step::Measuring;
+    m_flow.start(m_force->isChecked());
+    refresh();
+}
+
 void TraceConsent::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape && m_flow.step() != TraceFlow::Step::Running)
@@ -75,38 +87,43 @@ void TraceConsent::refresh()
     using Step = TraceFlow::Step;
     const Step step = m_flow.step();
     const bool isAsking = step == Step::AwaitingConsent;
-    const bool isPreparing = isAsking || step == Step::Measuring;
+    const bool isMeasuring = step == Step::Measuring;
+    const bool isPreparing = isAsking || isMeasuring;
     if (m_flow.error())
         m_error->showError(*m_flow.error());
     else
         m_error->clear();
+    // The previous question stays during a new check, so that Start does not move away in the middle of a click.
     if (isAsking)
         m_load->showMessage(Tone::Info, tracePreflightText(m_flow.preflight(), m_flow.request()));
     else if (!isPreparing)
         m_load->clear();
-    else if (m_load->isHidden()) // otherwise the previous figures stay, so that the controls do not move
+    else if (m_load->isHidden())
         m_load->showMessage(Tone::Neutral, tr("Measuring the server's traffic and free memory…"));
     if (isAsking && m_flow.needsForce())
         m_risks->showMessage(Tone::Danger, tr("Running a trace now is risky."), m_flow.preflight().risks.join(u'\n'));
-    else
+    else if (!isMeasuring)
         m_risks->clear();
 
     // An override applies to the question on screen, and never to a later one.
     const bool offersForce = isAsking && m_flow.offersForce();
     m_force->setText(m_flow.needsForce() ? tr("Trace despite the risk") : tr("Run MONITOR without the load check"));
     m_force->setChecked(offersForce && m_force->isChecked());
-    m_force->setVisible(offersForce);
+    m_force->setEnabled(offersForce);
+    m_force->setVisible(offersForce || (isMeasuring && !m_force->isHidden()));
     const QSignalBlocker blocker(m_duration);
     if (const int seconds = int(m_flow.request().duration.count() / 1000); seconds != m_duration->value())
         m_duration->setValue(seconds);
     for (QWidget* part : std::initializer_list<QWidget*> { m_durationLabel, m_duration, m_start })
         part->setVisible(isPreparing);
+    const bool canStart = isMeasuring || !m_flow.needsForce() || m_force->isChecked();
     // A disabled button would pass the focus to Cancel, and the user's Space with it.
-    if (m_start->hasFocus() && !isAsking) {
+    if (m_start->hasFocus() && !canStart) {
         setFocus();
         m_focusFrom = this;
     }
-    m_start->setEnabled(isAsking && (!m_flow.needsForce() || m_force->isChecked()));
+    m_start->setEnabled(canStart);
+    m_start->setText(m_isStartPending ? tr("Checking the load…") : tr("Start trace"));
     m_cancel->setVisible(step != Step::Idle);
     m_progress->setVisible(step == Step::Running);
     refreshProgress();

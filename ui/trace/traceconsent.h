@@ -23,6 +23,9 @@ public:
     TraceConsent(TraceFlow& flow, QWidget* parent);
     /// Moves the focus to Start as soon as the question is complete, unless the user has moved the focus by then.
     void focusStartWhenReady();
+    /// Starts the trace. During the load check it waits for the result, and asks again if that has anything to report.
+    void start();
+    [[nodiscard]] bool isStartPending() const { return m_isStartPending; }
 
 protected:
     void keyPressEvent(QKeyEvent* event) override; ///< Esc declines the question
@@ -43,6 +46,7 @@ private:
     QPushButton* m_start;
     QPushButton* m_cancel;
     QPointer<QWidget> m_focusFrom; // null: the focus is not to be moved
+    bool m_isStartPending = false;
 };
 
 } // namespace lockscope

@@ -80,6 +80,8 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
     makeBold(m_origin);
     makePlaceholder(m_empty);
+    for (QWidget* yielding : std::initializer_list<QWidget*> { m_empty, m_findings }) // to the question
+        yielding->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     TraceFlow& flow = m_trace.flow();
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
     addParts(layout, { buildHeader(), m_message, m_consent, { m_empty, 1 }, { buildResults(), 1 }, buildOffer() });

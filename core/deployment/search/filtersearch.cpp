@@ -2,6 +2,7 @@
 #include "deployment/search/filtersearch.h"
 
 #include "assessment/search/queryanswer.h"
+#include "recording/search/recentevents.h"
 #include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/storyreport.h"
@@ -54,22 +55,50 @@ std::optional<LockQuery> queryOfFilter(const QString& filter)
 void findExcludedLocks(ExcludedLockSearch& job)
 {
     constexpr qsizetype mostFound = 100;
-    for (quint32 slot = 0; slot < job.all.rows->slotEnd() && job.found.size() < mostFound; ++slot) {
-        const LockRecord* lock = job.all.rows->at(slot);
-        if (lock && job.query.fit(lock->key) != NameFit::None && !job.filter.accepts(*lock, job.all.now))
-            job.found += *lock;
+    constexpr quint32 sliceSize = 256;
+    for (quint32 begin = 0, end = 1; begin < end; begin += sliceSize) {
+        const auto reading = job.all.rows->lockForReading();
+        end = job.all.rows->slotEnd();
+        for (quint32 slot = begin; slot < std::min(end, begin + sliceSize) && job.found.size() < mostFound; ++slot) {
+            const LockRecord* lock = job.all.rows->at(slot);
+            if (lock && job.query.fit(lock->key) != NameFit::None && !job.filter.accepts(*lock, job.all.now))
+                job.found += *lock;
+        }
     }
 }
 
-FilterSearch::FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording,
-    QList<LockRecord> listed, QList<LockRecord> excluded)
+FilterSearch::FilterSearch(
+    Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed)
     : m_query(query)
     , m_listed(std::move(listed))
-    , m_excluded(std::move(excluded))
     , m_lookup(deployment && m_listed.isEmpty()
               ? std::make_unique<NameLookup>(*deployment, query, recording, longestKeySearch)
               : std::make_unique<NameLookup>(query, recording))
 {
+}
+
+void FilterSearch::setHeld(QList<LockRecord> listed, QList<LockRecord> excluded)
+{
+    m_listed = std::move(listed);
+    m_excluded = std::move(excluded);
+}
+
+void FilterSearch::take(const std::vector<LockEvent>& events)
+{
+    for (const LockEvent& event : events) {
+        if (m_query.fit(event.key) == NameFit::None)
+            continue;
+        m_latest.removeIf(
+            [&event](const StoryEvent& known) { return known.key == event.key && known.database == event.database; });
+        if (m_latest.size() == QueryMatcher::mostMatches)
+            m_latest.removeFirst();
+        const std::optional<HoldEnd> end = event.kind == LockEventKind::HolderChanged ? std::nullopt : holdEndOf(event);
+        m_latest.append({ .step = end ? storyStepOf(*end) : StoryStep::Found,
+            .atMs = event.atMs,
+            .database = event.database,
+            .key = event.key,
+            .isCertain = event.certain });
+    }
 }
 
 bool FilterSearch::isRunning() const { return m_lookup->isSearchingServers() || m_lookup->isSearchingRecording(); }
@@ -84,19 +113,28 @@ FilterSearch::Answer FilterSearch::answer(const QList<qint32>& databases) const
         matcher.takeHeld(lock, 0);
     for (const QList<LockMatch> found = keys.matches + recorded.matches; const LockMatch& match : found)
         matcher.add(match);
+    for (const StoryEvent& event : m_latest) {
+        matcher.add({ .database = event.database,
+            .key = event.key,
+            .fit = m_query.fit(event.key),
+            .isLock = true,
+            .lastHeldMs = event.atMs });
+    }
+    const LockStory story = recorded.story + m_latest;
     Answer result;
     for (const QList<LockMatch> matches = matcher.matches(); const LockMatch& match : matches) {
         // The table may have more rows than were passed.
         const auto isOfKey = [&match](const StoryEvent& event) { return event.key == match.key; };
-        const auto latest = std::find_if(recorded.story.crbegin(), recorded.story.crend(), isOfKey);
-        const bool isOpen = latest != recorded.story.crend() && latest->step < StoryStep::Released;
-        const bool hasRow = match.isHeld || (!m_listed.isEmpty() && (isOpen || match.lastHeldMs >= recorded.lastMs));
+        const auto latest = std::find_if(story.crbegin(), story.crend(), isOfKey);
+        const bool isOpen = latest != story.crend() ? latest->step < StoryStep::Released
+                                                    : match.lastHeldMs >= std::max<qint64>(recorded.lastMs, 1);
+        const bool hasRow = match.isHeld || (!m_listed.isEmpty() && isOpen);
         const auto isMatch
             = [&match](const LockRecord& lock) { return lock.key == match.key && lock.database == match.database; };
         if (hasRow && std::ranges::none_of(m_excluded, isMatch))
             continue;
         result.matches += match;
-        result.lines += searchResultLine(match, recorded.story, databases);
+        result.lines += searchResultLine(match, story, databases);
     }
     const QueryAnswer looked {
         .query = m_query, .scannedDatabases = keys.databases, .recordedSinceMs = recorded.firstMs

@@ -31,9 +31,13 @@ public:
     };
 
     /// `listed` are the first rows of the table. Only without them does it scan the servers. `deployment` may be null,
-    /// and `recording` may be empty. `excluded` are held locks that fit the query, but not the filter's literal text.
-    FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed,
-        QList<LockRecord> excluded = {});
+    /// and `recording` may be empty.
+    FilterSearch(Deployment* deployment, const LockQuery& query, const QString& recording, QList<LockRecord> listed);
+
+    /// These two follow the live locks without searching the servers or the recording again. `excluded` are held
+    /// locks that fit the query, but not the filter's literal text.
+    void setHeld(QList<LockRecord> listed, QList<LockRecord> excluded);
+    void take(const std::vector<LockEvent>& events);
 
     [[nodiscard]] bool isRunning() const;
     /// The results so far. `databases` are those of the table.
@@ -41,8 +45,9 @@ public:
 
 private:
     const LockQuery m_query;
-    const QList<LockRecord> m_listed;
-    const QList<LockRecord> m_excluded;
+    QList<LockRecord> m_listed;
+    QList<LockRecord> m_excluded;
+    LockStory m_latest; // one live event for each of the keys that changed last
     std::unique_ptr<NameLookup> m_lookup;
 };
 

@@ -62,6 +62,16 @@ QString fixOfDoubleRun(const LockStory& story, bool isProven)
     return fixes.isEmpty() ? traceKindFix(TraceFinding::Kind::LostLock) : fixes.join(u' ');
 }
 
+/// 0 if the watch still observes the problem.
+qint64 lastEvidenceMs(const Problem& problem, const TraceReport* trace)
+{
+    if (problem.hasEnded())
+        return problem.endedAtMs;
+    if (problem.remembered)
+        return problem.remembered->lastSeenMs;
+    return problem.finding && trace && trace->isFinal ? trace->startedMs + trace->durationMs : 0;
+}
+
 class ChronicleWriter {
 public:
     explicit ChronicleWriter(const ChronicleSources& sources)
@@ -88,6 +98,8 @@ public:
         choosePeriod();
         if (m_sources.selection.isEverything() || !tellMistake())
             tellLatestHold();
+        else
+            tellLaterExpiries();
         return m_result;
     }
 
@@ -117,6 +129,7 @@ private:
     [[nodiscard]] bool tellDoubleRun();
     [[nodiscard]] bool tellIncidentOrLead();
     void tellLatestHold();
+    void tellLaterExpiries();
     void tellMishapAfterTrace(const StoryEvent& proof);
     void widenPeriodTo(const StoryEvent& proof);
 
@@ -126,6 +139,7 @@ private:
     LockStory m_earlierRun; // a traced double run before the mishap at the focus; its last event is the proof
     qint64 m_focusMs;
     qint64 m_endMs = 0;
+    qint64 m_toldUntilMs = 0; // the end of what the sentence is about; 0: the present
     LockChronicle m_result;
 };
 
@@ -183,9 +197,10 @@ void ChronicleWriter::focusOnLatestMishap()
     qint64 tracedUntilMs = 0;
     for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
         for (qsizetype i = 0; i < story.size(); ++i) {
-            tracedUntilMs = std::max(tracedUntilMs, story[i].atMs);
-            if (story[i].overlapMs > 0 && (run.isEmpty() || story[i].atMs >= run.constLast().atMs))
+            if (story[i].overlapMs > 0 && (run.isEmpty() || story[i].atMs >= run.constLast().atMs)) {
                 run = story.first(i + 1);
+                tracedUntilMs = story.constLast().atMs;
+            }
         }
     }
     m_focusMs = latestRecordedMishapMs(run.isEmpty() ? 0 : tracedUntilMs + threshold::slack.count());
@@ -368,6 +383,7 @@ void ChronicleWriter::choosePeriod()
 
 bool ChronicleWriter::tellMistake()
 {
+    m_toldUntilMs = m_focusMs;
     if (!m_earlierRun.isEmpty()) {
         tellMishapAfterTrace(m_earlierRun.constLast());
         return true;
@@ -375,6 +391,7 @@ bool ChronicleWriter::tellMistake()
     if (m_overlap && !m_sources.hidesClients) {
         m_result.sentence = capitalized(overlapText(*m_sources.history, *m_overlap)) + u'.';
         m_result.urgency = Urgency::Blocking;
+        m_toldUntilMs = m_overlap->untilMs;
         return true;
     }
     const bool isStuck = m_problem && m_problem->isAboutCurrentHolds();
@@ -382,6 +399,7 @@ bool ChronicleWriter::tellMistake()
         return true;
     if (!m_problem)
         return tellIncidentOrLead();
+    m_toldUntilMs = isStuck ? 0 : lastEvidenceMs(*m_problem, m_sources.trace);
     m_result.urgency = urgencyOf(*m_problem);
     if (m_sources.hidesClients) {
         m_result.sentence = problemTitle(m_problem->kind, m_result.urgency);
@@ -453,6 +471,7 @@ bool ChronicleWriter::tellIncidentOrLead()
         if (m_focusMs < incident.startedMs || m_focusMs > std::max(incident.lastSeenMs, incident.endedMs))
             continue;
         m_result.sentence = pastIncidentTitle(incident);
+        m_toldUntilMs = std::max(incident.lastSeenMs, incident.endedMs);
         m_result.urgency = Urgency::Warning;
         return true;
     }
@@ -467,6 +486,28 @@ bool ChronicleWriter::tellIncidentOrLead()
         return true;
     }
     return false;
+}
+
+/// A sentence about the past must not read as if nothing had gone wrong since.
+void ChronicleWriter::tellLaterExpiries()
+{
+    const LockHistory* history = m_sources.history;
+    if (!history || m_toldUntilMs == 0)
+        return;
+    qint64 count = 0;
+    const HeldInterval* latest = nullptr;
+    for (const HeldInterval& held : history->intervals) {
+        if (held.ended != HoldEnd::Expired || held.untilMs <= m_toldUntilMs + threshold::slack.count())
+            continue;
+        ++count;
+        latest = latest && latest->untilMs > held.untilMs ? latest : &held;
+    }
+    if (latest && expectsRelease(history->locks[latest->lock].database, history->locks[latest->lock].key)) {
+        m_result.sentence += u'\n'
+            + ChronicleText::tr("Later holds that expired: %L1, most recently at %2.")
+                  .arg(count)
+                  .arg(wallTimeText(latest->untilMs));
+    }
 }
 
 void ChronicleWriter::tellLatestHold()

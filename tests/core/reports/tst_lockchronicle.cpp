@@ -21,6 +21,7 @@ private Q_SLOTS:
     void anEndedIncidentKeepsItsAlert();
     void anAlertStandsBesideTheLockThatItDescribes();
     void aFinishedTraceHidesNoLaterRun();
+    void aRememberedProblemHidesNoLaterExpiry();
 
 private:
     static constexpr qint64 startMs = 1'700'000'000'000;
@@ -232,6 +233,47 @@ void LockChronicleTest::aFinishedTraceHidesNoLaterRun()
         sources.hidesClients = true;
         QVERIFY(!lockChronicle(sources).sentence.contains(u"job-a"));
     }
+}
+
+void LockChronicleTest::aRememberedProblemHidesNoLaterExpiry()
+{
+    LockHistory history = historyOfJob(10, 0);
+    history.intervals[5].ended = history.intervals[7].ended = HoldEnd::Expired;
+    const qint64 latestMs = history.intervals[7].untilMs;
+    RecordedIncident incident;
+    incident.lastSeenMs = startMs + 12'010;
+    ProblemReport report;
+    Problem& problem
+        = report.problems.emplace_back(Problem::of(Rule::LostLock, TraceSeverity::Warning, TraceCertainty::Observed));
+    problem.keys = { "lock:job" };
+    problem.startedAtMs = startMs;
+    problem.remembered = std::make_shared<const RecordedIncident>(incident);
+    ChronicleSources sources = sourcesOf(history);
+    sources.report = &report;
+    for (const qint64 endedMs : { qint64(0), incident.lastSeenMs }) {
+        problem.endedAtMs = endedMs;
+        for (const qint64 focusMs : { qint64(0), incident.lastSeenMs }) {
+            sources.focusMs = focusMs;
+            const QString sentence = lockChronicle(sources).sentence;
+            QVERIFY2(
+                sentence.contains(u"expired: 2, most recently at " + wallTimeText(latestMs)), qPrintable(sentence));
+        }
+    }
+    sources.focusMs = 0;
+    problem.endedAtMs = latestMs;
+    QVERIFY(!lockChronicle(sources).sentence.contains(u"Later"));
+
+    // A later trace without a mishap does not extend the trace that saw a double run.
+    incident.story
+        = { { .step = StoryStep::Deleted, .atMs = incident.lastSeenMs, .key = "lock:job", .isTraced = true } };
+    incident.story.last().overlapMs = 4000;
+    problem.remembered = std::make_shared<const RecordedIncident>(incident);
+    TraceReport trace;
+    trace.story
+        = { { .step = StoryStep::Acquired, .atMs = startMs + 9 * minuteMs, .key = "lock:job", .isTraced = true } };
+    sources.trace = &trace;
+    const LockChronicle chronicle = lockChronicle(sources);
+    QVERIFY(chronicle.fromMs < latestMs && latestMs < chronicle.untilMs);
 }
 
 QTEST_GUILESS_MAIN(LockChronicleTest)

@@ -21,6 +21,7 @@ private Q_SLOTS:
     void givesBackWhatIsHeld();
     void isNotKeptByASilentServer();
     void takesItsSandboxAlong();
+    void endsCleanlyWithoutItsDisplay();
     void deploymentsAreRetriedAndRestored();
 
 private:
@@ -92,6 +93,27 @@ void ProgramEndTest::takesItsSandboxAlong()
     QTRY_VERIFY_WITH_TIMEOUT(hasServer(), 60000);
     QCOMPARE(m_program->endBy(SIGTERM), SIGTERM);
     QCOMPARE(folders(), QStringList());
+
+    // The same shutdown completes the recording.
+    start({ QStringLiteral("--sandbox") });
+    QTRY_VERIFY_WITH_TIMEOUT(hasServer(), 60000);
+    m_program->type("unplug");
+    QTRY_VERIFY_WITH_TIMEOUT(!m_program->isRunning(), 60000);
+    QCOMPARE(folders(), QStringList());
+}
+
+void ProgramEndTest::endsCleanlyWithoutItsDisplay()
+{
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto server = SandboxServer::start(options);
+    VERIFY_RESULT(server);
+    startHolding(**server);
+    m_program->type("unplug");
+    QTRY_VERIFY_WITH_TIMEOUT(!m_program->isRunning(), 60000);
+    QCOMPARE(m_program->process().exitStatus(), QProcess::NormalExit);
+    QCOMPARE(m_program->process().exitCode(), 1);
+    QCOMPARE(BlockingClient((*server)->socketPath()).run({ "EXISTS", "lock:mine" }).number, 0);
 }
 
 void ProgramEndTest::deploymentsAreRetriedAndRestored()
@@ -120,6 +142,9 @@ void ProgramEndTest::deploymentsAreRetriedAndRestored()
     QTRY_VERIFY_WITH_TIMEOUT(!isWatched(0) && !isWatched(1), 60000);
     start({});
     QTRY_VERIFY_WITH_TIMEOUT(isWatched(0) && isWatched(1), 60000);
+    m_program->type("unplug");
+    QTRY_VERIFY_WITH_TIMEOUT(!m_program->isRunning(), 60000);
+    QCOMPARE(m_program->process().exitStatus(), QProcess::NormalExit);
 }
 
 } // namespace lockscope

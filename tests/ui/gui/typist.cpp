@@ -17,7 +17,7 @@ namespace lockscope {
 
 /// `password WORD`: into the password field, as soon as one is shown, and Return; `key WORD`: the same with the field
 /// for a lock's key; `click TEXT`: the button that begins with it, as soon as it can be clicked; `close`: closes all
-/// windows.
+/// windows; `unplug`: does what Qt does when the X server goes away.
 class Typist final : public QObject {
 public:
     Typist()
@@ -48,6 +48,10 @@ private:
             return;
         }
         const QByteArray line = m_pending.first(end);
+        if (line == "unplug") {
+            qWarning("The X11 connection broke (error 1). Did the X11 server die?");
+            std::exit(1);
+        }
         if (line == "close")
             QApplication::closeAllWindows();
         else if (!obey(QString::fromUtf8(line)))

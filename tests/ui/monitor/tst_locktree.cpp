@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/translations.h"
+#include "common/sessiontrace.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "operations/forcereleasecontroller.h"
@@ -75,6 +76,8 @@ private Q_SLOTS:
     void thePastShowsTheTable();
     void theChoiceIsStored();
     void rowsHoldStillAndTheSelectionFollows();
+    void aGroupAgreesWithItsRows();
+    void aNarrowColumnKeepsTheHoldersName();
 };
 
 void LockTreeTest::initTestCase()
@@ -282,6 +285,63 @@ void LockTreeTest::rowsHoldStillAndTheSelectionFollows()
         return spokenText(tree.topRow(0)).contains(u"lock:d");
     };
     QTRY_VERIFY_WITH_TIMEOUT(isShown(), treePatience);
+}
+
+// No event loop runs after the rows have appeared, so no sample can correct a count.
+void LockTreeTest::aGroupAgreesWithItsRows()
+{
+    const TreeWindow ui;
+    QVERIFY(ui.waitForRows());
+    const auto pull = [&ui] { ui.window.model()->apply(ui.fake->takeDelta().value_or(LockDelta())); };
+    const auto refresh = [&ui] { Q_EMIT ui.window.findChild<SessionTrace*>()->problems().changed(); };
+    QTreeWidgetItem* group = namedRowOf(ui.window, u"lock:cart:*"_s);
+    const auto statuses = [group] {
+        QStringList all { group->text(LockTreeItem::Status).section(u" \u00b7 "_s, 0, 0) };
+        for (int i = 0; i < group->childCount(); ++i)
+            all += group->child(i)->text(LockTreeItem::Status).section(u' ', 0, 0);
+        return all.join(u", ");
+    };
+    group->setExpanded(false);
+    group->setExpanded(true);
+    QCOMPARE(statuses(), u"2 held, held, held"_s);
+    ui.fake->remove("lock:cart:1");
+    pull();
+    QCOMPARE(statuses(), u"1 held, ended, held"_s);
+    ui.fake->remove("lock:cart:2");
+    ui.fake->put("lock:cart:3", "c0e7e536-4886-cart:3", 1h);
+    pull();
+    refresh();
+    QCOMPARE(statuses(), u"1 held, held, ended"_s);
+
+    // The rows hold still under the pointer.
+    const QPointF point = cellRect(group, LockTreeItem::Name).center();
+    QMouseEvent move(QEvent::MouseMove, point, point, Qt::NoButton, Qt::NoButton, {});
+    QCoreApplication::sendEvent(ui.tree->viewport(), &move);
+    ui.fake->remove("lock:cart:3");
+    ui.fake->put("lock:cart:4", "c0e7e536-4886-cart:4", 1h);
+    pull();
+    refresh();
+    QCOMPARE(statuses(), u"1 held (1 not listed), ended, ended"_s);
+}
+
+void LockTreeTest::aNarrowColumnKeepsTheHoldersName()
+{
+    const TreeWindow ui;
+    LockRecord lock;
+    lock.key = "lock:transfer";
+    lock.token = "7f9c2ba4e88f827d";
+    lock.hasToken = true;
+    lock.extras.set(&LockExtras::owner, u"transfer-a (10.20.30.40:38800)"_s);
+    lock.id = ui.fake->putRecord(lock);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.window.model()->record(lock.id) && ui.tree->topRow(0), treePatience);
+    auto* item
+        = new LockTreeItem(ui.tree->topRow(0)->sources, { .kind = OutlineRow::Kind::Lock, .lock = SharedLock(lock) });
+    ui.tree->addTopLevelItem(item);
+    ui.tree->setColumnWidth(LockTreeItem::Holder, 600);
+    QCOMPARE(item->text(LockTreeItem::Holder), u"transfer-a (10.20.30.40:38800)"_s);
+    ui.tree->setColumnWidth(LockTreeItem::Holder, 120);
+    QCOMPARE(item->text(LockTreeItem::Holder), u"transfer-a"_s);
+    QVERIFY(item->toolTip(LockTreeItem::Holder).contains(u"10.20.30.40"));
 }
 
 } // namespace lockscope

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertdetails.h"
 #include "audit/auditdetails.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
@@ -22,6 +23,7 @@
 #include <QAccessible>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QSignalSpy>
 #include <QTreeWidget>
 
 using namespace lockscope;
@@ -37,6 +39,9 @@ private Q_SLOTS:
     void aTracedDoubleRunSurvivesInTheRecording();
     void theSearchLooksBeyondTheTable();
     void theSearchNeverContradictsItself();
+    void theSearchFollowsTheLocks();
+    void noLaneIsEmpty();
+    void aPendingAlertHasNotFired();
     void detailsExplainAProblemWithoutALock();
     void thePageWorksByKeyboard();
     void presentationModeNumbersTheClients();
@@ -260,6 +265,90 @@ void StoryPageTest::theSearchNeverContradictsItself()
     QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->selectedLocks().value(0).key, key, patience);
     QVERIFY(!visibleText(*m_tab->details()).contains(u"Database"));
+}
+
+void StoryPageTest::theSearchFollowsTheLocks()
+{
+    const auto hold = [this](const QByteArray& name) {
+        m_server->client.run({ "SET", name, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    };
+    const auto counts = [this] { return visibleText(*m_tab->filterBar()); };
+    hold("lock:other");
+    m_server->client.run({ "SET", "monthly-close:settings", "1" });
+    QTRY_VERIFY_WITH_TIMEOUT(m_tab->model()->rowCount() == 1 && !m_tab->past()->file().isEmpty(), patience);
+    search(u"monthly-close"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(found().startsWith(u"monthly-close:settings"), patience);
+    m_server->client.run({ "SET", "monthly-close:a", "1" }); // only another scan would find it
+    hold(key);
+    QTRY_COMPARE_WITH_TIMEOUT(found(), QLatin1StringView(key) + u"  (held)"_s, patience);
+    QVERIFY2(counts().contains(u"1 of 2 locks"), qPrintable(counts()));
+    keepPictures(u"search-live"_s);
+    m_server->client.run({ "DEL", key });
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        found().contains(u"last seen held") && found().contains(u"released"), qPrintable(found()), patience);
+    QVERIFY2(counts().contains(u"0 of 1 lock"), qPrintable(counts()));
+
+    // A lock that the filter accepts moves between the table and the list.
+    const auto listed = [this](const QString& start) {
+        return m_tab->findChild<QListWidget*>(u"searchResults"_s)->findItems(start, Qt::MatchStartsWith).size();
+    };
+    for (int round = 0; round < 2; ++round) {
+        hold("lock:monthly-close");
+        QTRY_VERIFY_WITH_TIMEOUT(m_tab->model()->liveRowCount() == 1 && listed(u"lock:monthly-close"_s) == 0, patience);
+        m_server->client.run({ "DEL", "lock:monthly-close" });
+        QTRY_COMPARE_WITH_TIMEOUT(listed(u"lock:monthly-close"_s), 1, patience);
+    }
+    QCOMPARE(listed(u"monthly-close:"_s), 1);
+}
+
+void StoryPageTest::noLaneIsEmpty()
+{
+    constexpr qint64 hourMs = 3'600'000;
+    const qint64 focusMs = QDateTime::currentMSecsSinceEpoch() - 2 * hourMs;
+    LockChronicle chronicle { .fromMs = focusMs - 1000, .untilMs = focusMs + 9000 };
+    for (const qint64 ms : { focusMs - 20 * hourMs, focusMs, focusMs + hourMs }) {
+        const QString client = u"worker-%1"_s.arg(chronicle.story.size());
+        chronicle.story.append({ .step = StoryStep::Acquired, .atMs = ms, .key = key, .client = client });
+        chronicle.story.append({ .step = StoryStep::Expired, .atMs = ms + 4000, .key = key, .client = client });
+    }
+    chronicle.lanes = storyLanes(chronicle.story, focusMs + 2 * hourMs, focusMs, true);
+    StoryView view;
+    view.resize(900, 0);
+    view.setChronicle(chronicle);
+    view.show();
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        keepPicture(view, u"lanes-"_s + themeModeName(mode));
+    }
+    const LaneFrame frame = view.axis().frame();
+    QSignalSpy clicked(&view, &StoryView::eventClicked);
+    for (const int lane : { 0, 2 }) {
+        const QRect plot(frame.margins.gutter, frame.laneTop(size_t(lane)), frame.plotWidth(), LaneFrame::laneHeight);
+        const QImage picture = view.viewport()->grab(plot).toImage();
+        QImage blank = picture;
+        blank.fill(picture.pixel(0, 0));
+        QVERIFY(picture != blank);
+        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, plot.center());
+        QVERIFY(!clicked.isEmpty());
+        QCOMPARE(clicked.takeLast().first().toInt() / 2, lane);
+    }
+}
+
+void StoryPageTest::aPendingAlertHasNotFired()
+{
+    RecordedIncident incident;
+    incident.keys = { key };
+    Notice alert;
+    alert.rule = u"stuck"_s;
+    IncidentStory story(m_tab->findChild<SessionTrace*>()->nextHolders(), nullptr);
+    for (const NoticeState state : { NoticeState::Pending, NoticeState::Firing, NoticeState::Resolved }) {
+        alert.state = state;
+        story.showEntry({ .incident = incident, .alerts = { alert } }, {});
+        const QString text = visibleText(story);
+        QCOMPARE(text.count(u"The condition of the alert stuck began."), state == NoticeState::Firing ? 0 : 1);
+        QCOMPARE(text.contains(u"An alert fired."), state == NoticeState::Firing);
+        QCOMPARE(noticeLook(alert).word == u"pending", state == NoticeState::Pending);
+    }
 }
 
 void StoryPageTest::detailsExplainAProblemWithoutALock()

@@ -13,6 +13,7 @@
 #include "support/tracedcapture.h"
 #include "tab/pagelist.h"
 #include "trace/deadlockgraph.h"
+#include "trace/traceconsent.h"
 #include "trace/tracefindingcard.h"
 #include "trace/tracepanel.h"
 #include "ui/onscreen.h"
@@ -26,6 +27,8 @@
 #include <QLabel>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
 
 namespace lockscope {
 
@@ -170,6 +173,8 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void cleanup() { Presentation::instance().setOn(false); }
     void needsConsentAndAnOverride();
+    void aClickWaitsForTheLoadCheck();
+    void theQuestionComesBeforeTheFindings();
     void showsResultsWhileTheTokenHolds();
     void resultsStateTheirOwnScopeAndTime();
     void countsTheProblemsThatItDoesNotShow();
@@ -239,6 +244,58 @@ void TracePanelTest::needsConsentAndAnOverride()
     ui.button(ui.page(), "startTrace").click();
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.flow().report());
     QCOMPARE(ui.fixture.monitorCalls(), 1);
+}
+
+// No event loop runs between an edit and the click, so the click always precedes the result of the check.
+void TracePanelTest::aClickWaitsForTheLoadCheck()
+{
+    using Step = TraceFlow::Step;
+    TracedWindow ui;
+    QVERIFY(ui.open());
+    ui.propose();
+    QPushButton& start = ui.button(ui.page(), "startTrace");
+    const auto editAndClick = [&](const QString& seconds) {
+        auto* duration = ui.page().findChild<QSpinBox*>();
+        duration->selectAll();
+        QTest::keyClicks(duration, seconds);
+        start.click();
+        return ui.flow().step() == Step::Measuring && start.text().startsWith(u"Checking");
+    };
+    QVERIFY(ui.reaches(Step::AwaitingConsent) && editAndClick(u"100"_s));
+    ui.button(ui.page(), "cancelTrace").click();
+    ui.propose();
+    QVERIFY(ui.reaches(Step::AwaitingConsent));
+
+    // A risk needs a new answer, even if the user has accepted it for another duration.
+    ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
+    auto* force = ui.page().findChild<QCheckBox*>();
+    QVERIFY(editAndClick(u"101"_s) && ui.reaches(Step::AwaitingConsent));
+    force->click();
+    QVERIFY(editAndClick(u"102"_s));
+    QVERIFY(force->isVisible() && visibleText(ui.page()).contains(u"risky")); // so Start has not moved
+    QVERIFY(ui.reaches(Step::AwaitingConsent) && !start.isEnabled());
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+
+    ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "0" });
+    force->click();
+    QVERIFY(editAndClick(u"120"_s) && ui.reaches(Step::Running));
+    QCOMPARE(ui.flow().request().duration, std::chrono::seconds(120));
+}
+
+void TracePanelTest::theQuestionComesBeforeTheFindings()
+{
+    TracedWindow ui;
+    ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open() && ui.select("lock:invoices") && ui.trace(lock));
+    ui.propose();
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QWidget* question = ui.page().findChild<TraceConsent*>();
+    const auto fitsTightly = [&] {
+        const int needed = question->heightForWidth(ui.page().width());
+        ui.page().setFixedHeight(question->y() + needed + 20);
+        return question->height() == needed;
+    };
+    QVERIFY(ui.waitUntil(fitsTightly));
 }
 
 void TracePanelTest::showsResultsWhileTheTokenHolds()
