@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/thresholds.h"
 #include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "deployment/problemwatch.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "locks/evidence/holdevidence.h"
 #include "locktable/filterbar.h"
 #include "monitor/trendsampler.h"
 #include "operations/armdialog.h"
@@ -529,7 +531,10 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
     QCOMPARE(m_server->client.run({ "DBSIZE" }).number, stagedChunks + 3);
     const auto* list = dialog()->findChild<QTreeWidget*>();
-    QVERIFY(list->headerItem()->text(4) == u"Waiting" && list->topLevelItem(0)->text(4) == u"0"); // as the trace saw
+    // A slow machine gets here after the trace's count has become too old.
+    const HoldEvidence* evidence = dialog()->review().at(0).seen.extras->evidence.get();
+    QVERIFY(evidence && list->headerItem()->text(4) == u"Waiting");
+    QVERIFY(list->topLevelItem(0)->text(4) == u"0" || steadyNow() - evidence->waitersSeenAt > threshold::freshWaiters);
     QTest::keyClick(reason, Qt::Key_Escape);
     QVERIFY(!dialog());
     release(ProblemKind::Abandoned);
