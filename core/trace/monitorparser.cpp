@@ -13,6 +13,7 @@ namespace lockscope {
 namespace {
 
 constexpr size_t monitorArenaBytes = size_t(128) * 1024;
+static_assert(monitorArenaBytes > Announcement::mostMessageBytes + MonitorParser::longestArgument);
 /// The year 2286: later timestamps could overflow when a TTL is added.
 constexpr quint64 latestMonitorSecond = 9'999'999'999;
 
@@ -162,7 +163,8 @@ void MonitorParser::beginArgument()
 
 void MonitorParser::append(const char* bytes, size_t size)
 {
-    size = std::min({ size, longestArgument + 1 - (m_arenaSize - m_argumentBegin), m_arena.size() - m_arenaSize });
+    const size_t longest = m_mayAnnounce && m_arguments.size() == 1 ? Announcement::mostMessageBytes : longestArgument;
+    size = std::min({ size, longest + 1 - (m_arenaSize - m_argumentBegin), m_arena.size() - m_arenaSize });
     std::memcpy(m_arena.data() + m_arenaSize, bytes, size);
     m_arenaSize += size;
 }

@@ -27,6 +27,7 @@ struct MonitorLine {
 class MonitorParser {
 public:
     /// A longer argument is clipped to one byte more than this, so that the handler can detect the clipping.
+    /// Lockscope's own announcements have the limit Announcement::mostMessageBytes instead.
     static constexpr size_t longestArgument = 1024;
     static constexpr size_t mostArguments = 512;
 

@@ -155,18 +155,17 @@ void NodeTrace::onLine(const MonitorLine& line)
 
 void NodeTrace::onAnnouncement(std::string_view message)
 {
-    constexpr size_t mostForcedKeys = 10'000;
     const std::optional<Announcement> announced = parseAnnouncement(traceBytes(message));
-    if (!announced || !announced->endsHolds() || m_forceReleases.size() >= mostForcedKeys)
+    if (!announced || !announced->endsHolds())
         return;
-    for (const AnnouncedLock& lock : announced->locks)
-        ++m_forceReleases[traceKeyId(announced->database, traceView(lock.key))];
-}
-
-qint64 NodeTrace::forceReleasesOf(const TracedKey& key) const
-{
-    const auto found = m_forceReleases.find(traceKeyId(key.database, traceView(key.key)));
-    return found == m_forceReleases.end() ? 0 : found->second;
+    // An announcement follows its action, so a key that is not followed has no finding to explain.
+    for (const AnnouncedLock& lock : announced->locks) {
+        const quint64 id = traceKeyId(announced->database, traceView(lock.key));
+        if (TracedKey* key = m_keys.find(id))
+            ++key->forceReleases;
+        for (const quint64 member : m_keys.membersOf(id))
+            ++m_keys.find(member)->forceReleases;
+    }
 }
 
 void NodeTrace::onMalformed(const MonitorLine* line)

@@ -93,8 +93,6 @@ public:
     [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
     /// The hosts on which an application has subscribed to a pattern of channels.
     [[nodiscard]] const std::unordered_set<quint64>& patternSubscribers() const { return m_patternSubscribers; }
-    /// How many force-releases of this key Lockscope has announced during the trace.
-    [[nodiscard]] qint64 forceReleasesOf(const TracedKey& key) const;
     /// Whether time runs backward. One step back among steps forward is a change of the clock, or a second capture.
     [[nodiscard]] bool isNewestFirst() const
     {
@@ -146,7 +144,6 @@ private:
     size_t m_refusals = 0;
     std::unordered_multimap<quint64, quint64> m_keysOfChannel; // a channel is common to all databases
     std::unordered_set<quint64> m_patternSubscribers;
-    std::unordered_map<quint64, qint64> m_forceReleases; // by traceKeyId()
     std::optional<std::vector<ListedClient>> m_clients;
     qint64 m_clientsListedUs = 0;
     qint64 m_firstUs = 0;

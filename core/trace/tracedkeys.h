@@ -41,6 +41,7 @@ struct TracedKey {
     qint64 idleSinceUs = 0; ///< the last access before that reading; 0 if unknown
     qint64 queued = -1;
     qint64 queueCountedUs = 0;
+    qint64 forceReleases = 0; ///< that Lockscope has announced during the trace
     QByteArray token {}; ///< the latest holder's if one is known, else the first that a client used
     KeyElement companion {}; ///< see LockEffect
     qint64 leaseMs = -1; ///< of that token

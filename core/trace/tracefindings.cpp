@@ -155,7 +155,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
 /// their own, and a user may lack the permission to announce, so either sign suffices.
 bool isForceRelease(const TracedIncident& incident, const TracedLockSummary& summary)
 {
-    if (incident.count <= summary.node->forceReleasesOf(*summary.key))
+    if (incident.count <= summary.key->forceReleases)
         return true;
     const PeerRef& peer = incident.culprit;
     if (!peer || peer->isAnonymous || incident.count > 1)

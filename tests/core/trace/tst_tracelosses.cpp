@@ -5,6 +5,7 @@
 #include "deployment/tracecapture.h"
 #include "families/declared/familyfile.h"
 #include "families/renewalscript.h"
+#include "locks/announcement.h"
 #include "reports/tracetext.h"
 #include "support/tracedcapture.h"
 
@@ -93,6 +94,7 @@ private Q_SLOTS:
     void separateRequestsDoNotWait();
     void aRemovedJobIsNoLock();
     void aForceReleaseIsNoMistake();
+    void everyAnnouncementIsRecognized();
 };
 
 void TraceLossesTest::oneShortLeaseIsOneFinding()
@@ -988,6 +990,37 @@ void TraceLossesTest::aForceReleaseIsNoMistake()
     QCOMPARE(mistakesAfter(Losing::client(2), "lockscope", "lock:other"), 0);
     QCOMPARE(mistakesAfter("unix:/run/redis.sock", "lockscope", "lock:other"), 1);
     QCOMPARE(mistakesAfter("unix:/run/redis.sock", "lockscope", lostKey), 0);
+}
+
+void TraceLossesTest::everyAnnouncementIsRecognized()
+{
+    const auto mistakesAfter = [](const QByteArray& key, const QList<AnnouncedLock>& others, bool isNamed = true) {
+        Losing capture;
+        capture.acquire(Losing::client(1), key, Losing::token(1));
+        capture.wait(1000);
+        capture.extend(Losing::client(1), key, Losing::token(1));
+        capture.command("unix:/run/redis.sock", { "DEL", key });
+        Announcement announcement;
+        announcement.locks = others;
+        if (isNamed)
+            announcement.locks += AnnouncedLock { key };
+        announcement.reason = announcement.ticket = announcement.user = announcement.host = QString(5000, u'\u9501');
+        for (const QByteArrayList messages = announcementMessages(announcement); const QByteArray& message : messages)
+            capture.command("unix:/run/redis.sock", { "PUBLISH", announcementChannel, message });
+        return capture.findings(LossKind::ForeignRelease).size();
+    };
+    const auto otherLocks = [](int count, qsizetype keyBytes) {
+        QList<AnnouncedLock> locks;
+        for (int i = 0; i < count; ++i)
+            locks += AnnouncedLock { QByteArray::number(i).leftJustified(keyBytes, '\1'), QStringLiteral("0123abcd") };
+        return locks;
+    };
+    QCOMPARE(mistakesAfter(lostKey, {}), 0);
+    QCOMPARE(mistakesAfter("lock:" + QByteArray(1000, 'k'), {}), 0);
+    // Control characters make the largest message.
+    QCOMPARE(mistakesAfter(lostKey, otherLocks(99, 41)), 0);
+    QCOMPARE(mistakesAfter(lostKey, otherLocks(99, 41), false), 1);
+    QCOMPARE(mistakesAfter(lostKey, otherLocks(10'100, 5)), 0);
 }
 
 QTEST_GUILESS_MAIN(TraceLossesTest)
