@@ -179,6 +179,13 @@ bool KeyMistakes::has(TraceFinding::Kind kind, TraceSeverity leastSeverity) cons
         [&](const TracedIncident& incident) { return incident.kind == kind && incident.severity >= leastSeverity; });
 }
 
+bool KeyMistakes::hasLostHold(quint64 tokenId, const PeerRef& peer) const
+{
+    return std::ranges::any_of(m_lostHolds, [&](const LostHold& lost) {
+        return lost.hold.token.id == tokenId && isSameHost(lost.hold.peers.latest(), peer);
+    });
+}
+
 void KeyMistakes::judgeOverwrite(const PeerRef& peer, const TokenFacts& token)
 {
     const auto lost = std::ranges::find_if(

@@ -150,6 +150,8 @@ public:
     /// The latest burst of several hosts that a much longer quiet period followed; `hosts` is 0 if there is none.
     [[nodiscard]] TracedBurst isolatedBurst(qint64 nowUs) const;
     [[nodiscard]] bool has(TraceFinding::Kind kind, TraceSeverity leastSeverity = TraceSeverity::Info) const;
+    /// Whether the peer's host has lost a hold with this token, and has not used the token since.
+    [[nodiscard]] bool hasLostHold(quint64 tokenId, const PeerRef& peer) const;
     [[nodiscard]] qint64 refusedRenewals() const { return m_refusedRenewals; }
     /// False if evidence or culprits were dropped, so that there may be more mistakes.
     [[nodiscard]] bool isComplete() const { return m_isComplete; }

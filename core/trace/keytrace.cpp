@@ -268,7 +268,7 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
 /// Whether a refused renewal or release came from an earlier holder.
 bool KeyTrace::isLateUse(const LockEffect& effect, const TokenFacts& token)
 {
-    const KeyMistakes::LateUse use = m_mistakes.judgeLateUse(effect, token, m_isShared);
+    const KeyMistakes::LateUse use = m_mistakes.judgeLateUse(effect, token, mayBeShared());
     m_hasProtocol = m_hasProtocol || use.isMistake;
     if (use.assumedHold)
         m_waits.endWait(use.assumedHold->peers.latest(), use.assumedHold->token);
@@ -477,6 +477,7 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     if (releaseFlag(effect))
         return false;
     const bool isString = effect.type == KeyType::String;
+    m_hasPermits = effect.type == KeyType::SortedSet;
     const auto held = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == token.id; });
     const bool mayRenew = token.isDistinct || effect.checkedOwner || !isString;
     if (held != m_holds.end() && mayRenew) {

@@ -89,6 +89,8 @@ public:
         return m_waits.lastPossibleAcquisitionUs(waiting);
     }
     [[nodiscard]] bool isShared() const { return m_isShared; } ///< it had several holders at once
+    /// Also true for a semaphore that has refused nobody, because its limit is unknown.
+    [[nodiscard]] bool mayBeShared() const { return m_isShared || (m_hasPermits && m_waits.failedAttempts() == 0); }
     [[nodiscard]] bool hasDroppedHolds() const { return m_hasDroppedHolds; } ///< it had too many holders
     [[nodiscard]] qint64 changedUs() const { return m_changedUs; }
     [[nodiscard]] qint64 longestReleasedHoldUs() const { return m_longestReleasedUs; }
@@ -146,6 +148,7 @@ private:
     bool m_isKnown = false; // m_holds lists every holder
     bool m_mayAssume = true; // nothing suggests that an unknown client holds the key
     bool m_isShared = false;
+    bool m_hasPermits = false; // holders are the members of a sorted set
     bool m_hasDroppedHolds = false;
     bool m_hasProtocol = false;
     bool m_hasDeletedOwnToken = false;

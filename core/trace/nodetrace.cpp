@@ -235,6 +235,8 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
     if (TracedKey* requested = mayRelease ? m_keys.find(effect.peer()->lastRequestedKey) : nullptr)
         requested->trace.noteReleaseOfOtherKey(effect);
     TracedKey* key = m_keys.find(effect.keyId);
+    if (key && key->isOnlyDeleted && !key->wasWritten)
+        m_keys.noteUnmatchedDelete(effect);
     if (!key && (key = m_keys.admit(effect)) == nullptr)
         return false;
     if (isFailedIncrement(*key, effect)) {
@@ -289,10 +291,12 @@ bool NodeTrace::onMemberEffect(const LockEffect& effect)
             apply(*key, whole, {});
         return false;
     }
-    const bool isHolder = std::ranges::any_of(key->trace.holds(),
-        [id = traceTokenId(traceBytes(effect.member))](const TracedHold& hold) { return hold.token.id == id; });
-    whole.kind
-        = !isHolder ? Doubt : (effect.kind == Delete ? ReleaseIf : (effect.kind == Invalidate ? Invalidate : Doubt));
+    const quint64 id = traceTokenId(traceBytes(effect.member));
+    const bool isHolder
+        = std::ranges::any_of(key->trace.holds(), [id](const TracedHold& hold) { return hold.token.id == id; });
+    // Another host may remove an expired member to clean up after its holder.
+    const bool releases = effect.kind == Delete && (isHolder || key->trace.mistakes().hasLostHold(id, effect.peer()));
+    whole.kind = releases ? ReleaseIf : (isHolder && effect.kind == Invalidate ? Invalidate : Doubt);
     apply(*key, whole, {});
     return false;
 }

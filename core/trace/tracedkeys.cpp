@@ -166,28 +166,34 @@ bool TracedKeys::isCountingLock(const LockEffect& effect) const
 }
 
 /// Scripts delete the keys of a job whether or not they exist, so only a plain DEL counts.
-void TracedKeys::noteUnmatchedDelete(const LockEffect& effect)
+bool TracedKeys::noteUnmatchedDelete(const LockEffect& effect)
 {
     constexpr qsizetype mostGroups = 100;
     const QByteArrayView name = traceBytes(effect.key);
-    if (effect.verb != MonitorVerb::Del || lockWordIn(name) == LockWord::None)
-        return;
+    if (effect.kind != LockEffect::Kind::Delete || effect.verb != MonitorVerb::Del
+        || lockWordIn(name) == LockWord::None)
+        return false;
     const NameSense sense = nameSenseOf(name);
     const bool isNamedLock = lockWordIn(name) == LockWord::Lock && !sense.ofMeasure && !sense.ofOtherLock
         && !sense.ofSignIn && !sense.ofDescription && !sense.ofListing;
     const QByteArray key = name.toByteArray();
     if ((!isNamedLock && knownRoleOf(name, FamilyId::None).source == RoleSource::Observed)
         || m_registry.isAuxiliary(key, KeyType::String) || !isInTraceScope(m_scope, effect.database, key, {}))
-        return;
+        return false;
     const std::pair group(effect.database, groupPatternOf(name));
     if (m_unmatchedDeletes.size() < mostGroups || m_unmatchedDeletes.contains(group))
         m_unmatchedDeletes.insert(group, { effect.database, key, m_unmatchedDeletes.value(group).count + 1 });
+    return true;
 }
 
 TracedKey* TracedKeys::admit(const LockEffect& effect)
 {
-    if (effect.kind == LockEffect::Kind::Delete)
-        noteUnmatchedDelete(effect);
+    // The story of a sought key shows its further deletions.
+    if (noteUnmatchedDelete(effect) && m_scope.query && m_scope.query->fit(traceBytes(effect.key)) != NameFit::None) {
+        TracedKey& added = insert(effect.keyId, effect.database, traceBytes(effect.key), KeyType::String);
+        added.isOnlyDeleted = true;
+        return &added;
+    }
     if (isCountingLock(effect)) {
         TracedKey& added = insert(effect.keyId, effect.database, traceBytes(effect.key), KeyType::String);
         added.token = "1";

@@ -28,6 +28,7 @@ struct TracedKey {
     bool isCounter = false; ///< a field that clients increment, and that locks its whole hash
     bool countsFreePermits = false; ///< a number above 0 means that the lock is available
     bool wasWritten = false; ///< a client tried to acquire it, or a reading found it
+    bool isOnlyDeleted = false; ///< it is followed only for the story of its deletions
     bool isMissing = false; ///< at the latest reading
     bool wasReadHeld = false; ///< a reading has shown its content
     bool storesDeadline = false; ///< the latest holder wrote the time at which its hold expires
@@ -83,6 +84,8 @@ public:
     [[nodiscard]] TracedKey* admitMember(const LockEffect& effect);
     /// Whether admit() would follow the effect's key.
     [[nodiscard]] bool isCandidate(const LockEffect& effect) const;
+    /// Counts the effect if it is a plain DEL of a key with a lock's name, and returns whether it is.
+    bool noteUnmatchedDelete(const LockEffect& effect);
 
     /// Makes the state of every key unknown. `flushed`: a database whose keys a client has removed, if any.
     void forget(qint64 nowUs, std::optional<qint32> flushed = {});
@@ -108,7 +111,6 @@ private:
     [[nodiscard]] bool isCountingLock(const LockEffect& effect) const;
     [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
     void evict(quint64 id);
-    void noteUnmatchedDelete(const LockEffect& effect);
 
     const TraceScope& m_scope;
     const FamilyRegistry& m_registry;

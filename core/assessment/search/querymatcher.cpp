@@ -115,8 +115,8 @@ void QueryMatcher::take(const TraceReport& report)
         }
     }
     for (const StoryEvent& event : report.story) {
-        const bool wasHeld
-            = event.step != StoryStep::Failed && event.step != StoryStep::UsedLate && event.step != StoryStep::Gap;
+        const bool wasHeld = event.step != StoryStep::Failed && event.step != StoryStep::UsedLate
+            && event.step != StoryStep::ReleasedFree && event.step != StoryStep::Gap;
         LockMatch match = matchOf(m_query, event.database, event.key, { { "lock", displayText(event.field) } });
         match.lastHeldMs = wasHeld ? std::max(event.atMs, event.untilMs) : 0;
         match.isLock = !event.field.isEmpty();

@@ -27,7 +27,7 @@ QString searchResultLine(const LockMatch& match, const LockStory& story, const Q
 {
     QString ending;
     for (const StoryEvent& event : story) {
-        if (event.key == match.key && event.database == match.database)
+        if (event.key == match.key && event.database == match.database && event.step != StoryStep::ReleasedFree)
             ending = event.step >= StoryStep::Released ? storyEventText(event) : QString();
     }
     if (!match.isLock && databases.contains(match.database))

@@ -85,7 +85,8 @@ bool isForcedIn(const LockStory& story, const StoryEvent& event)
 QLatin1StringView storyStepName(StoryStep step)
 {
     static constexpr std::array<const char*, storyStepCount> names { "found", "acquired", "refused", "renewed",
-        "released", "expired", "deleted", "overwrote", "used_late", "failed", "forced", "lost", "ended", "gap" };
+        "released", "expired", "deleted", "overwrote", "used_late", "failed", "forced", "lost", "ended",
+        "released_free", "gap" };
     return QLatin1StringView(names[size_t(step)]);
 }
 

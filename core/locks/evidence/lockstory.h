@@ -22,6 +22,7 @@ enum class StoryStep : quint8 {
     Forced, ///< `other` force-released the hold
     Lost, ///< eviction, restart, failover or flush
     Ended, ///< in an unknown way
+    ReleasedFree, ///< the client tried to release the lock while nobody held it
     Gap, ///< events between `atMs` and `untilMs` are unknown; it has no key if it concerns all
 };
 inline constexpr int storyStepCount = int(StoryStep::Gap) + 1;

@@ -77,6 +77,9 @@ QString storyStepText(const StoryEvent& event)
         return StoryText::tr("lost on the server");
     case StoryStep::Ended:
         return StoryText::tr("no longer held (the ending was not observed)");
+    case StoryStep::ReleasedFree:
+        return count == 1 ? StoryText::tr("tried to release a free lock")
+                          : StoryText::tr("tried to release a free lock %1 times").arg(event.count);
     case StoryStep::Gap:
         break;
     }

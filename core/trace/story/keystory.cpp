@@ -11,11 +11,13 @@ namespace {
 constexpr size_t briefStoryEntries = 12;
 /// KeyTrace ends a hold slightly before its modelled expiry.
 constexpr qint64 storyExpirySlackUs = 5 * traceMillisecond;
+/// A client that deletes a key as a precaution requests the lock within this.
+constexpr qint64 longestPrecautionUs = traceSecond;
 
 bool isRepeatedStep(StoryStep step)
 {
     return step == StoryStep::Refused || step == StoryStep::Renewed || step == StoryStep::Failed
-        || step == StoryStep::UsedLate;
+        || step == StoryStep::UsedLate || step == StoryStep::ReleasedFree;
 }
 
 bool isWriteWithoutCondition(const LockEffect* effect)
@@ -108,6 +110,31 @@ void KeyStory::tellStart(OpenHold& hold, bool isCertain)
         .peer = hold.peer });
 }
 
+/// Some libraries acquire and renew with one script, which reads the key and then writes the token. If the state was
+/// unknown, the write is certainly an acquisition only if no earlier lease can have lasted until then.
+void KeyStory::tellFirstWrite(OpenHold& hold, const Change& change)
+{
+    const bool isCertain = hold.leaseUs > 0 && change.quietUs > hold.leaseUs;
+    hold.isExact = true;
+    hold.renewedUs = change.nowUs;
+    hold.quietUs = isCertain ? traceNever : change.quietUs;
+    tellStart(hold, isCertain);
+}
+
+/// A DEL of a free key waits in m_freeDeletes, because it is only a precaution if its host goes on to request the lock.
+void KeyStory::settleFreeDeletes(const LockEffect* effect, qint64 nowUs)
+{
+    using enum LockEffect::Kind;
+    while (!m_freeDeletes.empty()
+        && (m_freeDeletes.front().atUs < nowUs - longestPrecautionUs || m_freeDeletes.size() > briefStoryEntries)) {
+        add(m_freeDeletes.front());
+        m_freeDeletes.erase(m_freeDeletes.begin());
+    }
+    if (effect
+        && (effect->kind == Attempt || effect->kind == Grant || effect->kind == Overwrite || effect->asksToAcquire))
+        std::erase_if(m_freeDeletes, [effect](const Entry& known) { return isSameHost(known.peer, effect->peer()); });
+}
+
 void KeyStory::endHold(OpenHold hold, Change& change)
 {
     Entry entry { .step = StoryStep::Ended, .atUs = change.nowUs, .tokenId = hold.tokenId, .peer = hold.peer };
@@ -155,6 +182,9 @@ void KeyStory::updateHold(OpenHold& open, const TracedHold& hold, Change& change
         if (m_log.empty() || m_log.back().step != StoryStep::Overwrote || m_log.back().atUs != change.nowUs)
             add({ .step = StoryStep::Overwrote, .atUs = change.nowUs, .peer = open.peer });
     }
+    if (!open.isTold && !hold.isExact && hold.sinceUs == change.nowUs && change.effect
+        && change.effect->kind == LockEffect::Kind::Grant && change.effect->type == KeyType::String)
+        tellFirstWrite(open, change);
     if (hold.isCertain && !open.isTold) {
         // While the state was unknown, the successful attempt was counted as a refusal.
         const auto refusal = std::ranges::find_if(m_log, [&](const Entry& known) {
@@ -165,6 +195,14 @@ void KeyStory::updateHold(OpenHold& open, const TracedHold& hold, Change& change
         tellStart(open, true);
     }
     if (hold.lastRenewedUs > std::exchange(open.renewedUs, hold.lastRenewedUs) && open.isTold) {
+        // At this rhythm, the write before the first one may have preceded the trace.
+        if (hold.lastRenewedUs - open.sinceUs > std::exchange(open.quietUs, traceNever)) {
+            const auto first = std::ranges::find_if(m_log, [&open](const Entry& known) {
+                return known.step == StoryStep::Acquired && known.atUs == open.sinceUs;
+            });
+            if (first != m_log.end())
+                *first = { .atUs = first->atUs, .tokenId = first->tokenId, .peer = first->peer };
+        }
         add({ .step = StoryStep::Renewed,
             .atUs = hold.lastRenewedUs,
             .measureUs = hold.leaseUs,
@@ -177,12 +215,16 @@ void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 no
 {
     const auto growth = [](qint64& known, qint64 current) { return current - std::exchange(known, current); };
     const auto [lateUses, foreignDeletes] = storyMistakeCounts(trace.mistakes());
-    Change change { .effect = effect, .nowUs = nowUs, .isShared = trace.isShared() };
+    Change change {
+        .effect = effect, .nowUs = nowUs, .quietUs = nowUs - trace.changedUs(), .isShared = trace.mayBeShared()
+    };
     change.refusals = growth(m_refusals, trace.waits().failedAttempts());
     change.isRelease = growth(m_releases, trace.counts().releases) > 0;
     change.isForeignDelete = growth(m_foreignDeletes, foreignDeletes) > 0;
     change.isMistake = growth(m_lateUses, lateUses) > 0 || change.isForeignDelete;
     const bool isRejected = growth(m_rejections, trace.counts().rejectedAttempts + trace.counts().wrongTypeCalls) > 0;
+    const bool isStray = growth(m_strayReleases, trace.counts().strayReleases) > 0;
+    settleFreeDeletes(effect, nowUs);
 
     // The trace appends new holds and keeps the order of the others.
     const std::vector<TracedHold>& holds = trace.holds();
@@ -208,11 +250,21 @@ void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 no
     } else if (change.isRelease || isRejected || change.refusals > 0) {
         entry.step = change.isRelease ? StoryStep::Released : isRejected ? StoryStep::Failed : StoryStep::Refused;
         add(std::move(entry));
+    } else if (isStray) {
+        entry.step = StoryStep::ReleasedFree;
+        // A script that only reads the key may also be a query.
+        entry.isCertain = effect->kind != LockEffect::Kind::Check;
+        if (effect->kind == LockEffect::Kind::Delete)
+            m_freeDeletes.push_back(std::move(entry));
+        else
+            add(std::move(entry));
     }
 }
 
-std::vector<KeyStory::Entry> KeyStory::entries() const
+std::vector<KeyStory::Entry> KeyStory::finish(const KeyTrace& trace, qint64 nowUs)
 {
+    follow(trace, nullptr, nowUs);
+    settleFreeDeletes(nullptr, traceNever);
     std::vector<Entry> all;
     for (const Entry& entry : m_lastMistake) {
         if (entry.atUs < m_log.front().atUs)
@@ -227,7 +279,8 @@ std::vector<KeyStory::Entry> KeyStory::entries() const
 size_t KeyStory::approximateBytes() const
 {
     // An entry can keep a connection alive that the peer table would otherwise drop.
-    return (m_log.size() + m_lastMistake.size()) * 2 * sizeof(Entry) + m_holds.size() * sizeof(OpenHold);
+    return (m_log.size() + m_lastMistake.size() + m_freeDeletes.size()) * 2 * sizeof(Entry)
+        + m_holds.size() * sizeof(OpenHold);
 }
 
 } // namespace lockscope

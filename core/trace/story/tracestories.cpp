@@ -18,10 +18,8 @@ LockStory storyOfTracedKey(const NodeTrace& node, const TracedKey& key, const Ho
     const auto nameOf = [&](const PeerRef& peer) {
         return peer ? clientNameText(describeTracedPeer(node, *peer, names)) : QString();
     };
-    KeyStory log = key.story;
-    log.follow(key.trace, nullptr, node.nowUs());
     LockStory story;
-    for (const KeyStory::Entry& entry : log.entries()) {
+    for (const KeyStory::Entry& entry : KeyStory(key.story).finish(key.trace, node.nowUs())) {
         const bool isOverlap = entry.step == StoryStep::Deleted || entry.step == StoryStep::UsedLate;
         // The idle time can date a hold before the trace, but nothing was observed then.
         const qint64 atUs = std::max(entry.atUs, node.firstUs());
@@ -52,6 +50,7 @@ LockStory soughtStory(const NodeTrace& node, const TraceScope& scope, qint64 clo
     for (const auto& [id, key] : node.keys().all()) {
         // A script that reads a job's record looks like a refused attempt.
         const bool mayBeLock = key.isLock() || key.guess.own == Verdict::Lock
+            || (key.isNamedLock && key.trace.counts().strayReleases > 0)
             || (key.type == KeyType::String && key.trace.acquiringVerb() != MonitorVerb::Other);
         if (key.isSought && mayBeLock && !node.isAuxiliary(key)
             && (scope.databases.isEmpty() || scope.databases.contains(key.database)))

@@ -76,6 +76,10 @@ private Q_SLOTS:
     void anIncidentHasAStoryWithoutATrace();
     void aProducerCanQueueItsJobTwice();
     void writingZeroReleasesAFlagButNotAToken();
+    void oneScriptAcquiresAndRenews();
+    void anExpiredPermitIsReleasedLate();
+    void aFreeLockIsReleased();
+    void aDeleteBeforeAnAcquisitionIsNotTold();
 };
 
 void LockStoryTest::aLateDeleteShowsTheOverlap()
@@ -230,6 +234,99 @@ void LockStoryTest::writingZeroReleasesAFlagButNotAToken()
     counted.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
     counted.command("10.0.0.1:1", { "EXEC" });
     QCOMPARE(stepsOf(storyReportOf(counted).story), u"a:acquired a:released");
+}
+
+/// As aioredlock does it.
+void LockStoryTest::oneScriptAcquiresAndRenews()
+{
+    const auto storyOf = [](int quietMs, int renewals) {
+        MonitorCapture capture;
+        capture.command("10.0.0.1:1", { "CLIENT", "SETNAME", "a" });
+        for (int write = 0; write <= renewals; ++write) {
+            capture.wait(write == 0 ? quietMs : 6000);
+            capture.script("10.0.0.1:1", { storyKey }, { storyToken(1), "10000" },
+                { { "get", storyKey }, { "set", storyKey, storyToken(1), "PX", "10000" } });
+        }
+        capture.release("10.0.0.1:1", storyKey, storyToken(1));
+        return storyReportOf(capture).story;
+    };
+    QCOMPARE(stepsOf(storyOf(11'000, 2)), u"a:acquired a:renewed*2 a:released");
+    QVERIFY(storyOf(11'000, 2).constFirst().isCertain);
+    QCOMPARE(stepsOf(storyOf(7000, 2)), u"a:acquired a:renewed*2 a:released");
+    QCOMPARE(stepsOf(storyOf(2000, 0)), u"a:acquired a:released");
+    QVERIFY(!storyOf(2000, 0).constFirst().isCertain);
+    // The trace may have begun between two renewals.
+    QCOMPARE(stepsOf(storyOf(2000, 2)), u"a:found a:renewed*2 a:released");
+}
+
+/// As redis-semaphore does it.
+void LockStoryTest::anExpiredPermitIsReleasedLate()
+{
+    const auto storyOf = [](bool isFull, const QByteArray& remover) {
+        MonitorCapture capture = namedWorkers();
+        const auto request = [&capture](const QByteArray& client, int number, bool succeeds) {
+            const QByteArray now = QByteArray::number(capture.nowMs());
+            const QList<QByteArrayList> steps { { "zremrangebyscore", storyKey, "-inf", "1" }, { "zcard", storyKey },
+                { "zadd", storyKey, now, storyToken(number) }, { "pexpire", storyKey, "8000" } };
+            capture.script(
+                client, { storyKey }, { "1", storyToken(number), "8000", now }, steps.first(succeeds ? 4 : 2));
+        };
+        request("10.0.0.1:1", 1, true);
+        capture.wait(5000);
+        if (isFull)
+            request("10.0.0.2:1", 2, false);
+        capture.wait(4000);
+        request("10.0.0.2:1", 2, true);
+        capture.wait(3000);
+        capture.command(remover, { "zrem", storyKey, storyToken(1) });
+        capture.command("10.0.0.2:1", { "zrem", storyKey, storyToken(2) });
+        return storyReportOf(capture).story;
+    };
+    const LockStory full = storyOf(true, "10.0.0.1:1");
+    QCOMPARE(stepsOf(full), u"a:acquired b:refused a:expired b:acquired a:used_late b:released");
+    QCOMPARE(full[full.size() - 2].overlapMs, 3000);
+    // The semaphore may have had a permit for each of them.
+    const LockStory roomy = storyOf(false, "10.0.0.1:1");
+    QCOMPARE(stepsOf(roomy), u"a:acquired a:expired b:acquired a:used_late b:released");
+    QCOMPARE(roomy[roomy.size() - 2].overlapMs, 0);
+    QCOMPARE(stepsOf(storyOf(false, "10.0.0.3:1")), u"a:acquired a:expired b:acquired b:released");
+}
+
+void LockStoryTest::aFreeLockIsReleased()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
+    capture.command("10.0.0.1:1", { "DEL", storyKey });
+    capture.command("10.0.0.1:1", { "DEL", storyKey });
+    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired a:released a:released_free");
+    capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
+    capture.release("10.0.0.2:1", storyKey, storyToken(2));
+    capture.release("10.0.0.2:1", storyKey, storyToken(2), false);
+    QCOMPARE(stepsOf(storyReportOf(capture).story),
+        u"a:acquired a:released a:released_free b:acquired b:released b:released_free");
+
+    // Nobody acquires this lock. Only the first deletion can have found it held.
+    MonitorCapture unmatched;
+    for (int run = 0; run < 4; ++run, unmatched.wait(60'000))
+        unmatched.command("10.0.0.1:1", { "DEL", storyKey });
+    const TraceReport report = storyReportOf(unmatched);
+    QCOMPARE(stepsOf(report.story), u"10.0.0.1:1:released_free*3");
+    QVERIFY(storyEventText(report.story.first()).startsWith(u"tried to release a free lock 3 times"));
+    QCOMPARE(report.unmatchedDeletes.value(0).count, 4);
+}
+
+void LockStoryTest::aDeleteBeforeAnAcquisitionIsNotTold()
+{
+    MonitorCapture capture = namedWorkers();
+    for (int run = 0; run < 2; ++run, capture.wait(60'000)) {
+        capture.command("10.0.0.1:1", { "DEL", storyKey });
+        capture.command("10.0.0.2:1", { "DEL", storyKey });
+        capture.wait(300);
+        capture.setNx("10.0.0.1:1", storyKey, storyToken(run));
+        capture.setNx("10.0.0.2:1", storyKey, storyToken(10 + run));
+        capture.release("10.0.0.1:1", storyKey, storyToken(run));
+    }
+    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired b:refused a:released a:acquired b:refused a:released");
 }
 
 QTEST_GUILESS_MAIN(LockStoryTest)
