@@ -67,31 +67,23 @@ MaybeDoubt failingDoubt(const GroupCase& group)
     return {};
 }
 
-/// The server's error counters name no key, so the errors never replace the direct evidence in `direct`. They are added
-/// to it if they could be the failed releases of a group in which no release succeeds: its holds expired while the
-/// errors were observed, and the errors are not too few. Without direct evidence, a current hold must refuse clients.
-MaybeDoubt withErrorReplies(
-    MaybeDoubt direct, const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
+/// The server's error counters name no key, and other applications cause errors too. A lead about expiries mentions the
+/// errors if they could be the failed releases of a group in which no release succeeds. They become its cause only if a
+/// trace links them to the group: a holder's script read the key and changed nothing, and its hold then expired.
+void addErrorReplies(Lead& lead, const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
 {
     const GroupSummary& seen = group.summary;
-    if (errors.count == 0 || seen.role != LockRole::Mutex || seen.releases != 0)
-        return direct;
-    if (!direct) {
-        if (seen.refusals <= 0 || seen.acquisitions != 0 || group.holds.empty())
-            return {};
-        return GroupDoubt { { .cause = LeadCause::ErrorReplies, .count = errors.count, .errorCode = errors.code },
-            { group.holds.front()->key } };
-    }
-    Lead& lead = direct->lead;
     const Milliseconds observed = std::max(report.duration, threshold::oldHold);
     const bool isRecent = lead.lastMs == 0 || Milliseconds(report.takenAtMs - lead.lastMs) <= observed;
     // The counters are sampled, so they lag behind the expiries.
-    if (lead.cause == LeadCause::Expiries && seen.expiries > 0 && isRecent && 2 * errors.count >= seen.expiries) {
+    if (lead.cause != LeadCause::Expiries || seen.role != LockRole::Mutex || seen.releases != 0 || seen.expiries <= 0
+        || !isRecent || 2 * errors.count < seen.expiries)
+        return;
+    lead.errorCode = errors.code;
+    if (doubtOfTrace(LeadCause::ErrorReplies, group, &TracedLock::checkedExpiries)) {
         lead.cause = LeadCause::ErrorReplies;
         lead.total = std::exchange(lead.count, errors.count);
-        lead.errorCode = errors.code;
     }
-    return direct;
 }
 
 MaybeDoubt unservedDoubt(const GroupCase& group)
@@ -425,7 +417,8 @@ std::optional<GroupDoubt> doubtAbout(
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }
-    strongest = withErrorReplies(std::move(strongest), group, report, errors);
+    if (strongest)
+        addErrorReplies(strongest->lead, group, report, errors);
     return strongest ? strongest : earlierDoubt(group);
 }
 

@@ -62,7 +62,7 @@ struct Lead {
     qint64 usualMs = 0; ///< the usual hold or period, or the TTL of the expired holds; 0: unknown
     qint64 ttlMs = -1; ///< what remains for the first hold; -1: no TTL
     qint64 lastMs = 0; ///< the latest occurrence, by the wall clock; 0: unknown
-    QByteArray errorCode {}; ///< ErrorReplies
+    QByteArray errorCode {}; ///< of the failed commands; for Expiries, of errors that may be unrelated
     QString name {}; ///< of the job, of the hash field, or of the inner lock; ready for display; may be empty
     QString setting {}; ///< the library's own setting that concerns the cause; may be empty
     qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did

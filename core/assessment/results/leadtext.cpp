@@ -40,15 +40,9 @@ QString withExpiryDetails(const QString& count, const Lead& lead)
 /// `Lead::total` counts the expiries, and `Lead::count` the errors.
 QString errorRepliesFacts(const Lead& lead)
 {
-    if (lead.total == 0) {
-        return LeadWords::tr("Clients use this lock, but none has released it, and the server sent %n replies with "
-                             "error %1.",
-            nullptr, pluralCount(lead.count))
-            .arg(displayText(lead.errorCode));
-    }
     return withExpiryDetails(
                LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead)
-        + u' '
+        + u' ' + LeadWords::tr("A holder's script read the key, but did not delete it.") + u' '
         + LeadWords::tr(
             "The server also sent %n replies with error %1, for unknown keys.", nullptr, pluralCount(lead.count))
               .arg(displayText(lead.errorCode));
@@ -122,7 +116,12 @@ LeadText unbalancedLeadText(const Lead& lead)
     const QString count
         = LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
               .arg(lead.count);
-    return { {}, withExpiryDetails(count, lead),
+    QString facts = withExpiryDetails(count, lead);
+    if (!lead.errorCode.isEmpty())
+        facts += u' '
+            + LeadWords::tr("The server also sent replies with error %1, which may concern other keys.")
+                  .arg(displayText(lead.errorCode));
+    return { {}, facts,
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
         LeadWords::tr("Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that "
                       "returns to its expired lock.") };

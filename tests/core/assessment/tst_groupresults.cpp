@@ -430,10 +430,10 @@ void GroupResultsTest::errorsWithoutAKeyNeverReplaceAnExpiry()
     };
     const QString unrelated = leadAfter(150s);
     QVERIFY2(unrelated.startsWith(u"unbalanced: 1 of") && !unrelated.contains(u"ERR"), qPrintable(unrelated));
-    const QString related = leadAfter(5s);
-    QVERIFY2(related.startsWith(u"failing: 1 holds expired") && related.contains(u"The latest expiry was at")
-            && related.contains(u"4 replies with error ERR"),
-        qPrintable(related));
+    const QString recent = leadAfter(5s);
+    QVERIFY2(recent.startsWith(u"unbalanced: 1 of") && recent.contains(u"The latest expiry was at")
+            && recent.contains(u"replies with error ERR, which may concern other keys"),
+        qPrintable(recent));
 }
 
 void GroupResultsTest::aFindingTellsOfLaterExpiries()
