@@ -14,7 +14,7 @@ set(fast
     "watch/holds/(announcedholds|holdending|lossevidence)"
     "watch/state/(holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|loops/retryloops|capturefilter)"
+    "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|loops/retryloops|usage/keyusage|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
     "monitor/groupcensus"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"

@@ -46,6 +46,16 @@ TracedIncident& KeyMistakes::addIncident(
     return *found;
 }
 
+TracedIncident& KeyMistakes::report(TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty,
+    const PeerRef& culprit, const PeerRef& victim, qint64 measureUs)
+{
+    TracedIncident& incident = addIncident(kind, severity, certainty, culprit);
+    ++incident.count;
+    incident.victims.add(victim);
+    incident.measureUs = std::max(incident.measureUs, measureUs);
+    return incident;
+}
+
 KeyMistakes::LostHold& KeyMistakes::loseHold(const TracedHold& hold, const PeerRef& deletedBy)
 {
     if (m_lostHolds.size() == mostLostHolds) {
@@ -102,10 +112,7 @@ void KeyMistakes::judgeExtension(TracedHold& hold, const PeerRef& peer)
     const PeerRef previous = std::exchange(hold.lastExtender, peer);
     if (!previous || isSameHost(previous, peer) || ++hold.extenderChanges != leastExtenderChanges)
         return;
-    TracedIncident& incident
-        = addIncident(TraceFinding::Kind::SeveralHolders, TraceSeverity::Warning, TraceCertainty::Probable, peer);
-    ++incident.count;
-    incident.victims.add(previous);
+    report(TraceFinding::Kind::SeveralHolders, TraceSeverity::Warning, TraceCertainty::Probable, peer, previous);
 }
 
 KeyMistakes::Renewer& KeyMistakes::addRenewer(const TokenFacts& token, qint64 timeUs)
@@ -119,11 +126,9 @@ KeyMistakes::Renewer& KeyMistakes::addRenewer(const TokenFacts& token, qint64 ti
 
 void KeyMistakes::reportLoss(const TracedHold& hold, LockLoss loss, const PeerRef& successor)
 {
-    TracedIncident& incident = addIncident(TraceFinding::Kind::LostLock,
-        successor ? TraceSeverity::Critical : TraceSeverity::Warning, certaintyIf(hold.isCertain), hold.peers.latest());
-    ++incident.count;
-    incident.loss = loss;
-    incident.victims.add(successor);
+    const TraceSeverity severity = successor ? TraceSeverity::Critical : TraceSeverity::Warning;
+    const TraceCertainty certainty = certaintyIf(hold.isCertain);
+    report(TraceFinding::Kind::LostLock, severity, certainty, hold.peers.latest(), successor).loss = loss;
     addRenewer(hold.token, hold.lastActiveUs).isReported = true;
 }
 
@@ -139,8 +144,7 @@ bool KeyMistakes::judgeRefusedRenewal(const LockEffect& effect, const TokenFacts
     m_refusedRenewals += cannotAcquire ? 1 : 0;
     renewer.provenBy = effect.isRenewal ? effect.peer() : nullptr;
     if (effect.timeUs - renewer.sinceUs >= shortestLossUs && !std::exchange(renewer.isReported, true)) {
-        ++addIncident(TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, effect.peer())
-              .count;
+        report(TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, effect.peer());
     }
     return true;
 }
@@ -150,8 +154,7 @@ void KeyMistakes::settleRenewals(qint64 nowUs)
     for (Renewer& renewer : m_renewers) {
         if (!renewer.provenBy || nowUs - renewer.sinceUs < standbyAttemptUs || std::exchange(renewer.isReported, true))
             continue;
-        ++addIncident(TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, renewer.provenBy)
-              .count;
+        report(TraceFinding::Kind::LostLock, TraceSeverity::Warning, TraceCertainty::Probable, renewer.provenBy);
     }
 }
 
@@ -192,10 +195,8 @@ void KeyMistakes::judgeOverwrite(const PeerRef& peer, const TokenFacts& token)
         m_lostHolds, [&](const LostHold& other) { return other.overwrittenBy && other.hold.token.id == token.id; });
     if (lost == m_lostHolds.end() || isSameHost(lost->overwrittenBy, peer))
         return;
-    TracedIncident& incident
-        = addIncident(TraceFinding::Kind::SeveralHolders, TraceSeverity::Warning, TraceCertainty::Probable, peer);
-    ++incident.count;
-    incident.victims.add(lost->overwrittenBy);
+    report(TraceFinding::Kind::SeveralHolders, TraceSeverity::Warning, TraceCertainty::Probable, peer,
+        lost->overwrittenBy);
 }
 
 void KeyMistakes::judgeCheckedWrite(const LockEffect& effect, const TracedHold& hold, qint64 foundFreeUs)
@@ -209,10 +210,8 @@ void KeyMistakes::judgeCheckedWrite(const LockEffect& effect, const TracedHold& 
         || effect.timeUs - foundFreeUs > traceSecond || hold.peers.all().empty() || hold.peers.contains(peer)
         || !mayBeLockValue(effect.token))
         return;
-    TracedIncident& incident
-        = addIncident(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Critical, TraceCertainty::Probable, peer);
-    ++incident.count;
-    incident.victims.add(hold.peers.latest());
+    report(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Critical, TraceCertainty::Probable, peer,
+        hold.peers.latest());
 }
 
 void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
@@ -241,9 +240,8 @@ void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool
     loseHold(hold, nullptr);
     // The holder had finished, so its lease was not too short.
     if (hold.hasFailedRelease()) {
-        TracedIncident& incident = addIncident(
+        report(
             TraceFinding::Kind::FailedRelease, TraceSeverity::Warning, TraceCertainty::Probable, hold.peers.latest());
-        ++incident.count;
         return;
     }
     if (!hold.isCertain || !hold.isExact || !waiter)
@@ -297,13 +295,9 @@ void KeyMistakes::reportLateUse(const LostHold& lost, const LockEffect& effect, 
     if (lost.hold.hasFailedRelease() && failed != m_incidents.end() && --failed->count == 0)
         m_incidents.erase(failed);
     const bool overlaps = lost.hasSuccessor && !isShared;
-    TracedIncident& incident
-        = addIncident(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
-            certaintyIf(lost.hold.isCertain && !effect.peer()->isAnonymous), effect.peer());
-    ++incident.count;
-    incident.measureUs = std::max(incident.measureUs, effect.timeUs - lost.hold.expiresUs);
-    if (overlaps)
-        incident.victims.add(lost.successor);
+    report(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
+        certaintyIf(lost.hold.isCertain && !effect.peer()->isAnonymous), effect.peer(),
+        overlaps ? lost.successor : nullptr, effect.timeUs - lost.hold.expiresUs);
 }
 
 void KeyMistakes::reportForeignRelease(
@@ -319,9 +313,7 @@ void KeyMistakes::reportForeignRelease(
         std::erase_if(m_incidents, [](const TracedIncident& incident) { return incident.count <= 0; });
     }
     lost.reportedAs = severity;
-    TracedIncident& incident = addIncident(TraceFinding::Kind::ForeignRelease, severity, certainty, lost.deletedBy);
-    ++incident.count;
-    incident.victims.add(victim);
+    report(TraceFinding::Kind::ForeignRelease, severity, certainty, lost.deletedBy, victim);
 }
 
 /// A refusal shows a mistake only if its token once held the key: Redlock clients also
@@ -416,10 +408,8 @@ void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, 
     const qint64 heldSinceUs = isLate ? own->hold.sinceUs : (hold ? hold->sinceUs : traceNever);
     if (read != m_reads.end()) {
         if (read->timeUs >= heldSinceUs && !peer->isShared && !effect.isAtomic) {
-            TracedIncident& incident = addIncident(
-                TraceFinding::Kind::NonAtomicRelease, TraceSeverity::Warning, certaintyIf(!peer->isAnonymous), peer);
-            ++incident.count;
-            incident.measureUs = std::max(incident.measureUs, effect.timeUs - read->timeUs);
+            report(TraceFinding::Kind::NonAtomicRelease, TraceSeverity::Warning, certaintyIf(!peer->isAnonymous), peer,
+                {}, effect.timeUs - read->timeUs);
         }
         m_reads.erase(read);
     }

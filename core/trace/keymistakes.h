@@ -136,6 +136,9 @@ public:
     /// Judges a DEL that no ownership check protects. `hold` is the only hold of the key, or null. `wasRefused`: the
     /// connection has just failed to acquire the key.
     void judgeDelete(const LockEffect& effect, const TracedHold* hold, bool wasRefused, bool isShared);
+    /// Counts one mistake. `victim` may be null. The incident keeps the largest `measureUs`.
+    TracedIncident& report(TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty,
+        const PeerRef& culprit, const PeerRef& victim = {}, qint64 measureUs = 0);
     /// The incident of this kind, severity and culprit; the caller updates its count.
     TracedIncident& addIncident(
         TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty, const PeerRef& culprit);

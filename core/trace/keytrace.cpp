@@ -16,12 +16,8 @@ constexpr qint64 lateExpiryUs = 20 * traceMillisecond;
 constexpr qint64 sameExpiryUs = 100 * traceMillisecond;
 /// Some libraries set the TTL again right after they acquire a lock.
 constexpr qint64 shortestRenewalIntervalUs = 50 * traceMillisecond;
-/// The scripts of an acquisition in several steps follow each other within this.
-constexpr qint64 longestAcquisitionUs = traceSecond;
 /// The hosts that start one scheduled job race for its lock within this.
 constexpr qint64 longestRaceUs = 2 * traceSecond;
-/// A deduplication key refuses a duplicate or two.
-constexpr qint64 leastContestedAttempts = 5;
 constexpr size_t mostTracedHolds = 256;
 
 bool isSameExpiry(qint64 a, qint64 b) { return a == b || std::abs(a - b) < sameExpiryUs; }
@@ -52,13 +48,6 @@ void recognizeReturningHolder(TracedHold& hold, KeyWaits& waits, const LockEffec
     hold.hasRefusedHolder = false;
 }
 
-/// The first hold of a key was only assumed, and has now been proven, so the attempts of other clients have failed.
-void settleAttemptsDuring(const TracedHold& hold, KeyWaits& waits, qint64 lastExpiryUs)
-{
-    if (hold.isExact && hold.token.isDistinct && lastExpiryUs == 0)
-        waits.dropPossibleAcquisitions();
-}
-
 } // namespace
 
 KeyTrace::KeyTrace(qint64 nowUs)
@@ -82,30 +71,13 @@ bool KeyTrace::applyTtlRule(LockEffect& effect) const
     return isMet || effect.kind != LockEffect::Kind::Expire;
 }
 
-/// Returns false if the server has rejected the command.
-bool KeyTrace::acceptCommand(const LockEffect& effect)
-{
-    if (effect.hasWrongType) {
-        ++m_counts.wrongTypeCalls;
-        m_hasProtocol = m_hasProtocol || looksLikeLockToken(effect.token);
-        return false;
-    }
-    if (effect.expiresUs != traceInvalidTtl)
-        return true;
-    if (effect.kind == LockEffect::Kind::Attempt || effect.kind == LockEffect::Kind::Grant) {
-        ++m_counts.rejectedAttempts;
-        m_hasProtocol = m_hasProtocol || looksLikeLockToken(effect.token);
-    }
-    return false;
-}
-
 bool KeyTrace::apply(LockEffect effect)
 {
     using enum LockEffect::Kind;
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
-    if (!acceptCommand(effect) || !applyTtlRule(effect))
+    if (!m_usage.acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;
     if (effect.hasNoToken)
@@ -114,7 +86,7 @@ bool KeyTrace::apply(LockEffect effect)
         token = TokenFacts::of(effect.token, effect.type);
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     judgeWakeup(effect, token);
-    countUseOfFreeKey(effect, token);
+    m_usage.countUseOfFreeKey(*this, effect, token);
     switch (effect.kind) {
     case Attempt:
         return onAttempt(effect, token);
@@ -213,7 +185,7 @@ void KeyTrace::flush(qint64 nowUs)
 bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
 {
     const bool isParked = m_waits.park(peer, isSubscription, untilUs);
-    m_hasProtocol = m_hasProtocol || isParked;
+    m_usage.noteProtocol(isParked);
     return isParked;
 }
 
@@ -224,30 +196,6 @@ void KeyTrace::unpark(const PeerRef& peer, qint64 nowUs)
         m_counts.sleptWhileFreeUs = std::max(m_counts.sleptWhileFreeUs, nowUs - m_changedUs);
 }
 
-/// A free lock can neither be released nor refuse a client.
-void KeyTrace::countUseOfFreeKey(const LockEffect& effect, const TokenFacts& token)
-{
-    using enum LockEffect::Kind;
-    if (state() != TracedLock::State::Free || effect.servesOtherWork)
-        return;
-    if (effect.kind == Attempt || effect.kind == Grant) {
-        // That script was the first step of this acquisition.
-        if (effect.timeUs - std::exchange(m_refusedWhileFreeUs, 0) < longestAcquisitionUs)
-            --m_counts.refusalsWhileFree;
-    } else if (effect.kind == Check && effect.asksToAcquire) {
-        // A fair lock stays free until the first waiter of its queue wakes up.
-        if (effect.timeUs - m_changedUs > threshold::lateWakeup.count() * traceMillisecond) {
-            ++m_counts.refusalsWhileFree;
-            m_refusedWhileFreeUs = effect.timeUs;
-        }
-    } else if (effect.kind == Delete) {
-        m_counts.strayReleases += effect.verb == MonitorVerb::Script ? 0 : 1;
-    } else if (effect.kind == ReleaseIf || (effect.kind == Check && !effect.hasTtlArgument && effect.isSoleKey)) {
-        // Some clients send their release script after every refusal.
-        m_counts.strayReleases += token.isGenerated && !effect.isRenewal && !m_waits.trail(token.id) ? 1 : 0;
-    }
-}
-
 void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)
 {
     for (TracedHold& hold : m_holds)
@@ -256,7 +204,7 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
     const KeyWaits::Failure failure = m_waits.noteFailure(effect, token, m_isKnown, isAmbiguous);
     if (m_holds.size() == 1 && m_holds.front().isExact && effect.timeUs - m_holds.front().sinceUs < longestRaceUs)
         m_waits.excuseRefusal();
-    m_hasProtocol = m_hasProtocol || (failure.repeatsUniqueToken && !m_isReadAsCache);
+    m_usage.noteProtocol(failure.repeatsUniqueToken && !m_usage.isReadAsCache());
     if (const TracedWait* wait = failure.busyWait) {
         TracedIncident& incident = m_mistakes.addIncident(TraceFinding::Kind::BusyRetry, TraceSeverity::Warning,
             failure.isBusyByToken ? TraceCertainty::Observed : TraceCertainty::Probable, effect.peer());
@@ -269,7 +217,7 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
 bool KeyTrace::isLateUse(const LockEffect& effect, const TokenFacts& token)
 {
     const KeyMistakes::LateUse use = m_mistakes.judgeLateUse(effect, token, mayBeShared());
-    m_hasProtocol = m_hasProtocol || use.isMistake;
+    m_usage.noteProtocol(use.isMistake);
     if (use.assumedHold)
         m_waits.endWait(use.assumedHold->peers.latest(), use.assumedHold->token);
     return use.wasHolder;
@@ -282,7 +230,7 @@ void KeyTrace::noteChange(qint64 nowUs)
     m_writtenUs = nowUs;
 }
 
-TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs)
+TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer)
 {
     if (m_holds.size() == mostTracedHolds) {
         m_holds.erase(m_holds.begin());
@@ -291,19 +239,22 @@ TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs)
     TracedHold& hold = m_holds.emplace_back();
     hold.token = token;
     hold.sinceUs = sinceUs;
+    hold.peers.add(peer);
     return hold;
 }
 
-TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token)
+TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token, bool isPlainWrite)
 {
     m_mistakes.noteAcquisition(effect.peer(), token);
-    TracedHold& hold = addHold(token, effect.timeUs);
-    hold.peers.add(effect.peer());
+    TracedHold& hold = addHold(token, effect.timeUs, effect.peer());
     hold.expiresUs = effect.expiresUs;
-    hold.leaseUs = m_leaseUs = effect.leaseUs();
-    hold.lastActiveUs = effect.timeUs;
     hold.isExact = true;
-    ++m_counts.acquisitions;
+    hold.isPlainWrite = isPlainWrite;
+    ++(isPlainWrite ? m_counts.plainWrites : m_counts.acquisitions);
+    if (!isPlainWrite) {
+        hold.leaseUs = m_leaseUs = effect.leaseUs();
+        hold.lastActiveUs = effect.timeUs;
+    }
     return hold;
 }
 
@@ -315,6 +266,15 @@ void KeyTrace::confirm(TracedHold& hold)
     hold.retryIntervalUs = m_waits.endWait(peer, hold.token, hold.isExact ? hold.sinceUs : 0);
     if (peer)
         peer->lastHandoverUs = std::max(peer->lastHandoverUs, hold.sinceUs);
+}
+
+void KeyTrace::prove(TracedHold& hold)
+{
+    // The first hold of a key was only assumed, and has now been proven, so the attempts of other clients have failed.
+    if (!hold.isCertain && hold.isExact && hold.token.isDistinct && m_expiredUs == 0)
+        m_waits.dropPossibleAcquisitions();
+    if (!hold.isCertain)
+        confirm(hold);
 }
 
 void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
@@ -418,7 +378,7 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
         m_isKnown = false;
         m_mayAssume = true;
     }
-    m_isReadAsCache = m_isReadAsCache || peer->lastReadKey == effect.keyId;
+    m_usage.noteAttempt(peer->lastReadKey == effect.keyId);
     if (effect.expiresUs == traceNever && !effect.isAtomic && !effect.isCounter)
         m_attemptWithoutTtlUs = effect.timeUs;
     const qint64 previousUs = std::exchange(m_attemptedUs, effect.timeUs);
@@ -478,9 +438,8 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
         return false;
     const bool isString = effect.type == KeyType::String;
     m_hasPermits = effect.type == KeyType::SortedSet;
-    const auto held = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == token.id; });
     const bool mayRenew = token.isDistinct || effect.checkedOwner || !isString;
-    if (held != m_holds.end() && mayRenew) {
+    if (mayRenew && std::ranges::any_of(m_holds, [&](const TracedHold& hold) { return hold.token.id == token.id; })) {
         onRenew(effect, token);
         return true;
     }
@@ -495,9 +454,7 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !wasWaiting && (!isString || m_holds.empty())) {
         m_isShared = m_isShared || !m_holds.empty();
         m_isKnown = isString;
-        TracedHold& hold = addHold(token, effect.timeUs);
-        hold.peers.add(effect.peer());
-        renew(hold, effect);
+        renew(addHold(token, effect.timeUs, effect.peer()), effect);
         return true;
     }
     m_counts.overwritten += isString ? countedHolds(m_holds) : 0;
@@ -533,11 +490,8 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
         hold = &(addHold(token, 0) = *lost);
     if (!hold)
         return nullptr;
-    m_hasProtocol = m_hasProtocol || !isWatched || hold->token.isGenerated;
-    if (!hold->isCertain) {
-        settleAttemptsDuring(*hold, m_waits, m_expiredUs);
-        confirm(*hold);
-    }
+    m_usage.noteProtocol(!isWatched || hold->token.isGenerated);
+    prove(*hold);
     hold->peers.add(effect.peer());
     hold->isPeerCertain = true;
     hold->isPlainWrite = false;
@@ -568,8 +522,7 @@ void KeyTrace::onRenew(const LockEffect& effect, const TokenFacts& token)
             m_holds.clear();
             m_isKnown = true;
         }
-        hold = &addHold(token, m_changedUs);
-        hold->peers.add(effect.peer());
+        hold = &addHold(token, m_changedUs, effect.peer());
     }
     if (effect.kind != LockEffect::Kind::Attempt || effect.expiresUs != traceNever)
         renew(*hold, effect);
@@ -605,7 +558,7 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
     const TracedHold* hold = holdOf(effect, token);
     if (hold && !hold->isCertain && effect.kind == LockEffect::Kind::ReleaseIf) {
         // Either the assumed holder released the key, or it never held it.
-        m_hasProtocol = true;
+        m_usage.noteProtocol();
         endHold(*hold, effect);
         m_isKnown = false;
         m_mayAssume = true;
@@ -692,7 +645,7 @@ void KeyTrace::judgeForeignToken(const LockEffect& effect, const TokenFacts& tok
         : hold.peers.contains(effect.peer()) && !effect.peer()->isAnonymous && !effect.hasTtlArgument;
     if (isOwnClient && hold.isExact && hold.isCertain && !hold.isPlainWrite && hold.failedReleaseUs == 0) {
         hold.failedReleaseUs = effect.timeUs;
-        m_hasProtocol = true;
+        m_usage.noteProtocol();
     }
 }
 
@@ -715,10 +668,8 @@ void KeyTrace::judgeWakeup(const LockEffect& effect, const TokenFacts& token)
     if (wait == m_waits.attempts().end() || !wait->second.hasMissedWakeup(m_changedUs, effect.timeUs, patienceUs))
         return;
     const bool isLong = effect.timeUs - m_changedUs > slowestTracedRetryUs;
-    TracedIncident& incident = m_mistakes.addIncident(TraceFinding::Kind::MissedWakeup,
-        isLong ? TraceSeverity::Warning : TraceSeverity::Info, TraceCertainty::Probable, effect.peer());
-    ++incident.count;
-    incident.measureUs = std::max(incident.measureUs, effect.timeUs - m_changedUs);
+    m_mistakes.report(TraceFinding::Kind::MissedWakeup, isLong ? TraceSeverity::Warning : TraceSeverity::Info,
+        TraceCertainty::Probable, effect.peer(), {}, effect.timeUs - m_changedUs);
 }
 
 /// The script may have tried to acquire, renew or release the lock.
@@ -755,9 +706,7 @@ void KeyTrace::onExpire(const LockEffect& effect)
     const bool isFirstTtl = m_holds.size() == 1 && m_holds.front().expiresUs == traceNever && m_holds.front().isExact
         && isSameHost(m_holds.front().peers.latest(), peer);
     if (followsAttempt && (peer->keyWithoutTtl == effect.keyId || isFirstTtl)) {
-        ++m_mistakes
-              .addIncident(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Warning, TraceCertainty::Observed, peer)
-              .count;
+        m_mistakes.report(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Warning, TraceCertainty::Observed, peer);
     }
     for (TracedHold& hold : m_holds) {
         if (isFirstTtl) {
@@ -788,13 +737,12 @@ void KeyTrace::onDelete(const LockEffect& effect)
         m_waits.wasJustRefused(effect.peer(), effect.timeUs), m_isShared);
     if (m_holds.size() == 1 && isSameHost(m_holds.front().peers.latest(), effect.peer())) {
         const TracedHold& hold = m_holds.front();
-        ++m_ownDeletes;
-        m_hasDeletedOwnToken = m_hasDeletedOwnToken || (hold.token.isGenerated && !m_isReadAsCache);
+        m_usage.noteDelete(&hold);
         m_waits.endWait(hold.peers.latest(), hold.token);
         endHold(hold, effect);
     } else if (!m_holds.empty()) {
         m_counts.releases += countedHolds(m_holds);
-        ++m_otherDeletes;
+        m_usage.noteDelete(nullptr);
     }
     m_holds.clear();
     m_isKnown = true;
@@ -816,17 +764,6 @@ bool KeyTrace::isCheckedWrite(const LockEffect& effect) const
     const qint64 freeUs = m_waits.foundFreeUs(peer);
     return (freeUs != 0 && effect.timeUs - freeUs < longestAcquisitionUs)
         || (!m_isKnown && peer->lastPolledKey == effect.keyId);
-}
-
-void KeyTrace::storePlainWrite(const LockEffect& effect, const TokenFacts& token)
-{
-    m_mistakes.noteAcquisition(effect.peer(), token);
-    TracedHold& hold = addHold(token, effect.timeUs);
-    hold.peers.add(effect.peer());
-    hold.expiresUs = effect.expiresUs;
-    hold.isExact = hold.isPlainWrite = true;
-    ++m_counts.plainWrites;
-    confirm(hold);
 }
 
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
@@ -857,7 +794,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
         renew(*hold, effect);
         return true;
     }
-    ++m_overwrites;
+    m_usage.noteOverwrite();
     m_mistakes.judgeOverwrite(peer, token);
     // A client that goes on to write the key has taken its attempt for a success.
     if (m_holds.size() == 1 && (m_holds.front().isCertain || isSameHost(m_holds.front().peers.latest(), peer))
@@ -867,10 +804,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
     m_counts.overwritten += countedHolds(m_holds);
     m_holds.clear();
     m_isKnown = true;
-    if (acquires)
-        confirm(acquire(effect, token));
-    else
-        storePlainWrite(effect, token);
+    confirm(acquire(effect, token, !acquires));
     m_holds.front().isPeerCertain = false;
     noteChange(effect.timeUs);
     return false;
@@ -900,7 +834,7 @@ void KeyTrace::onLook(const LockEffect& effect)
         if (m_acquiringVerb == MonitorVerb::Set
             && m_mistakes.judgeWatchedRead(
                 effect, mayBeAnyConnection && !m_waits.wasJustRefused(effect.peer(), effect.timeUs)))
-            m_hasProtocol = true;
+            m_usage.noteProtocol();
     }
     if (effect.verb == MonitorVerb::Script && effect.checkedOwner && !holdOf(effect, {}))
         judgeForeignToken(effect, {});
@@ -926,10 +860,7 @@ void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64
         hold->lastActiveUs = 0;
         --m_counts.acquisitions;
     }
-    if (!hold->isCertain) {
-        settleAttemptsDuring(*hold, m_waits, m_expiredUs);
-        confirm(*hold);
-    }
+    prove(*hold);
     hold->isExact = hold->isExact && !hold->peers.all().empty()
         && (hold->lastRenewedUs > 0 || isSameExpiry(hold->expiresUs, expiresUs));
     if (!hold->isExact && idleSeconds > 0)
@@ -981,46 +912,6 @@ TracedLock::State KeyTrace::state() const
 bool KeyTrace::needsReading() const
 {
     return !m_isKnown || (!m_holds.empty() && (!m_holds.front().isCertain || m_holds.front().mayBeLost));
-}
-
-bool KeyTrace::hasPlainCycle() const
-{
-    // With a constant value, only a regular cycle of acquiring and deleting tells a lock from a cache entry.
-    const bool hasCycles = m_ownDeletes >= 2 && m_ownDeletes > 2 * (m_otherDeletes + m_overwrites) && !m_isReadAsCache;
-    return m_hasDeletedOwnToken || hasCycles;
-}
-
-bool KeyTrace::isUsedAsLock() const
-{
-    // Clients that were refused and then delete the winner's key ignore a lock. A cache entry is read or overwritten.
-    if (m_waits.failedAttempts() > 0 && !m_isReadAsCache && m_overwrites == 0
-        && m_mistakes.has(TraceFinding::Kind::ForeignRelease, TraceSeverity::Critical))
-        return true;
-    // One refused renewal could be that of a session.
-    if (m_mistakes.refusedRenewals() > 1 && m_mistakes.has(TraceFinding::Kind::LostLock))
-        return true;
-    if (m_hasProtocol || !hasPlainCycle())
-        return m_hasProtocol;
-    // Overlapping holds are contention too.
-    return m_waits.failedAttempts() > 0 || m_counts.renewals > 0
-        || std::ranges::any_of(m_mistakes.incidents(),
-            [](const TracedIncident& incident) { return incident.severity == TraceSeverity::Critical; });
-}
-
-bool KeyTrace::isUsedAsThrottle() const
-{
-    if (m_hasProtocol || m_counts.releases > 0 || m_counts.renewals > 0 || !m_mistakes.isEmpty())
-        return false;
-    // A thread that has acquired a mutex stops asking for it.
-    return m_waits.waitedUs() == 0 || 2 * m_counts.ignoredHolds >= m_counts.expiries;
-}
-
-bool KeyTrace::mayProveToBeLock() const
-{
-    const bool isContested
-        = m_waits.failedAttempts() >= leastContestedAttempts && !m_isReadAsCache && m_overwrites == 0;
-    // A throttle is contested too, but its key keeps expiring and nobody deletes it.
-    return m_mistakes.refusedRenewals() > 0 || (isContested && (m_counts.releases > 0 || m_counts.expiries < 2));
 }
 
 size_t KeyTrace::approximateBytes() const

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "trace/keymistakes.h"
 #include "trace/keywaits.h"
+#include "trace/usage/keyusage.h"
 
 namespace lockscope {
 
@@ -25,13 +25,9 @@ struct KeyCounts {
     qint64 overwritten = 0; ///< holds that ended because a write replaced their token
     qint64 removed = 0; ///< holds that a flush or another holder's release removed
     qint64 plainWrites = 0; ///< writes that neither acquired nor renewed the lock
-    qint64 wrongTypeCalls = 0;
     qint64 checkedExpiries = 0; ///< see TracedLock
     qint64 contendedExpiries = 0;
-    qint64 rejectedAttempts = 0;
-    qint64 strayReleases = 0; ///< see TracedLock, also for the next two
-    qint64 refusalsWhileFree = 0;
-    qint64 sleptWhileFreeUs = 0;
+    qint64 sleptWhileFreeUs = 0; ///< see TracedLock
     qint64 ignoredHolds = 0; ///< expired holds during which the holder asked for the key again
     qint64 heldUs = 0; ///< the sum of the holds that have ended, without their time before the trace
 };
@@ -56,11 +52,7 @@ public:
     void noteReleaseOfOtherKey(const LockEffect& effect);
 
     /// A reading has shown that an earlier script, which offered a token, failed on the key's type.
-    void noteWrongType()
-    {
-        ++m_counts.wrongTypeCalls;
-        m_hasProtocol = true;
-    }
+    void noteWrongType() { m_usage.noteError(true, true); }
 
     /// See KeyWaits.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
@@ -69,25 +61,12 @@ public:
     [[nodiscard]] const std::vector<TracedHold>& holds() const { return m_holds; }
     [[nodiscard]] const KeyWaits& waits() const { return m_waits; }
     [[nodiscard]] const KeyMistakes& mistakes() const { return m_mistakes; }
+    [[nodiscard]] const KeyUsage& usage() const { return m_usage; }
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
     [[nodiscard]] TracedLock::State state() const;
     /// Whether reading the key would tell the analysis something new.
     [[nodiscard]] bool needsReading() const;
-    /// Whether the commands show a locking protocol, whatever the key's name.
-    [[nodiscard]] bool isUsedAsLock() const;
-    /// See TracedLock::isUsedAsThrottle.
-    [[nodiscard]] bool isUsedAsThrottle() const;
-    /// Whether clients use the key so that a release or another renewal would show it to be a lock.
-    [[nodiscard]] bool mayProveToBeLock() const;
-    /// Whether a client created and deleted the key. One-time tokens are used in the same way, so this is weak
-    /// evidence.
-    [[nodiscard]] bool hasPlainCycle() const;
-    /// The last attempt of a client that then stopped retrying, so that it may have acquired the key while the state
-    /// was unknown; 0 if there is none. `waiting` lists the clients that still retry.
-    [[nodiscard]] qint64 lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const
-    {
-        return m_waits.lastPossibleAcquisitionUs(waiting);
-    }
+    [[nodiscard]] bool isUsedAsLock() const { return m_usage.isLock(*this); }
     [[nodiscard]] bool isShared() const { return m_isShared; } ///< it had several holders at once
     /// Also true for a semaphore that has refused nobody, because its limit is unknown.
     [[nodiscard]] bool mayBeShared() const { return m_isShared || (m_hasPermits && m_waits.failedAttempts() == 0); }
@@ -102,7 +81,6 @@ public:
 
 private:
     [[nodiscard]] bool applyTtlRule(LockEffect& effect) const;
-    [[nodiscard]] bool acceptCommand(const LockEffect& effect);
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onConditional(const LockEffect& effect, const TokenFacts& token);
@@ -111,7 +89,6 @@ private:
     void onRelease(const LockEffect& effect, const TokenFacts& token);
     void onCheck(const LockEffect& effect, const TokenFacts& token);
     void judgeForeignToken(const LockEffect& effect, const TokenFacts& token);
-    void countUseOfFreeKey(const LockEffect& effect, const TokenFacts& token);
     void judgeWakeup(const LockEffect& effect, const TokenFacts& token);
     void onAskingScript(const LockEffect& effect, const TokenFacts& token);
     void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
@@ -121,7 +98,6 @@ private:
     [[nodiscard]] bool onOverwrite(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool fitsLock(const LockEffect& effect, const TokenFacts& token) const;
     [[nodiscard]] bool isCheckedWrite(const LockEffect& effect) const;
-    void storePlainWrite(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onReplace(const LockEffect& effect, const TokenFacts& token);
     void onLook(const LockEffect& effect);
     void noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous = false);
@@ -130,9 +106,10 @@ private:
     [[nodiscard]] TracedHold* holdOf(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] TracedHold* provenHold(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] TracedHold holdFromTrail(TokenTrail trail);
-    TracedHold& addHold(const TokenFacts& token, qint64 sinceUs);
-    TracedHold& acquire(const LockEffect& effect, const TokenFacts& token);
+    TracedHold& addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer = {});
+    TracedHold& acquire(const LockEffect& effect, const TokenFacts& token, bool isPlainWrite = false);
     void confirm(TracedHold& hold);
+    void prove(TracedHold& hold);
     void renew(TracedHold& hold, const LockEffect& effect);
     void endHold(const TracedHold& hold, const LockEffect& effect);
     void applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64 idleSeconds);
@@ -143,6 +120,7 @@ private:
     std::vector<TracedHold> m_holds;
     KeyWaits m_waits;
     KeyMistakes m_mistakes;
+    KeyUsage m_usage;
     KeyCounts m_counts;
 
     bool m_isKnown = false; // m_holds lists every holder
@@ -150,9 +128,6 @@ private:
     bool m_isShared = false;
     bool m_hasPermits = false; // holders are the members of a sorted set
     bool m_hasDroppedHolds = false;
-    bool m_hasProtocol = false;
-    bool m_hasDeletedOwnToken = false;
-    bool m_isReadAsCache = false;
     MonitorVerb m_acquiringVerb = MonitorVerb::Other;
     TokenFacts m_offered; // in the latest attempt
     quint64 m_checkedToken = 0; // a script of its holder has changed nothing, and the holder has not renewed since
@@ -163,12 +138,8 @@ private:
     qint64 m_attemptedUs = 0;
     qint64 m_attemptWithoutTtlUs = 0;
     qint64 m_expiredUs = 0;
-    qint64 m_refusedWhileFreeUs = 0;
     qint64 m_longestReleasedUs = 0;
     qint64 m_leaseUs = 0;
-    qint64 m_ownDeletes = 0;
-    qint64 m_otherDeletes = 0;
-    qint64 m_overwrites = 0;
 };
 
 } // namespace lockscope

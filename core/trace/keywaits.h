@@ -125,7 +125,8 @@ public:
     void dropPossibleAcquisitions();
     /// The earliest attempt at or after `timeUs` that may have succeeded; null if there is none.
     [[nodiscard]] const TokenTrail* firstPossibleAcquisition(qint64 timeUs) const;
-    /// See KeyTrace::lastPossibleAcquisitionUs().
+    /// The last attempt of a client that then stopped retrying, so that it may have acquired the key while the state
+    /// was unknown; 0 if there is none. `waiting` lists the clients that still retry.
     [[nodiscard]] qint64 lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const;
 
     [[nodiscard]] const Table& attempts() const { return m_waits; }

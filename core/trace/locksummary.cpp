@@ -48,7 +48,7 @@ void addUsage(TracedLockSummary& summary)
         && key.trace.acquiringVerb() == MonitorVerb::Other && (!summary.waits.empty() || key.countsFreePermits);
     if (key.countsFreePermits && lock.state == TracedLock::State::Free)
         lock.isExhaustedCounter = key.isMissing;
-    lock.isUsedAsThrottle = key.trace.isUsedAsThrottle() && !hasLockLikeName(key.key);
+    lock.isUsedAsThrottle = key.trace.usage().isThrottle(key.trace) && !hasLockLikeName(key.key);
     lock.hasDataValue = key.collision.hasDataValue();
     lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));
@@ -61,8 +61,8 @@ void addUsage(TracedLockSummary& summary)
     lock.departures = departures.count;
     lock.longestDepartureMs = departures.longestUs / traceMillisecond;
     lock.sleptWhileFreeMs = key.trace.counts().sleptWhileFreeUs / traceMillisecond;
-    lock.refusalsWhileFree = key.countsFreePermits ? 0 : key.trace.counts().refusalsWhileFree;
-    lock.strayReleases = key.trace.counts().strayReleases;
+    lock.refusalsWhileFree = key.countsFreePermits ? 0 : key.trace.usage().misses().refusalsWhileFree;
+    lock.strayReleases = key.trace.usage().misses().strayReleases;
     lock.burstHosts = burst.hosts;
     lock.burstMs = (burst.untilUs - burst.sinceUs) / traceMillisecond;
 }
@@ -264,9 +264,9 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         const bool isLock = key.isLock() || (mayBeGuessed && guessFamily(key).own == Verdict::Lock);
         if (isLock && !m_node.isAuxiliary(key))
             addToGroup(summaries.emplace_back(summarize(id, key)));
-        else if (!isLock && key.trace.hasPlainCycle())
+        else if (!isLock && key.trace.usage().hasPlainCycle())
             ++m_doubtfulKeys;
-        m_undecidedKeys += !isLock && key.trace.mayProveToBeLock() ? 1 : 0;
+        m_undecidedKeys += !isLock && key.trace.usage().mayProveToBeLock(key.trace) ? 1 : 0;
         // A script that counts the members of a log or a queue looks like a refused attempt.
         const bool mayRefuse = key.type == KeyType::String || key.collision.isEvident();
         if (!isLock && mayRefuse && key.mayBeStalled() && !m_node.isAuxiliary(key))
@@ -449,8 +449,8 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.renewals = counts.renewals;
     lock.releases = counts.releases;
     lock.expiries = counts.expiries;
-    lock.rejectedAttempts = counts.rejectedAttempts;
-    lock.wrongTypeCalls = counts.wrongTypeCalls;
+    lock.rejectedAttempts = key.trace.usage().misses().rejectedAttempts;
+    lock.wrongTypeCalls = key.trace.usage().misses().wrongTypeCalls;
     lock.checkedExpiries = counts.checkedExpiries;
     lock.contendedExpiries = counts.contendedExpiries;
     lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
@@ -523,7 +523,7 @@ void NodeSummarizer::addTimes(TracedLockSummary& summary) const
     // Without a known hold, only the waiters show that the lock has not changed hands.
     const qint64 heldUs = traceMillisecond * (lock.heldMs ? *lock.heldMs : lock.waiters.value(0).waitingMs);
     const qint64 changedUs
-        = std::max(trace.changedUs(), lock.heldMs ? 0 : trace.lastPossibleAcquisitionUs(summary.waits));
+        = std::max(trace.changedUs(), lock.heldMs ? 0 : trace.waits().lastPossibleAcquisitionUs(summary.waits));
     lock.observedMs = std::max<qint64>(std::min(heldUs, m_node.nowUs() - changedUs), 0) / traceMillisecond;
 }
 

@@ -24,7 +24,7 @@ TracedGroup pastTotalsOf(const KeyTrace& trace)
     totals.overwritten = counts.overwritten;
     totals.removed = counts.removed;
     totals.plainWrites = counts.plainWrites;
-    totals.failedCommands = counts.rejectedAttempts + counts.wrongTypeCalls;
+    totals.failedCommands = trace.usage().errors();
     totals.refusals = trace.waits().failedAttempts();
     totals.waitTotalMs = trace.waits().waitedUs() / traceMillisecond;
     totals.waitMaxMs = trace.waits().longestWaitUs() / traceMillisecond;

@@ -34,7 +34,7 @@ qint64 provenWaitMs(const TracedLockSummary& summary)
     const qint64 firstUs = summary.lock.waiters.isEmpty()
         ? summary.node->firstUs()
         : nowUs - summary.lock.waiters.first().waitingMs * traceMillisecond;
-    const qint64 sinceUs = std::max(firstUs, summary.key->trace.lastPossibleAcquisitionUs(summary.waits));
+    const qint64 sinceUs = std::max(firstUs, summary.key->trace.waits().lastPossibleAcquisitionUs(summary.waits));
     return std::max<qint64>(lastUs - sinceUs, 0) / traceMillisecond;
 }
 

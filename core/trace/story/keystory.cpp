@@ -222,8 +222,8 @@ void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 no
     change.isRelease = growth(m_releases, trace.counts().releases) > 0;
     change.isForeignDelete = growth(m_foreignDeletes, foreignDeletes) > 0;
     change.isMistake = growth(m_lateUses, lateUses) > 0 || change.isForeignDelete;
-    const bool isRejected = growth(m_rejections, trace.counts().rejectedAttempts + trace.counts().wrongTypeCalls) > 0;
-    const bool isStray = growth(m_strayReleases, trace.counts().strayReleases) > 0;
+    const bool isRejected = growth(m_rejections, trace.usage().errors()) > 0;
+    const bool isStray = growth(m_strayReleases, trace.usage().misses().strayReleases) > 0;
     settleFreeDeletes(effect, nowUs);
 
     // The trace appends new holds and keeps the order of the others.

@@ -50,7 +50,7 @@ LockStory soughtStory(const NodeTrace& node, const TraceScope& scope, qint64 clo
     for (const auto& [id, key] : node.keys().all()) {
         // A script that reads a job's record looks like a refused attempt.
         const bool mayBeLock = key.isLock() || key.guess.own == Verdict::Lock
-            || (key.isNamedLock && key.trace.counts().strayReleases > 0)
+            || (key.isNamedLock && key.trace.usage().misses().strayReleases > 0)
             || (key.type == KeyType::String && key.trace.acquiringVerb() != MonitorVerb::Other);
         if (key.isSought && mayBeLock && !node.isAuxiliary(key)
             && (scope.databases.isEmpty() || scope.databases.contains(key.database)))
