@@ -33,6 +33,12 @@ using namespace std::chrono_literals;
 // An operation first waits for the topology, and then for its connections. The timeout applies to each wait separately,
 // and an operation that is canceled while waiting is never sent. MOVED, ASK and TRYAGAIN mean that the command did not
 // run, so it is sent again. After a failover, unsent commands go to the new master.
+//
+// Actions on Lockscope's own locks are audited in the window or with --reason, because an operator's lock can block a
+// fleet. Unattended actions and renewals are not: a cron job acquires locks hundreds of times an hour, possibly on a
+// full disk, so mandatory logging would make it fail and bury the operators' entries. An audited acquisition or
+// extension is not sent if its entry cannot be written. A release proceeds anyway, because a full disk must not force
+// anyone to keep a lock.
 
 namespace lockscope {
 

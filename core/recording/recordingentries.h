@@ -15,7 +15,7 @@
 
 namespace lockscope {
 
-// What the stream of a segment says, entry by entry; docs/recordings.md has the bytes.
+// What the stream of a segment says, entry by entry; recordingentries.cpp defines the bytes.
 
 /// What becomes of tokens on their way into a recording. This one is for those that a watch tells; one thread.
 class TokenSource {

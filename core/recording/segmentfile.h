@@ -17,7 +17,7 @@
 namespace lockscope {
 
 // The file of a recording: segments of a compressed stream of bytes, each of which can be read without the others, and
-// a table of them at the file's start. docs/recordings.md has its form.
+// a table of them at the file's start. segmentfile.cpp describes the format.
 
 inline constexpr qint64 mebibyte = 1024 * 1024;
 

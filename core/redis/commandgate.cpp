@@ -5,6 +5,11 @@
 
 #include <algorithm>
 
+// After writes to production are disabled again, the gate still allows the renewal and release of Lockscope's own
+// locks. Otherwise a lock would expire while the operator relies on it. For each such lease, the gate stores the exact
+// command prefix: script, key and token. Both scripts check the token, so a forged command could affect only that
+// lease. A test lists the code that may register a lease.
+
 namespace lockscope {
 
 // Commands that change neither data, nor configuration, nor other clients, whatever their arguments. What can write

@@ -6,6 +6,13 @@
 
 #include <algorithm>
 
+// The view keeps one sorted vector of slots, and patches it for each delta. That costs one binary search per change and
+// one copy per delta, and a full sort runs in another thread. QSortFilterProxyModel would walk all its mappings for
+// each removed range, on the GUI thread; tests/bench/bench_proxy.cpp compares the two.
+//
+// Sorting by remaining time uses the deadline, so time alone never moves a row. An ended lock keeps its row for a few
+// seconds, so the store must delay the reuse of slots.
+
 namespace lockscope {
 
 namespace {

@@ -9,7 +9,7 @@
 // - `del`, `expired` and `evicted` events are applied directly; any other event triggers a read.
 // - The read queue removes duplicates. It serves keys that are due first, then changed or visible keys, and then the
 //   rest.
-// - Deadlines use the local monotonic clock, and a key is read when its deadline passes (docs/adr/0009).
+// - Deadlines use the local monotonic clock, and a key is read when its deadline passes (LockDeadlines).
 // - Changes to one lock are merged until the consumer pulls them (docs/adr/0005).
 // - So that an operation need not wait for all pending reads, the engine pauses them (AwaitedWork), for at most 40 ms
 //   at a time and half of the time in total.

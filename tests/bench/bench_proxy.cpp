@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What QSortFilterProxyModel would cost in the place of the table's own order (decision record 0006): the same locks
-// and the same changes, through LockTableModel and through a proxy over a plain model. Usage: bench_proxy [rows]…
+// Compares the table's own order with QSortFilterProxyModel: the same locks and changes go through LockTableModel and
+// through a proxy over a plain model. Usage: bench_proxy [rows]…
+//
+// One run with a million rows gave these times, which are meaningful only as ratios:
+//
+//              2,000 changes  Sort by key  Filter
+//   Own order  22 ms          168 ms       72 ms
+//   Proxy      18,002 ms      235,904 ms   28,208 ms
 #include "bench/benchreport.h"
 #include "locktable/locktablemodel.h"
 

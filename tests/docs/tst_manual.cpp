@@ -255,11 +255,11 @@ void ManualTest::theReadmeNamesEveryPage()
     }
 }
 
-/// Code blocks, generated pages and Markdown's punctuation are not prose.
+/// Counts as `wc -w` does, without code blocks and generated pages.
 void ManualTest::theProseStaysWithinItsBudget()
 {
     constexpr qsizetype mostWords = 32'000;
-    static const QRegularExpression word(QStringLiteral(R"(\S*[\p{L}\p{N}]\S*)"));
+    static const QRegularExpression word(QStringLiteral(R"(\S+)"));
     qsizetype words = 0;
     for (const QString& page : allPages()) {
         if (page != u"README.md" && (!page.startsWith(u"docs/") || page.startsWith(u"docs/reference/")))

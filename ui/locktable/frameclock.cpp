@@ -6,6 +6,10 @@
 
 #include <algorithm>
 
+// Countdowns and change highlights are computed at paint time. This clock repaints only the affected area, and sleeps
+// until the next visible change. One dataChanged() per row and tick would scale with the number of rows, and would wake
+// sorting and accessibility although no data has changed.
+
 namespace lockscope {
 
 using namespace std::chrono_literals;

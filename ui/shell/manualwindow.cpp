@@ -152,7 +152,7 @@ void ManualWindow::listPages()
             pages += folder + name;
     }
     for (const QString& page : std::as_const(pages)) {
-        if (page == u"architecture.md" || page == u"internals.md" || page == u"testing.md")
+        if (page == u"architecture.md" || page == u"testing.md")
             continue; // pages for developers open only through links
         const QString heading = manualPageText(page).section(u'\n', 0, 0);
         auto* item = new QListWidgetItem(heading.startsWith(u"# ") ? heading.sliced(2) : page, m_pages);

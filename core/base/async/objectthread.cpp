@@ -1,6 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/objectthread.h"
 
+// The threads of Lockscope, and what crosses them:
+// - Main: the widgets or the CLI command, the table and the Deployment facade, with its signals deltaReady and failed.
+// - Engine, one per deployment: sockets, the watch and operations. Posted values go in; deltas and futures come out.
+// - Recorder: writes the recording five times a second. Deltas go in; its status is under a mutex.
+// - Decompressor: reads ahead in a long recording segment. Its bytes are under a mutex.
+// - Audit, at most one per deployment: writes the audit log, and waits for the disk. Results are posted back.
+// - Stress director and workers: servers, faults and the report; virtual clients. StressRun reaches them through a
+//   shared value box and posted tasks.
+// - Qt's global pool: sorting, filtering, grouping, audit queries and DNS. Row slices are under a mutex.
+// - Work-ahead helper: half of a long JSON output or history query. The caller waits for the work, or performs it.
+// - Alerts, one per tab, at low priority: the tab's AlertKeeper. Deltas go in; copies of the alerts come out.
+//
+// The engine, alert, director and worker threads each use an ObjectThread.
+
 namespace lockscope {
 
 TaskThread::TaskThread() = default;

@@ -7,7 +7,7 @@
 
 namespace lockscope {
 
-/// What a server's SCAN cursor consists of. See docs/adr/0017-split-scan.md.
+/// What a server's SCAN cursor consists of. See ScanSplit.
 enum class ScanCursor : quint8 {
     Opaque, ///< unknown, as the SCAN manual leaves it
     Bucket, ///< a bucket number that advances in bit-reversed order

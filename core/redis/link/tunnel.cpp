@@ -9,6 +9,17 @@
 
 #include <unistd.h>
 
+// Each connection runs `ssh -W HOST:PORT DESTINATION` on one end of a socket pair. A Qt socket adopts the other end, so
+// TLS remains end to end. This costs one process and handshake per connection, unless the user enables multiplexing.
+// - The user's ssh already handles agents, jump hosts and known hosts. A library would cover less, and would keep
+//   secrets in Lockscope's memory.
+// - `ssh -L` would expose a local port, and would need a new forwarding after each failover.
+// - Retries are slow, because hosts may ban frequent attempts.
+// - A node is named `HOST:PORT via DESTINATION`, because 127.0.0.1 differs behind each host.
+//
+// Kubernetes uses one kubectl per connection. `kubectl port-forward` needs a local port, but no exec permission and no
+// program in the pod.
+
 namespace lockscope {
 
 namespace {

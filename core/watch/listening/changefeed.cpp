@@ -3,6 +3,14 @@
 
 #include "base/logging.h"
 
+// The feed prefers keyspace notifications, then broadcast CLIENT TRACKING, then polling. If CONFIG is not readable, it
+// uses both notifications and tracking until a notification arrives.
+// - Only a notification says whether a lock was released, expired or evicted. Every subscribed pattern slows every
+//   write, so keyevent channels are preferred unless there are only one or two key patterns.
+// - Tracking costs the server less and needs no configuration. It reports neither the database nor the event, so each
+//   message costs a read. The tracking connection redirects messages to itself, because a redirect to another
+//   connection can fail silently. Tracking without REDIRECT would require RESP3.
+
 namespace lockscope {
 
 using namespace std::chrono_literals;

@@ -10,6 +10,16 @@
 
 #include <algorithm>
 
+// SCAN and the first reads are most of a watch's cost, so the replica decides which keys to read. Everything that is
+// displayed comes from the master.
+//
+// The watch subscribes to changes, and then reads the master's replication offset. The scan starts when the replica has
+// reached that offset, so it finds everything that existed when it started. A mere limit on the lag would miss the
+// newest keys. This costs two more INFO commands per second for each database and master.
+//
+// Replicas come from INFO replication, because Sentinel and Cluster do not report offsets. The replication ID proves
+// that a replica belongs to the master, even behind NAT.
+
 namespace lockscope {
 
 namespace {

@@ -7,6 +7,20 @@
 #include <bit>
 #include <cmath>
 
+// A sequential scan costs one round trip per page. Redis and Valkey visit buckets in the order of the bit-reversed
+// cursor, and a key's place in that order does not change when the table is resized. The cursors 0 to 15 therefore
+// start sixteen disjoint ranges. Over a slow link, an interactive scan advances up to 32 ranges together on one
+// connection.
+//
+// The SCAN manual guarantees nothing for such cursors, so check each new major version. The split applies to Redis 5 to
+// 8, and to Valkey up to 9. Cluster nodes from Redis 7.4 and Valkey 8 are split by slot, so the keys of one hash tag
+// are scanned sequentially. Every reply is verified. The checks are statistical: they detect other cursor schemes, but
+// not a server that omits a few keys. If a check fails, the watcher restarts with one cursor and never splits again.
+//
+// Each call is sized for 0.8 ms of server time and at most 500 keys. Calls are sent at least 2 ms apart, so other
+// clients normally wait for at most one call. A larger COUNT or a Lua loop would block the server for longer. Several
+// connections would add logins and tunnels, but no speed. Matching all names in the client would transfer them all.
+
 namespace lockscope {
 
 namespace {

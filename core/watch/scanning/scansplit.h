@@ -13,7 +13,7 @@ namespace lockscope {
 
 /// Divides one SCAN iteration into ranges of cursors that advance independently, and checks every reply against what
 /// the server's kind of cursor implies. It begins with one range and halves long ranges while it has too few, so it
-/// need not know which slots a cluster node serves. See docs/adr/0017-split-scan.md. No I/O; one thread.
+/// need not know which slots a cluster node serves. No I/O; one thread.
 class ScanSplit {
 public:
     static constexpr size_t mostRanges = 32; ///< unfinished at one time

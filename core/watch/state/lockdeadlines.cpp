@@ -5,6 +5,10 @@
 
 #include <algorithm>
 
+// Redis publishes `expired` when it deletes a key, which can be minutes after the deadline (docs/performance.md). The
+// engine therefore reads each key on the master just after its deadline, which makes the server delete the key at once.
+// This costs one read per expired lock. Until the reply arrives, the lock is due, never free.
+
 namespace lockscope {
 
 namespace {
