@@ -2,6 +2,7 @@
 #include "reports/familyjson.h"
 
 #include "base/text/jsonwriter.h"
+#include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 
 namespace lockscope {
@@ -80,7 +81,16 @@ void writePreview(JsonWriter& json, const FamilyOverview& overview)
     for (const FamilySighting& sighting : report.sightings)
         writeSighting(json, *overview.registry, sighting);
     json.endArray();
-    json.field("complete", whole.complete && report.sightings.size() < mostSightings);
+    json.beginArray("group_matches");
+    for (const GroupSighting& sighting : report.groupSightings) {
+        json.beginObject();
+        json.bytes("key", sighting.key);
+        json.field("group", QLatin1StringView(sighting.group));
+        json.field("listed", sighting.isLock);
+        json.endObject();
+    }
+    json.endArray();
+    json.field("complete", isPreviewComplete(report));
     json.field("keys_scanned", qint64(whole.keysScanned));
     json.field("keys_expected", qint64(whole.keysExpected));
     json.field("keys_read", qint64(report.keysRead));

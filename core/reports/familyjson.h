@@ -18,11 +18,7 @@ struct FamilyOverview {
     std::optional<DiscoveryReport> preview; ///< where a server was asked
 };
 
-/// `{"families":[{name, declared, line, type, libraries, keys, token, renewal, afterwards}…],"file":…,"file_exists":…,
-/// "faults":[{line, message}…],"doubts":[{line, message}…],"preview":{"matches":[{key, family, recognised, taken_by,
-/// objection, type, token, holders, owner, ttl_ms,
-/// confidence}…],"complete":…,"keys_scanned":…,"keys_expected":…,"keys_read":…}}`, `preview` null without one. Compact,
-/// without a line end.
+/// One document without a line end; docs/json.md describes its fields.
 [[nodiscard]] QByteArray familiesToJson(const FamilyOverview& overview);
 
 } // namespace lockscope

@@ -10,6 +10,7 @@
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
+#include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 
 #include <QCoreApplication>
@@ -52,14 +53,14 @@ QString verdictOf(const FamilySighting& sighting, const FamilyRegistry& registry
         : FamilyPreview::tr("%1 is a better match").arg(registry.name(sighting.takenBy));
 }
 
-QList<QByteArray> globsOf(const FamilyRegistry& registry)
+void addPreviewRow(QTreeWidget& list, const QStringList& cells, bool isMatch)
 {
-    QList<QByteArray> globs;
-    for (const FamilyId id : registry.declaredIds()) {
-        for (const NamePattern& pattern : registry.declared(id)->declaration().keys)
-            globs.append(pattern.glob());
-    }
-    return globs;
+    auto* item = new QTreeWidgetItem(cells);
+    item->setIcon(VerdictColumn, themedIcon(isMatch ? QStringLiteral("check") : QStringLiteral("warning")));
+    item->setTextAlignment(TtlColumn, Qt::AlignRight | Qt::AlignVCenter);
+    for (int column = 0; column < previewColumnCount; ++column)
+        item->setToolTip(column, plainTip(item->text(column)));
+    list.addTopLevelItem(item);
 }
 
 } // namespace
@@ -80,7 +81,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_summary->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
     setUpList(m_list, tr("Keys that the declarations match"),
-        { tr("Key"), tr("Family"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
+        { tr("Key"), tr("Section"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
     m_list->setAlternatingRowColors(true);
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
@@ -123,7 +124,8 @@ void FamilyPreview::look()
     m_pause.stop();
     if (!m_registry)
         return;
-    if (m_registry->declaredIds().isEmpty()) {
+    const DiscoveryOptions options = previewOptions(m_registry);
+    if (options.matches.isEmpty()) {
         m_list->clear();
         say(tr("No families are declared yet. To try the example, remove the # at the start of its lines."));
         return;
@@ -135,10 +137,6 @@ void FamilyPreview::look()
     }
     if (m_busy)
         return; // it looks again when the answer is there
-    DiscoveryOptions options;
-    options.registry = m_registry;
-    options.sightDeclared = true;
-    options.matches = globsOf(*m_registry);
     m_stale = false;
     setBusy(true);
     say(tr("Sampling keys…"));
@@ -161,47 +159,42 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
         return;
     }
     m_list->clear();
-    qsizetype matching = 0;
+    qsizetype matching = report->groupSightings.size();
     for (const FamilySighting& sighting : report->sightings) {
         addSighting(sighting, registry);
         matching += sighting.recognised ? 1 : 0;
     }
+    for (const GroupSighting& sighting : report->groupSightings) {
+        addPreviewRow(*m_list,
+            { displayText(sighting.key, longestKey), QString::fromLatin1(sighting.group),
+                sighting.isLock ? tr("in the group, and listed as a lock") : tr("in the group, but not listed"), {}, {},
+                sighting.ttlMs < 0 ? QString() : durationText(Milliseconds(sighting.ttlMs)) },
+            true);
+    }
     const Completeness& whole = report->server.completeness;
-    const bool complete = whole.complete && report->sightings.size() < mostSightings;
+    const bool complete = isPreviewComplete(*report);
     const QString counts = tr("%L1 of %L2 keys scanned", nullptr, pluralCount(whole.keysExpected))
                                .arg(whole.keysScanned)
                                .arg(whole.keysExpected);
     const QString found = tr("%L1 matching").arg(matching);
     QString text = (complete ? tr("Complete: %1, %2") : tr("Sample only: %1, %2")).arg(found, counts);
     QStringList without;
-    for (const FamilyId id : registry.declaredIds()) {
-        const bool isSeen = std::any_of(report->sightings.begin(), report->sightings.end(),
-            [id](const FamilySighting& sighting) { return sighting.family == id; });
-        if (complete && !isSeen)
-            without += registry.name(id);
-    }
+    for (const auto all = unmatchedDeclarations(registry, *report); const UnmatchedDeclaration& declared : all)
+        without += QString::fromLatin1(declared.name);
     if (!without.isEmpty())
-        text += QLatin1Char('\n') + tr("No keys match these families: %1").arg(without.join(QStringLiteral(", ")));
+        text += QLatin1Char('\n') + tr("No keys match these sections: %1").arg(without.join(QStringLiteral(", ")));
     say(text);
 }
 
 void FamilyPreview::addSighting(const FamilySighting& sighting, const FamilyRegistry& registry)
 {
-    auto* item = new QTreeWidgetItem;
-    item->setText(PreviewKeyColumn, displayText(sighting.key, longestKey));
-    item->setText(FamilyColumn, registry.name(sighting.family));
-    item->setText(VerdictColumn, verdictOf(sighting, registry));
-    item->setIcon(VerdictColumn, themedIcon(sighting.recognised ? QStringLiteral("check") : QStringLiteral("warning")));
     QString token = displayText(sighting.token, longestKey);
     if (sighting.holders > 1)
         token = tr("%1 and %Ln more", nullptr, int(sighting.holders - 1)).arg(token);
-    item->setText(TokenColumn, token);
-    item->setText(OwnerColumn, sighting.owner);
-    item->setText(TtlColumn, sighting.ttlMs < 0 ? tr("none") : durationText(Milliseconds(sighting.ttlMs)));
-    item->setTextAlignment(TtlColumn, Qt::AlignRight | Qt::AlignVCenter);
-    for (int column = 0; column < previewColumnCount; ++column)
-        item->setToolTip(column, plainTip(item->text(column)));
-    m_list->addTopLevelItem(item);
+    addPreviewRow(*m_list,
+        { displayText(sighting.key, longestKey), registry.name(sighting.family), verdictOf(sighting, registry), token,
+            sighting.owner, sighting.ttlMs < 0 ? tr("none") : durationText(Milliseconds(sighting.ttlMs)) },
+        sighting.recognised);
 }
 
 void FamilyPreview::setBusy(bool busy)

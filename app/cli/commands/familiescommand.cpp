@@ -8,6 +8,7 @@
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "deployment/markfile.h"
+#include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
 #include "families/lockrole.h"
@@ -86,6 +87,8 @@ QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting
         : Cli::tr("no (%1 is a better match)").arg(registry.name(sighting.takenBy));
 }
 
+QString previewTtlText(qint64 ms) { return ms < 0 ? QStringLiteral("-") : durationText(Milliseconds(ms)); }
+
 QString previewText(const FamilyOverview& overview)
 {
     const FamilyRegistry& registry = *overview.registry;
@@ -94,50 +97,45 @@ QString previewText(const FamilyOverview& overview)
     for (const FamilySighting& sighting : overview.preview->sightings)
         rows.push_back({ registry.name(sighting.family), displayText(sighting.key, widestFamilyCell),
             verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
-            sighting.ttlMs < 0 ? QStringLiteral("-") : durationText(Milliseconds(sighting.ttlMs)) });
-    if (rows.size() == 1)
-        return Cli::tr("No keys match any declared lock family.") + QLatin1Char('\n');
-    return familyTable(rows);
+            previewTtlText(sighting.ttlMs) });
+    std::vector<QStringList> groupRows { { Cli::tr("GROUP"), Cli::tr("KEY"), Cli::tr("LISTED"), Cli::tr("TTL") } };
+    for (const GroupSighting& sighting : overview.preview->groupSightings)
+        groupRows.push_back({ QString::fromLatin1(sighting.group), displayText(sighting.key, widestFamilyCell),
+            sighting.isLock ? Cli::tr("yes") : Cli::tr("no"), previewTtlText(sighting.ttlMs) });
+    QStringList tables;
+    if (rows.size() > 1)
+        tables += familyTable(rows);
+    if (groupRows.size() > 1)
+        tables += familyTable(groupRows);
+    return tables.isEmpty() ? QString(Cli::tr("No keys match any declared lock family or group.") + u'\n')
+                            : tables.join(u'\n');
 }
 
-QList<QByteArray> declaredGlobs(const FamilyRegistry& registry)
-{
-    QList<QByteArray> globs;
-    for (const FamilyId id : registry.declaredIds()) {
-        for (const NamePattern& pattern : registry.declared(id)->declaration().keys)
-            globs.append(pattern.glob());
-    }
-    return globs;
-}
-
-/// Declared families that no key of the server belongs to, where all of them were looked at.
 QList<FamilyFileFault> unmatched(const FamilyOverview& overview)
 {
     QList<FamilyFileFault> lines;
-    if (!overview.preview || !overview.preview->server.completeness.complete
-        || overview.preview->sightings.size() >= mostSightings)
+    if (!overview.preview)
         return lines;
-    const QList<FamilySighting>& sightings = overview.preview->sightings;
-    for (const FamilyId id : overview.registry->declaredIds()) {
-        const bool isSeen = std::any_of(
-            sightings.begin(), sightings.end(), [id](const FamilySighting& sighting) { return sighting.family == id; });
-        const FamilyDeclaration& declared = overview.registry->declared(id)->declaration();
-        if (!isSeen)
-            lines.append({ declared.line,
-                Cli::tr("no key on this server matches %1")
-                    .arg(displayText(declared.keyTexts.join(", "), widestFamilyCell)) });
+    for (const auto all = unmatchedDeclarations(*overview.registry, *overview.preview);
+         const UnmatchedDeclaration& declared : all) {
+        // A more specific group may have taken all keys that match a group's pattern.
+        lines.append({ declared.line,
+            declared.isGroup
+                ? Cli::tr("no key on this server belongs to the group %1").arg(QLatin1StringView(declared.name))
+                : Cli::tr("no key on this server matches %1")
+                      .arg(displayText(declared.keyTexts.join(", "), widestFamilyCell)) });
     }
     return lines;
 }
 
+/// Does nothing if the file has no declarations.
 Status lookAtServer(Session& session, FamilyOverview& overview)
 {
-    DiscoveryOptions options;
-    options.registry = overview.registry;
-    options.sightDeclared = true;
-    options.matches = session.invocation().deployment.watch.matches;
+    DiscoveryOptions options = previewOptions(overview.registry);
     if (options.matches.isEmpty())
-        options.matches = declaredGlobs(*overview.registry);
+        return {};
+    if (const QList<QByteArray>& typed = session.invocation().deployment.watch.matches; !typed.isEmpty())
+        options.matches = typed;
     session.invocation().deployment.watchLocks = false;
     if (const Status opened = session.open(); !opened)
         return opened;
@@ -181,7 +179,8 @@ FamiliesCommand::FamiliesCommand()
 {
     invocation().needsGoodFamilies = false;
     add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
-    add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
+    add({ "preview", "", Cli::tr("show which keys on the server match the declared families and groups"),
+        flag(m_preview) });
     add({ "mark", "KEY",
         Cli::tr("mark a key as a lock ('lock') or not a lock ('none'), or remove the mark ('forget'); --db selects the "
                 "database"),
@@ -271,8 +270,7 @@ Result<int> FamiliesCommand::run(Session& session)
     Result<FamilyOverview> overview = readOverview();
     if (!overview)
         return fail(overview.error());
-    const bool wantsPreview = m_preview && overview->faults.isEmpty() && !overview->registry->declaredIds().isEmpty();
-    if (wantsPreview) {
+    if (m_preview && overview->faults.isEmpty()) {
         if (const Status looked = lookAtServer(session, *overview); !looked)
             return fail(looked.error());
     }
@@ -290,7 +288,7 @@ Result<int> FamiliesCommand::run(Session& session)
         return faultyStatus;
     if (overview->preview) {
         const Completeness& whole = overview->preview->server.completeness;
-        const char* text = whole.complete
+        const char* text = isPreviewComplete(*overview->preview)
             ? QT_TRANSLATE_N_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
             : QT_TRANSLATE_N_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
         session.note(Cli::tr(text, nullptr, pluralCount(whole.keysExpected))

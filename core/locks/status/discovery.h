@@ -39,7 +39,15 @@ struct FamilySighting {
     QByteArray token; ///< the first holder's
     QString owner; ///< what it tells, for people
 };
-inline constexpr qsizetype mostSightings = 500;
+
+/// A key that belongs to a declared group.
+struct GroupSighting {
+    QByteArray key;
+    QByteArray group; ///< its name
+    qint64 ttlMs = -1; ///< -1: none, or not read
+    bool isLock = false; ///< with these declarations, a listing shows the key
+};
+inline constexpr qsizetype mostSightings = 500; ///< of each kind
 
 /// What to look at. The bounds keep a look short on a key space of any size.
 struct DiscoveryOptions {
@@ -48,7 +56,7 @@ struct DiscoveryOptions {
     quint64 mostScanned = 100'000; ///< names asked for
     quint64 mostRead = 5000; ///< keys read, spread over the kinds of names that were found
     std::shared_ptr<const FamilyRegistry> registry {}; ///< these families; null: those of the watch
-    bool sightDeclared = false; ///< also tells of single keys that declared families claim, at most mostSightings
+    bool sightDeclared = false; ///< also reports the keys of declared families and groups
     bool samplesGroups = false; ///< reads only a sample of each large group of similar names, as a listing does
 };
 
@@ -62,6 +70,7 @@ struct LocksWithoutTtl {
 struct DiscoveryReport {
     QList<PatternProposal> proposals; ///< by confidence times count, the greatest first
     QList<FamilySighting> sightings; ///< where DiscoveryOptions::sightDeclared asked for them
+    QList<GroupSighting> groupSightings; ///< likewise
     QMap<FamilyId, LocksWithoutTtl> withoutTtl; ///< also counts locks for which no pattern is proposed
     quint64 keysRead = 0;
     bool isCutShort = false; ///< a bound of DiscoveryOptions left keys unread

@@ -345,6 +345,7 @@ void Discovery::handleReading(const KeyReading& reading)
     } else if (reading.outcome == Outcome::OtherType && !isSkipped) {
         ++m_keysRead;
         m_grouper.add(key, {}, -1);
+        noteGroupSighting(key, -1, false);
     } else if (reading.outcome == Outcome::Present) {
         ++m_keysRead;
         m_read.insert(key);
@@ -354,6 +355,7 @@ void Discovery::handleReading(const KeyReading& reading)
         if (match.own == Verdict::Lock && reading.sample.ttlMs < 0)
             m_withoutTtl.insert(match.id, { m_withoutTtl.value(match.id).count + 1, key });
         noteSighting(reading, match);
+        noteGroupSighting(key, reading.sample.ttlMs, match.own == Verdict::Lock);
         // What a library keeps beside its locks says nothing against their names.
         if (match.id != FamilyId::None || !m_registry.isAuxiliary(key, reading.sample.type))
             m_grouper.add(key, match, reading.sample.ttlMs);
@@ -392,6 +394,14 @@ void Discovery::noteSighting(const KeyReading& reading, const FamilyMatch& match
     }
 }
 
+void Discovery::noteGroupSighting(const QByteArray& key, qint64 ttlMs, bool isLock)
+{
+    if (!m_options.sightDeclared || m_groupSightings.size() >= mostSightings)
+        return;
+    if (const GroupDeclaration* group = m_registry.groupOf(key).group)
+        m_groupSightings.append({ key, group->name, ttlMs, isLock });
+}
+
 void Discovery::finishReading()
 {
     if (m_keysRead == 0 && m_hidden.count() > 0) {
@@ -404,6 +414,7 @@ void Discovery::finishReading()
         report.proposals.removeIf(
             [this](const PatternProposal& proposal) { return !m_options.families.contains(proposal.family); });
     report.sightings = std::move(m_sightings);
+    report.groupSightings = std::move(m_groupSightings);
     report.withoutTtl = m_withoutTtl;
     if (!m_options.families.isEmpty())
         report.withoutTtl.removeIf([this](const auto& found) { return !m_options.families.contains(found.key()); });

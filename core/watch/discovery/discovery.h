@@ -56,6 +56,7 @@ private:
     void continueIfAllRead();
     void handleReading(const KeyReading& reading);
     void noteSighting(const KeyReading& reading, const FamilyMatch& match);
+    void noteGroupSighting(const QByteArray& key, qint64 ttlMs, bool isLock);
     void finishReading();
     void finish(Result<DiscoveryReport> result);
 
@@ -75,6 +76,7 @@ private:
     LockExaminer m_examiner;
     PatternGrouper m_grouper;
     QList<FamilySighting> m_sightings;
+    QList<GroupSighting> m_groupSightings;
     QMap<FamilyId, LocksWithoutTtl> m_withoutTtl;
     Handler m_handler;
     QByteArray m_lastLock; ///< the key that was just read, if it is a lock

@@ -35,6 +35,8 @@ void addReport(DiscoveryReport& sum, const DiscoveryReport& report)
         else
             addProposal(*known, proposal);
     }
+    sum.sightings = (sum.sightings + report.sightings).mid(0, mostSightings);
+    sum.groupSightings = (sum.groupSightings + report.groupSightings).mid(0, mostSightings);
     // Shares are of all that was read, everywhere.
     sum.keysRead += report.keysRead;
     sum.isCutShort = sum.isCutShort || report.isCutShort;

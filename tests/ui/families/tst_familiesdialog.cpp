@@ -32,6 +32,7 @@ private Q_SLOTS:
     void savingPutsThemToUse();
     void savingIsSafe();
     void thePreviewAsksTheServer();
+    void thePreviewShowsGroups();
     void unsavedChangesAreNotLost();
     void aChangeOutsideIsTold();
     void faultsInTheFileAreToldInTheWindow();
@@ -241,6 +242,19 @@ void FamiliesDialogTest::thePreviewAsksTheServer()
     QVERIFY(FamilyRegistry::instance().byName("billing") == FamilyId::None);
 }
 
+void FamiliesDialogTest::thePreviewShowsGroups()
+{
+    DiscoveryReport report;
+    report.groupSightings = { { "lock:poller:7", "pollers", 42'000, true } };
+    m_fixture->fake->setDiscovery(report);
+    QVERIFY(open());
+    editor()->setPlainText(QStringLiteral("[group pollers]\nkey = lock:poller:*\nrole = leader\n"));
+    QTreeWidget* preview = tree(QStringLiteral("Keys that the declarations match"));
+    QTRY_COMPARE_WITH_TIMEOUT(preview->topLevelItemCount(), 1, 20000);
+    QCOMPARE(m_fixture->fake->discoveries()[0].matches, QList<QByteArray>({ "lock:poller:*" }));
+    QCOMPARE(preview->topLevelItem(0)->text(1), QStringLiteral("pollers"));
+}
+
 void FamiliesDialogTest::unsavedChangesAreNotLost()
 {
     write(good);
@@ -317,7 +331,10 @@ void FamiliesDialogTest::pictures()
         shoot("list");
         part<QTabWidget>()->setCurrentIndex(1);
         shoot("empty");
-        editor()->setPlainText(QString::fromUtf8(good));
+        DiscoveryReport report = someReport();
+        report.groupSightings = { { "lock:poller:7", "pollers", 42'000, true }, { "lock:poller:count", "pollers" } };
+        m_fixture->fake->setDiscovery(report);
+        editor()->setPlainText(QString::fromUtf8(good + "[group pollers]\nkey = lock:poller:*\nusual-hold = 2h\n"));
         shoot("preview");
         editor()->setPlainText(QString::fromUtf8(good + "tokn = x\nmode = shared\n\n[famly y]\nkey = *\n"));
         shoot("faults");

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void groupsDecideWhatIsListed();
     void aMarkIsNoPattern();
     void aSingleScanReviewsHoldTimes();
+    void previewsGroupsInAllDatabases();
 
 private:
     QString write(const QByteArray& text, const QString& name = QStringLiteral("families.conf"));
@@ -234,6 +235,28 @@ void CliFamiliesTest::watchTakesUpChanges()
     process->terminate();
     const CliResult result = CliFixture::finish(*process);
     QVERIFY2(statesFacts(result.err, { "reloaded", "1" }), result.err.constData());
+}
+
+void CliFamiliesTest::previewsGroupsInAllDatabases()
+{
+    m_cli->ask({ "SET", "lock:seen:1", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    m_cli->ask({ "SET", "boss", "alice" });
+    m_cli->ask({ "SET", "bill:1", "web:17", "PX", "600000" });
+    m_cli->ask({ "MOVE", "boss", "3" });
+    m_cli->ask({ "MOVE", "bill:1", "3" });
+    const QByteArray groups
+        = "[group seen]\nkey = lock:seen:*\nrole = none\n[group bosses]\nkey = boss\nrole = leader\n"
+          "[group typo]\nkey = lokc:*\nrole = throttle\n";
+    QStringList arguments = QStringLiteral("families --preview --db 0,3 --check").split(u' ') << write(groups);
+    const CliResult text = m_cli->run(arguments);
+    QVERIFY2(text.out.simplified().contains("seen lock:seen:1 no"), text.out.constData());
+    QVERIFY2(text.out.simplified().contains("bosses boss yes"), text.out.constData());
+    QVERIFY2(text.err.contains("the group typo") && !text.err.contains("the group bosses"), text.err.constData());
+
+    write(groups + declaration);
+    const QJsonValue preview = m_cli->run(arguments << QStringLiteral("--json")).json()[u"preview"];
+    QCOMPARE(preview[u"group_matches"].toArray().size(), 2);
+    QCOMPARE(preview[u"matches"][0][u"key"].toString(), u"bill:1");
 }
 
 QTEST_GUILESS_MAIN(CliFamiliesTest)
