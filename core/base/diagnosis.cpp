@@ -150,6 +150,9 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "file_in_use", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file is in use"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file can still be read"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "to write to the file, first stop the program that is using it") },
+    { "no_recording", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "there is no recording for this server"), nullptr,
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "to create one, run %2, or open the server in the Lockscope window") },
 } };
 
 QString diagnosisText(const char* text)

@@ -42,8 +42,9 @@ enum class Trouble : quint8 {
     ClosedAtCommand, ///< it ends the connection at that command
     // The problem is on this machine.
     FileInUse, ///< another program writes the recording or the alert state
+    NoRecording, ///< Error::elsewhere is the command that starts one
 };
-inline constexpr int troubleCount = int(Trouble::FileInUse) + 1;
+inline constexpr int troubleCount = int(Trouble::NoRecording) + 1;
 /// `cluster_node`, `saving_fails`…; empty for None.
 [[nodiscard]] QLatin1StringView troubleName(Trouble trouble);
 

@@ -3,6 +3,7 @@
 
 #include "audit/auditplace.h"
 #include "deployment/auditbook.h"
+#include "deployment/memory/leadfile.h"
 #include "deployment/memory/memoryfiles.h"
 #include "deployment/recordingplace.h"
 #include "recording/announcements/announcedhistory.h"
@@ -139,6 +140,28 @@ QList<RecordedIncident> withDiagnosedIncidents(
     std::stable_sort(
         recorded.begin(), recorded.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
     return recorded;
+}
+
+Result<QList<GroupSummary>> diagnosedLeads(const QList<ConnectionSpec>& specs, const HistoryQuery& query)
+{
+    const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    return readLeads(EvidenceFiles::of(specs).leads, nowMs).map([&query](const StoredLeads& stored) {
+        QList<GroupSummary> groups;
+        for (const RememberedLead& earlier : stored.leads) {
+            const auto isSelected = [&](const QByteArray& key) { return query.selects(key, earlier.database, {}); };
+            if (earlier.lastMs() < query.sinceMs || earlier.lastMs() > query.untilMs
+                || std::ranges::none_of(earlier.keys, isSelected))
+                continue;
+            GroupSummary group;
+            group.database = earlier.database;
+            group.keys = earlier.keys;
+            group.pattern = groupPatternOf(group.keys.first());
+            group.result = GroupResult::Unverified;
+            group.lead = earlier.lead;
+            groups += group;
+        }
+        return groups;
+    });
 }
 
 Result<QList<RecordedIncident>> recordedIncidents(

@@ -22,4 +22,8 @@ namespace lockscope {
 [[nodiscard]] QList<RecordedIncident> withDiagnosedIncidents(
     QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs, const HistoryQuery& query);
 
+/// The leads about past events that diagnoses on this computer have reported for the locks and the period of `query`,
+/// the latest first. Blocks; any thread. Errors: as readLeads().
+[[nodiscard]] Result<QList<GroupSummary>> diagnosedLeads(const QList<ConnectionSpec>& specs, const HistoryQuery& query);
+
 } // namespace lockscope

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/results/leadtext.h"
+#include "base/diagnosis.h"
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
@@ -172,6 +175,30 @@ Status selectForExport(HistoryQuery& query, const LockHistory& history)
     return {};
 }
 
+void writeIncidentText(Session& session, const RecordedIncident& incident)
+{
+    constexpr int labelWidth = 8;
+    session.writeLine(pastIncidentTitle(incident));
+    for (const auto& [label, text] : pastIncidentLines(incident))
+        session.writeLine(u"   " + fitted(label, labelWidth) + u' ' + text);
+    QString label = Cli::tr("Events");
+    for (const QStringList lines = storyLines(incident.story); const QString& line : lines)
+        session.writeLine(u"   " + fitted(std::exchange(label, {}), labelWidth) + u' ' + line);
+}
+
+void writeDiagnosedLeads(Session& session, const HistoryQuery& query)
+{
+    const Result<QList<GroupSummary>> leads = diagnosedLeads(session.invocation().deployment.specs, query);
+    if (!leads)
+        return session.complain(errorMessage(leads.error()));
+    for (const GroupSummary& lead : *leads) {
+        const LeadText text = leadText(lead, {});
+        session.writeLine(Cli::tr("Unverified: %1").arg(text.subject));
+        for (const QString& line : { text.facts, text.innocent, text.decision })
+            session.writeLine(u"   " + line);
+    }
+}
+
 class HistoryCommand final : public Command {
 public:
     HistoryCommand();
@@ -186,6 +213,7 @@ private:
     [[nodiscard]] Result<QList<RecordedIncident>> knownIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeActions(Session& session, const HistoryQuery& query) const;
+    void writeWithoutRecording(Session& session, HistoryQuery query) const;
     void noteForced(Session& session, LockHistory& history) const;
     /// The recording beside which the announcements are, and with --incidents the incidents.
     [[nodiscard]] QString recordingFile(Session& session) const;
@@ -360,7 +388,6 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
 
 Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& query) const
 {
-    constexpr int labelWidth = 8;
     const Result<QList<RecordedIncident>> incidents = knownIncidents(session, query);
     if (!incidents)
         return fail(incidents.error());
@@ -369,14 +396,9 @@ Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& quer
             JsonWriter json;
             writePastIncident(json, incident);
             session.write(json.take() + '\n');
-            continue;
+        } else {
+            writeIncidentText(session, incident);
         }
-        session.writeLine(pastIncidentTitle(incident));
-        for (const auto& [label, text] : pastIncidentLines(incident))
-            session.writeLine(u"   " + fitted(label, labelWidth) + u' ' + text);
-        QString label = Cli::tr("Events");
-        for (const QStringList lines = storyLines(incident.story); const QString& line : lines)
-            session.writeLine(u"   " + fitted(std::exchange(label, {}), labelWidth) + u' ' + line);
     }
     if (incidents->isEmpty())
         session.note(Cli::tr("no matching incidents were recorded. Exports and recordings from version 0.3.0 or "
@@ -409,17 +431,36 @@ Status HistoryCommand::writeActions(Session& session, const HistoryQuery& query)
     return {};
 }
 
+/// Diagnoses remember some events even if no recorder has run.
+void HistoryCommand::writeWithoutRecording(Session& session, HistoryQuery query) const
+{
+    if (invocation().json || m_statistics || m_actions || !m_out.isEmpty() || !m_holder.isEmpty())
+        return;
+    if (const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name)) {
+        query.key.reset();
+        query.filter = [asked = *asked](
+                           const QByteArray& key, const QByteArray&) { return asked.fit(key) >= NameFit::Substring; };
+    }
+    for (const auto incidents = withDiagnosedIncidents({}, invocation().deployment.specs, query);
+         const RecordedIncident& incident : incidents)
+        writeIncidentText(session, incident);
+    writeDiagnosedLeads(session, query);
+}
+
 Result<int> HistoryCommand::run(Session& session)
 {
-    Result<Recording> recording = openRecording(session, m_file, m_since, m_until);
-    if (!recording)
-        return fail(recording.error());
     HistoryQuery query = pastQuery(invocation());
     query.holder = m_holder;
     query.sinceMs = m_since.value_or(0);
     query.untilMs = m_until.value_or(query.untilMs);
     if (!invocation().arguments.isEmpty())
         query.key = invocation().key();
+    Result<Recording> recording = openRecording(session, m_file, m_since, m_until);
+    if (!recording) {
+        if (troubleOf(recording.error()) == Trouble::NoRecording)
+            writeWithoutRecording(session, query);
+        return fail(recording.error());
+    }
     if (const Status resolved = resolveRecordedNames(*recording, query, invocation().isKeyExact); !resolved)
         return fail(resolved.error());
     const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name);
@@ -448,8 +489,12 @@ Result<int> HistoryCommand::run(Session& session)
         writeStatistics(session, history);
     else
         writeHolds(session, history);
-    if (asked && !m_statistics && !invocation().json && m_holder.isEmpty())
+    if (asked && !m_statistics && !invocation().json && m_holder.isEmpty()) {
         tellStory(session, history, query);
+        // The recording may be older than the diagnosis.
+        if (history.intervals.empty() && m_file.isEmpty())
+            writeDiagnosedLeads(session, query);
+    }
     for (const RecordedTakeover& takeover : history.takeovers)
         session.note(takeoverText(takeover));
     tellOverlaps(session, history);

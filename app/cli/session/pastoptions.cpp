@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/pastoptions.h"
 
+#include "base/diagnosis.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/recordingplace.h"
@@ -26,11 +27,12 @@ Result<Recording> openRecording(
         return fail(ErrorKind::Cancelled);
     if (path.isEmpty())
         path = existingRecording(session.invocation().deployment.specs);
-    if (file.isEmpty() && !QFileInfo::exists(path))
-        return fail(ErrorKind::Unreadable,
-            Cli::tr("there is no recording for this server yet (expected at %2). To create one, run %1, or open the "
-                    "server in the Lockscope window")
-                .arg(SuggestedCommand("record").text(commandTarget(session.invocation())), path));
+    if (file.isEmpty() && !QFileInfo::exists(path)) {
+        Error error = makeError(ErrorKind::Unreadable, Cli::tr("%1 does not exist").arg(path));
+        error.trouble = Trouble::NoRecording;
+        error.elsewhere = SuggestedCommand("record").text(commandTarget(session.invocation()));
+        return fail(error);
+    }
     Result<Recording> recording = Recording::open(path);
     if (recording)
         recording->readWhile([&session] { return !session.hearsSignal(); });

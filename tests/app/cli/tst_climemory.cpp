@@ -198,6 +198,14 @@ void CliMemoryTest::aLaterDiagnosisKnowsAnEarlierLead()
         QCOMPARE(later.status, 0);
     }
     QVERIFY(!one.diagnose(u"lock:other:*"_s).out.contains("invoiceRun"));
+    for (const QString& line : { u"history"_s, u"history invoice-run"_s, u"history lock:cron:*"_s }) {
+        const CliResult history = one.run(line);
+        QVERIFY2(history.out.contains("expired instead of being released"), qPrintable(line));
+        QVERIFY2(history.err.contains("no recording") && !history.err.contains("cannot read"), history.err.constData());
+        QCOMPARE(history.status, 3);
+    }
+    for (const QString& line : { u"history export"_s, u"history --until 1h"_s, u"history --json"_s })
+        QCOMPARE(one.run(line).out, "");
     QVERIFY(QDir().mkpath(one.cli.path(u"config/lockscope"_s)));
     QVERIFY(writeFile(
         one.cli.path(u"config/lockscope/families.conf"_s), "[group jobs]\nkey = lock:cron:<name>\nrole = throttle\n"));
