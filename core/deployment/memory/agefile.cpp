@@ -6,6 +6,7 @@
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
+#include "deployment/memory/storedservers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -77,11 +78,7 @@ std::optional<LockRecord> holdOfAgeRow(const QJsonArray& row, const EvidenceMome
 QByteArray ageFileText(const QList<ServerIdentity>& servers, const QJsonArray& rows)
 {
     constexpr qsizetype mostAgedServers = 3;
-    QJsonArray identities;
-    for (qsizetype i = 0; i < std::min(servers.size(), mostAgedServers); ++i) {
-        identities.append(QJsonObject { { u"run_id"_s, QString::fromLatin1(servers[i].runId) },
-            { u"replication_id"_s, QString::fromLatin1(servers[i].replicationId) } });
-    }
+    const QJsonArray identities = storedServersJson(servers.mid(0, mostAgedServers));
     const QJsonObject document { { u"version"_s, ageFileVersion }, { u"servers"_s, identities }, { u"holds"_s, rows } };
     return QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n';
 }
@@ -95,10 +92,7 @@ Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now)
     if (!read)
         return fail(read.error());
     const QJsonObject& stored = *read;
-    for (const QJsonArray servers = stored[u"servers"].toArray(); const QJsonValue& server : servers) {
-        ages.servers.append({ .runId = server[u"run_id"].toString().toLatin1(),
-            .replicationId = server[u"replication_id"].toString().toLatin1() });
-    }
+    ages.servers = serversOfStoredJson(stored[u"servers"].toArray());
     const QJsonArray rows = stored[u"holds"].toArray();
     for (qsizetype i = 0; i < rows.size() && ages.holds.size() < mostStoredAges; ++i) {
         const QJsonArray row = rows[i].toArray();

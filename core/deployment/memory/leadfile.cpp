@@ -6,6 +6,7 @@
 #include "assessment/thresholds.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
+#include "deployment/memory/storedservers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -94,10 +95,7 @@ Result<StoredLeads> readLeads(const QString& file, qint64 nowMs)
     if (!read)
         return fail(read.error());
     StoredLeads stored;
-    for (const QJsonArray servers = read->value(u"servers").toArray(); const QJsonValue& server : servers) {
-        stored.servers.append({ .runId = server[u"run_id"].toString().toLatin1(),
-            .replicationId = server[u"replication_id"].toString().toLatin1() });
-    }
+    stored.servers = serversOfStoredJson(read->value(u"servers").toArray());
     const QJsonArray leads = read->value(u"leads").toArray();
     for (qsizetype i = 0; i < std::min(leads.size(), mostStoredLeads); ++i) {
         if (const std::optional<RememberedLead> lead = leadOfStoredJson(leads[i].toObject(), nowMs))
@@ -123,11 +121,7 @@ Status saveLeads(const QString& file, const StoredLeads& added, qint64 nowMs)
             leads.append(storedLeadJson(lead));
         groups += group;
     }
-    QJsonArray servers;
-    for (const ServerIdentity& server : added.servers) {
-        servers.append(QJsonObject { { u"run_id"_s, QString::fromLatin1(server.runId) },
-            { u"replication_id"_s, QString::fromLatin1(server.replicationId) } });
-    }
+    const QJsonArray servers = storedServersJson(added.servers);
     const QJsonObject document { { u"version"_s, leadFileVersion }, { u"servers"_s, servers }, { u"leads"_s, leads } };
     return saveFile(file, QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n');
 }
