@@ -222,10 +222,11 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         }
         return steps;
     }
-    return steps
-        + releaseSteps(problem,
-            StepText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
-            batchSize);
+    const QString text = mayBeCooldown(problem)
+        ? StepText::tr("If this key is a cooldown that is meant to expire, leave it. Otherwise, check whether the "
+                       "holder is still running. If it is not, release the lock.")
+        : StepText::tr("Check whether the holder is still running. If it is not, release the lock.");
+    return steps + releaseSteps(problem, text, target, batchSize);
 }
 
 QList<NextStep> declarationSteps(const Problem& problem)

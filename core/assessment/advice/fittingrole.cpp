@@ -84,6 +84,15 @@ bool isRolePossible(LockRole role, const Problem& problem)
     });
 }
 
+bool mayBeCooldown(const Problem& problem)
+{
+    const auto isUndecided = [](const SharedLock& lock) {
+        return roleOf(*lock).source == RoleSource::Observed && evidenceIn(*lock).longestHoldOfGroup.count() == 0;
+    };
+    return !problem.locks.empty() && candidateRoleOf(problem) == LockRole::Throttle
+        && isRolePossible(LockRole::Throttle, problem) && std::ranges::all_of(problem.locks, isUndecided);
+}
+
 std::optional<LockRole> fittingRoleOf(const Problem& problem)
 {
     if (problem.severity == TraceSeverity::Info || problem.keys.isEmpty())

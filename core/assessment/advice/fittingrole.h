@@ -10,6 +10,8 @@ namespace lockscope {
 
 /// Whether nothing that is known about the problem's holds contradicts the role.
 [[nodiscard]] bool isRolePossible(LockRole role, const Problem& problem);
+/// Whether the problem's keys may be meant to expire, even if that is not likely enough to offer a declaration.
+[[nodiscard]] bool mayBeCooldown(const Problem& problem);
 /// The role that a diagnosis offers to declare for this warning; empty if none fits.
 [[nodiscard]] std::optional<LockRole> fittingRoleOf(const Problem& problem);
 

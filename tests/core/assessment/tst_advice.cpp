@@ -118,6 +118,7 @@ private Q_SLOTS:
     void aRememberedHolderMayHaveResumed();
     void rememberedDataIsNeverReleased();
     void aRememberedDeadlockNeedsACheck();
+    void aKeyThatMayBeACooldownIsCalledOne();
 
 private:
     [[nodiscard]] const Scenario& scenarioNamed(const QByteArray& name) const
@@ -331,6 +332,17 @@ void AdviceTest::aRememberedDeadlockNeedsACheck()
     locks.put("lock:account:1", "5f0c1d2e77aa4b0c9d3e8f7a6b5c4d3e", 3'600'000);
     rememberWarning(locks, Rule::WaitCycle, "lock:account:1");
     QVERIFY(rememberedAdvice(locks).startsWith(u"If thread dumps confirm the deadlock"));
+}
+
+void AdviceTest::aKeyThatMayBeACooldownIsCalledOne()
+{
+    const std::pair<const char*, bool> cases[] = { { "rivals-try-once", true }, { "dead-leader-with-a-standby", false },
+        { "older-token-format", false }, { "hung-holder-with-pollers", false } };
+    for (const auto& [name, mayBeCooldown] : cases) {
+        AdviceStage stage(scenarioNamed(name));
+        const QString advice = adviceFor(Replay(stage.workload, true).diagnose());
+        QVERIFY2(advice.contains(u"cooldown") == mayBeCooldown, qPrintable(QLatin1StringView(name) + advice));
+    }
 }
 
 QTEST_GUILESS_MAIN(AdviceTest)
