@@ -271,10 +271,13 @@ QString incidentHeadline(const Incident& incident)
         : diagnosis.duration.count() > 0
         ? IncidentText::tr("Locks held: %1. The observation lasted %2 and did not use MONITOR.")
         : QString();
-    return summary + u' '
-        + (observed.isEmpty()
-                ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)
-                : observed.arg(QString::number(diagnosis.lockCount), evidenceAgeText(diagnosis.duration)));
+    QStringList sentences { summary,
+        observed.isEmpty() ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)
+                           : observed.arg(QString::number(diagnosis.lockCount), evidenceAgeText(diagnosis.duration)) };
+    if (diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode)
+        || diagnosis.coverage.has(BlindSpot::Kind::UnreadableKeys))
+        sentences += IncidentText::tr("The number of locks is unconfirmed, because some keys could not be read.");
+    return sentences.join(u' ');
 }
 
 QString incidentTimeText(qint64 ms) { return rfc3339(QDateTime::fromMSecsSinceEpoch(ms)); }

@@ -102,6 +102,7 @@ private Q_SLOTS:
     void errorsWithoutAKeyNeverReplaceAnExpiry();
     void aFindingTellsOfLaterExpiries();
     void thePreselectedRoleSettlesItsLead();
+    void aCountOfUnreadLocksIsUnconfirmed();
 };
 
 void GroupResultsTest::aRegularJobThatStopsIsALead()
@@ -485,6 +486,19 @@ void GroupResultsTest::thePreselectedRoleSettlesItsLead()
     declare(declarationOfKeys({ key }, preselectedRole(key, LockRole::Mutex, report).value_or(LockRole::Leader))
                 .toLatin1());
     QCOMPARE(resultWords(resultsOf(locks, { key })), u"expected");
+}
+
+void GroupResultsTest::aCountOfUnreadLocksIsUnconfirmed()
+{
+    AssessedLocks locks;
+    putIdleLock(locks, "lock:a", std::chrono::minutes(10));
+    const Incident read { resultsOf(locks, { "lock:a" }, {}), {}, {} };
+    QVERIFY(!incidentToText(read, false).contains(u"unconfirmed"));
+    for (const BlindSpot& spot : { unreachableNodeSpot(QStringLiteral("db-1:6379")), unreadableKeysSpot(1) }) {
+        Incident unread = read;
+        unread.diagnosis.coverage.add(spot);
+        QVERIFY(incidentToText(unread, false).section(u'\n', 0, 0).contains(u"unconfirmed"));
+    }
 }
 
 QTEST_GUILESS_MAIN(GroupResultsTest)
