@@ -72,8 +72,13 @@ QList<AlertFileFault> missingHookPrograms(const QList<AlertHook>& hooks)
         const QFileInfo file(program.contains(QLatin1Char('/')) ? program : QStandardPaths::findExecutable(program));
         if (file.isFile() && file.isExecutable())
             continue;
-        const QString message = file.exists() ? AlertText::tr("hook %1: the program %2 is not executable")
-                                              : AlertText::tr("hook %1: the program %2 was not found");
+        const QString message = file.exists()    ? AlertText::tr("hook %1: the program %2 is not executable")
+            : program.contains(QLatin1Char('/')) ? AlertText::tr("hook %1: the program %2 was not found")
+            : bundledHookFolder().isEmpty()
+            ? AlertText::tr("hook %1: the program %2 was not found in PATH, and the bundled hooks are not installed; "
+                            "give its full path")
+            : AlertText::tr("hook %1: the program %2 was not found in PATH or among the bundled hooks; give its "
+                            "full path");
         faults.append({ hook.line, message.arg(hook.name, hookProgramText(hook)) });
     }
     return faults;

@@ -87,6 +87,7 @@ void CliDeliveryTest::checkFindsAMissingProgram()
         const CliResult checked = run("alerts --check");
         QCOMPARE(checked.status, 2);
         QVERIFY2(checked.err.contains("alerts.conf:2") && !checked.err.contains("s3cret"), checked.err.constData());
+        QCOMPARE(checked.err.contains("full path"), !QByteArray(program).contains('/'));
     }
     QCOMPARE(run("record --alerts --duration 0.2").status, 0); // the other hooks still work
 }
