@@ -274,12 +274,13 @@ void PollWatchTest::manyLocksAreNotProbedOneByOne()
     server.watch(listeningBy(ListenChoice::Tracking, false));
     QTRY_COMPARE_WITH_TIMEOUT(server.mirror().size(), locks, pollPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(server.scans() >= 3, pollPatienceMs); // imprecise deadlines have been read again
-    const qint64 before = server.callsOf("pttl");
     QElapsedTimer clock;
     clock.start();
-    QTRY_VERIFY_WITH_TIMEOUT(server.callsOf("pttl") >= before + 40, pollPatienceMs);
+    const qint64 before = server.callsOf("pttl");
+    QTRY_VERIFY_WITH_TIMEOUT(server.callsOf("pttl") >= before + 120, pollPatienceMs);
     const qint64 checks = server.callsOf("pttl") - before;
-    QVERIFY2(checks <= 25 * clock.elapsed() / 1000 + 25, QByteArray::number(checks).constData());
+    // After a stall, the reads of two seconds can arrive together.
+    QVERIFY2(checks <= 25 * clock.elapsed() / 1000 + 50, QByteArray::number(checks).constData());
 }
 
 QTEST_GUILESS_MAIN(PollWatchTest)

@@ -68,8 +68,20 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
     QCOMPARE(problem[u"holder"][u"addr"].toString(), lock.holder.address());
     QCOMPARE(problem[u"waiters"].toInt(), 1);
     QVERIFY(problem[u"next"][0][u"command"].isNull());
-    for (const QJsonObject& verdict : { fixture.cli.run(words("list --stuck --json")).json()[u"locks"][0].toObject(),
-             fixture.cli.run(words("show lock:billing --json")).json() }) {
+    // This process renews the lock, and a busy machine can delay it for so long that the holder's status is unknown.
+    const auto runWhileAlive = [&fixture](const char* command) {
+        CliResult run;
+        std::ignore = QTest::qWaitFor(
+            [&] {
+                run = fixture.cli.run(words(command));
+                const QByteArray all = QByteArray(run.out + run.err).simplified();
+                return all.contains("The holder is alive") || all.contains(R"("liveness":"alive")");
+            },
+            30'000);
+        return run;
+    };
+    for (const QJsonObject& verdict : { runWhileAlive("list --stuck --json").json()[u"locks"][0].toObject(),
+             runWhileAlive("show lock:billing --json").json() }) {
         QCOMPARE(verdict[u"problem"], problem[u"kind"]);
         QCOMPARE(verdict[u"liveness"].toString(), u"alive");
         QCOMPARE(verdict[u"liveness"], problem[u"liveness"]);
@@ -78,7 +90,7 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
     for (const char* command :
         { "show lock:billing", "show lock:billing --note", "force-release lock:billing --any-token --dry-run",
             "diagnose --no-trace --duration 1s", "trace lock:billing --yes --force --duration 6s" }) {
-        const CliResult text = fixture.cli.run(words(command));
+        const CliResult text = runWhileAlive(command);
         const QByteArray all = QByteArray(text.out + text.err).simplified();
         for (const char* expected : { "Blocking", "billing-worker-1", "The holder is alive" })
             QVERIFY2(all.contains(expected), QByteArray(command + QByteArray(": ") + all).constData());

@@ -437,7 +437,7 @@ void CliRecordingsTest::aSignalEndsTheReading_data()
     QTest::addColumn<QString>("arguments");
     QTest::newRow("history") << QStringLiteral("history --json");
     QTest::newRow("sums") << QStringLiteral("history --stats");
-    QTest::newRow("list") << QStringLiteral("list --json --at 10s");
+    QTest::newRow("list") << QStringLiteral("list --json --at LATE");
     QTest::newRow("watch") << QStringLiteral("watch --speed 1000000");
     QTest::newRow("cut") << QStringLiteral("history --out part.lockrec");
 }
@@ -463,6 +463,8 @@ void CliRecordingsTest::aSignalEndsTheReading()
         writer.write(delta, pastTime(atMs), atMs);
     writer.tick(pastTime(beginMs + 100'000));
     writer.writeTo(nullptr);
+    // A relative time would pass the end of the recording while the test runs.
+    arguments.replace(QLatin1StringView("LATE"), QString::number(beginMs + 90'000));
     const auto interruptWhileReading = [&] {
         const auto process
             = m_cli->start(arguments.split(QLatin1Char(' ')) + QStringList { QStringLiteral("--in"), m_file });
