@@ -30,7 +30,6 @@ using namespace std::chrono_literals;
 
 constexpr auto previewTypingPause = 900ms;
 constexpr int longestKey = 200;
-constexpr int keyWidth = 260;
 
 enum PreviewColumn {
     PreviewKeyColumn,
@@ -86,10 +85,10 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::Interactive);
-    m_list->header()->setSectionResizeMode(PreviewKeyColumn, QHeaderView::Stretch);
-    m_list->setColumnWidth(PreviewKeyColumn, keyWidth);
-    for (const auto& [column, width] : { std::pair { int(FamilyColumn), 100 }, { int(VerdictColumn), 270 },
-             { int(TokenColumn), 150 }, { int(OwnerColumn), 130 }, { int(TtlColumn), 70 } })
+    for (const int column : { PreviewKeyColumn, VerdictColumn })
+        m_list->header()->setSectionResizeMode(column, QHeaderView::Stretch);
+    for (const auto& [column, width] :
+        { std::pair { FamilyColumn, 90 }, { TokenColumn, 110 }, { OwnerColumn, 110 }, { TtlColumn, 60 } })
         m_list->setColumnWidth(column, width);
     auto* top = addParts(new QHBoxLayout, { { m_summary, 1 }, m_progress, m_again });
     addParts(flushLayout<QVBoxLayout>(this), { top, { m_list, 1 } });

@@ -253,6 +253,9 @@ void FamiliesDialogTest::thePreviewShowsGroups()
     QTRY_COMPARE_WITH_TIMEOUT(preview->topLevelItemCount(), 1, 20000);
     QCOMPARE(m_fixture->fake->discoveries()[0].matches, QList<QByteArray>({ "lock:poller:*" }));
     QCOMPARE(preview->topLevelItem(0)->text(1), QStringLiteral("pollers"));
+    part<QTabWidget>()->setCurrentIndex(1);
+    m_dialog->resize(800, 700);
+    QTRY_VERIFY(preview->columnWidth(0) > preview->fontMetrics().horizontalAdvance(QStringLiteral("lock:poller:7")));
 }
 
 void FamiliesDialogTest::unsavedChangesAreNotLost()
