@@ -163,13 +163,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</source>
-        <translation>
-            <numerusform>Clients use this lock, but none has released it, and the server sent %n reply with error %1.</numerusform>
-            <numerusform>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n attempts were refused although nobody held the lock.</source>
         <translation>
             <numerusform>%n attempt was refused although nobody held the lock.</numerusform>

@@ -2353,6 +2353,14 @@
         <source>Use the release command only if the holder&apos;s work has stopped.</source>
         <translation>仅在持有者的任务已停止时才使用释放命令。</translation>
     </message>
+    <message>
+        <source>hook %1: the program %2 was not found in PATH, and the bundled hooks are not installed; give its full path</source>
+        <translation>钩子 %1：在 PATH 中找不到程序 %2，且未安装自带的钩子；请给出完整路径</translation>
+    </message>
+    <message>
+        <source>hook %1: the program %2 was not found in PATH or among the bundled hooks; give its full path</source>
+        <translation>钩子 %1：在 PATH 和自带的钩子中都找不到程序 %2；请给出完整路径</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>
@@ -3460,12 +3468,6 @@
         <source>Search the application&apos;s log for &quot;invalid expire time&quot;.</source>
         <translation>请在应用日志中搜索“invalid expire time”。</translation>
     </message>
-    <message numerus="yes">
-        <source>Clients use this lock, but none has released it, and the server sent %n replies with error %1.</source>
-        <translation>
-            <numerusform>客户端在使用此锁，但没有客户端释放过它，且服务器返回了 %n 次 %1 错误。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The server does not say which keys caused the errors, so they may concern other commands.</source>
         <translation>服务器不会说明哪些键导致了错误，因此这些错误可能来自其他命令。</translation>
@@ -3909,6 +3911,22 @@
         <translation>
             <numerusform>服务器还返回了 %n 次 %1 错误，涉及的键未知。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>If this key is a cooldown that is meant to expire, leave it. Otherwise, check whether the holder is still running. If it is not, release the lock.</source>
+        <translation>如果此键是本应自行过期的冷却键，请保留它。否则，请检查持有者是否仍在运行；如果已停止，请释放该锁。</translation>
+    </message>
+    <message>
+        <source>A holder&apos;s script read the key, but did not delete it.</source>
+        <translation>持有者的脚本读取了该键，但没有删除它。</translation>
+    </message>
+    <message>
+        <source>The server also sent replies with error %1, which may concern other keys.</source>
+        <translation>服务器还返回了 %1 错误响应，这些错误可能与其他键有关。</translation>
+    </message>
+    <message>
+        <source>The number of locks is unconfirmed, because some keys could not be read.</source>
+        <translation>部分键无法读取，因此锁的数量未确认。</translation>
     </message>
 </context>
 <context>
@@ -5519,10 +5537,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>check this families file for errors</source>
         <translation>检查此锁组件定义文件是否有误</translation>
-    </message>
-    <message>
-        <source>show which keys on the server match the declared families</source>
-        <translation>显示服务器上哪些键与所声明的锁组件匹配</translation>
     </message>
     <message>
         <source>usage: --mark KEY lock|none|forget</source>
@@ -7846,10 +7860,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>否（%1 匹配度更高）</translation>
     </message>
     <message>
-        <source>No keys match any declared lock family.</source>
-        <translation>没有键与已声明的锁组件匹配。</translation>
-    </message>
-    <message>
         <source>key %1 (db %2 on %3) is no longer marked and will be classified automatically</source>
         <translation>已清除 %1 的标记（位于 %3 的数据库 %2），此后将自动识别该键</translation>
     </message>
@@ -7984,10 +7994,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>to be restored on %1 (database %2); remaining time: %3</source>
         <translation>将恢复到 %1（数据库 %2）；剩余时间：%3</translation>
-    </message>
-    <message>
-        <source>there is no recording for this server yet (expected at %2). To create one, run %1, or open the server in the Lockscope window</source>
-        <translation>此服务器还没有录制文件（预期路径：%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
     </message>
     <message>
         <source>how much load scans may put on the server (default: auto)</source>
@@ -8509,6 +8515,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>if the server is unreachable at startup, report the outage and keep retrying instead of exiting</source>
         <translation>如果启动时无法连接服务器，则报告中断并持续重试，而不是退出</translation>
+    </message>
+    <message>
+        <source>LISTED</source>
+        <translation>列为锁</translation>
+    </message>
+    <message>
+        <source>No keys match any declared lock family or group.</source>
+        <translation>没有键与已声明的锁组件或锁分组匹配。</translation>
+    </message>
+    <message>
+        <source>no key on this server belongs to the group %1</source>
+        <translation>此服务器上没有属于锁分组 %1 的键</translation>
+    </message>
+    <message>
+        <source>show which keys on the server match the declared families and groups</source>
+        <translation>显示服务器上哪些键与已声明的锁组件和锁分组匹配</translation>
+    </message>
+    <message>
+        <source>Unverified: %1</source>
+        <translation>未验证：%1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation>%1 不存在</translation>
     </message>
 </context>
 <context>
@@ -10246,6 +10276,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>bypass the proxy and connect to the server directly. Lockscope needs scripts to renew locks and to release most lock types</source>
         <translation>请绕过代理直接连接服务器。Lockscope 需要通过脚本续期锁，以及释放大多数类型的锁</translation>
+    </message>
+    <message>
+        <source>there is no recording for this server</source>
+        <translation>此服务器没有录制文件</translation>
+    </message>
+    <message>
+        <source>to create one, run %2, or open the server in the Lockscope window</source>
+        <translation>如需创建，请运行 %2，或在 Lockscope 窗口中打开该服务器</translation>
     </message>
 </context>
 <context>
@@ -12650,10 +12688,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>仅为抽样结果：%1，%2</translation>
     </message>
     <message>
-        <source>Family</source>
-        <translation>锁组件</translation>
-    </message>
-    <message>
         <source>Showing matches for the last valid version of your declarations:</source>
         <translation>上一版有效声明的匹配结果：</translation>
     </message>
@@ -12662,12 +12696,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>此搜索已被新的搜索取代。</translation>
     </message>
     <message>
-        <source>No keys match these families: %1</source>
-        <translation>以下锁组件没有匹配的键：%1</translation>
-    </message>
-    <message>
         <source>the key belongs to another library&apos;s lock</source>
         <translation>该键属于另一锁组件的锁</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>配置节</translation>
+    </message>
+    <message>
+        <source>in the group, and listed as a lock</source>
+        <translation>属于该分组，并列为锁</translation>
+    </message>
+    <message>
+        <source>in the group, but not listed</source>
+        <translation>属于该分组，但不列出</translation>
+    </message>
+    <message>
+        <source>No keys match these sections: %1</source>
+        <translation>没有键与这些配置节匹配：%1</translation>
     </message>
 </context>
 <context>
@@ -16464,6 +16510,18 @@ To declare what is normal for some keys, add lines like these to
         <source>Show in the table</source>
         <translation>在表格中显示</translation>
     </message>
+    <message>
+        <source>%L1 more held</source>
+        <translation>另持有 %L1 个</translation>
+    </message>
+    <message>
+        <source>%L1 held</source>
+        <translation>持有 %L1 个</translation>
+    </message>
+    <message>
+        <source>%1 (%L2 not listed)</source>
+        <translation>%1（%L2 个未列出）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LocksPage</name>
@@ -16766,14 +16824,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Quiet since %1</source>
         <translation>自 %1 起无活动</translation>
-    </message>
-    <message>
-        <source>%L1 more held</source>
-        <translation>另持有 %L1 个</translation>
-    </message>
-    <message>
-        <source>%L1 held</source>
-        <translation>持有 %L1 个</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -21410,6 +21460,18 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>Earlier, at %1, a trace saw %2 and %3 rely on %4 at the same time.</source>
         <translation>此前在 %1，追踪发现 %2 和 %3 同时依赖 %4。</translation>
     </message>
+    <message>
+        <source>Later holds that expired: %L1, most recently at %2.</source>
+        <translation>此后过期的持有：%L1 次，最近一次在 %2。</translation>
+    </message>
+    <message>
+        <source>tried to release a free lock</source>
+        <translation>尝试释放无人持有的锁</translation>
+    </message>
+    <message>
+        <source>tried to release a free lock %1 times</source>
+        <translation>尝试释放无人持有的锁 %1 次</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
@@ -21570,6 +21632,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Waits of %1</source>
         <translation>%1 的等待</translation>
+    </message>
+    <message>
+        <source>‹ earlier, at %1</source>
+        <translation>‹ 更早，在 %1</translation>
+    </message>
+    <message>
+        <source>later, at %1 ›</source>
+        <translation>更晚，在 %1 ›</translation>
     </message>
 </context>
 <context>
@@ -23910,6 +23980,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Running a trace now is risky.</source>
         <translation>现在运行追踪存在风险。</translation>
+    </message>
+    <message>
+        <source>Checking the load…</source>
+        <translation>正在检查负载…</translation>
     </message>
 </context>
 <context>
