@@ -12,7 +12,7 @@ DiscoveryOptions previewOptions(const std::shared_ptr<const FamilyRegistry>& reg
     DiscoveryOptions options;
     options.registry = registry;
     options.sightDeclared = true;
-    for (const auto ids = registry->declaredIds(); const FamilyId id : ids) {
+    for (const FamilyId id : registry->declaredIds()) {
         for (const NamePattern& pattern : registry->declared(id)->declaration().keys)
             options.matches += pattern.glob();
     }
@@ -34,7 +34,7 @@ QList<UnmatchedDeclaration> unmatchedDeclarations(const FamilyRegistry& registry
     QList<UnmatchedDeclaration> unmatched;
     if (!isPreviewComplete(report))
         return unmatched;
-    for (const auto ids = registry.declaredIds(); const FamilyId id : ids) {
+    for (const FamilyId id : registry.declaredIds()) {
         const FamilyDeclaration& family = registry.declared(id)->declaration();
         if (std::ranges::count(report.sightings, id, &FamilySighting::family) == 0)
             unmatched.append({ family.name, family.line, family.keyTexts });
