@@ -75,12 +75,15 @@ QString overrunEvidence(const TracedLock& lock, const TracedOverruns& overruns)
         .arg(tracedKeyText(lock), tracedSpanText(overruns.leaseUs));
 }
 
-QString successorEvidence(const QString& client, const QString& victim)
+QString successorEvidence(const QString& client, const QString& victim, const PeerRef& successor)
 {
-    const QString successor = victim == client
+    // All clients of a Unix socket have one address, so it does not show that they share a connection.
+    if (successor && successor->isAnonymous)
+        return u' ' + TraceFindingText::tr("Another client acquired the lock in the meantime.");
+    const QString sentence = victim == client
         ? TraceFindingText::tr("Another thread acquired the lock on the same connection in the meantime.")
         : TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
-    return victim.isEmpty() ? victim : QString(u' ' + successor);
+    return victim.isEmpty() ? victim : QString(u' ' + sentence);
 }
 
 QString acquireEvidence(const QString& client, const QString& key, const QString& victim)
@@ -102,7 +105,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
     const QString client = tracedClientText(finding.clients.first());
     const QString key = tracedKeyText(first.summary->lock);
     const QString victim = first.incident.victims.latest() ? tracedClientText(finding.victims.first()) : QString();
-    const QString takeover = successorEvidence(client, victim);
+    const QString takeover = successorEvidence(client, victim, first.incident.victims.latest());
     if (first.overruns)
         return overrunEvidence(first.summary->lock, *first.overruns);
     switch (finding.kind) {
@@ -190,8 +193,10 @@ std::vector<LockMistake> lockMistakesOf(const std::vector<TracedLockSummary>& lo
         std::ranges::for_each(mistakes.incidents(), add);
         std::ranges::for_each(summary.lapses(), add);
         std::ranges::for_each(summary.openMistakes(), add);
-        if (const TracedOverruns* overruns = mistakes.overruns();
-            overruns && !mistakes.has(FindingKind::WorkOutlastsTtl)) {
+        // Overruns are inferred from expiries alone, and a throttle's keys are meant to expire.
+        if (const TracedOverruns* overruns = mistakes.overruns(); overruns
+            && !mistakes.has(FindingKind::WorkOutlastsTtl)
+            && knownRoleOf(summary.lock.key, summary.key->family).role != LockRole::Throttle) {
             const FindingKind kind = areReleasesOmitted(summary.lock, *overruns) ? FindingKind::FailedRelease
                                                                                  : FindingKind::WorkOutlastsTtl;
             all.push_back({ &summary,

@@ -2,6 +2,7 @@
 #include "assessment/results/rememberedproblems.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/fittingrole.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/lockrole.h"
@@ -53,6 +54,22 @@ bool isDisprovedByTrace(const Problem& remembered)
     };
     return remembered.kind == ProblemKind::Blocking && remembered.waiters < 0 && !remembered.locks.empty()
         && std::ranges::all_of(remembered.locks, hasOnlyReaders);
+}
+
+/// A declaration that a diagnosis suggests must also end the warning that memory has kept from before it.
+bool isExplainedByDeclaration(const Problem& remembered)
+{
+    const bool isInferredFromExpiries
+        = remembered.rule == Rule::RepeatedExpiry || remembered.rule == Rule::NeverReleased;
+    const bool isLongHold
+        = (remembered.rule == Rule::NoHandover || remembered.rule == Rule::NoTtl) && !remembered.locks.empty();
+    return !remembered.keys.isEmpty() && std::ranges::all_of(remembered.keys, [&](const QByteArray& key) {
+        const KnownRole known = knownRoleOf(key, FamilyId::None);
+        if (known.source != RoleSource::Declared || known.role == LockRole::Mutex || known.role == LockRole::Schedule)
+            return false;
+        return known.role == LockRole::None || (isInferredFromExpiries && known.role == LockRole::Throttle)
+            || (isLongHold && isRolePossible(known.role, remembered));
+    });
 }
 
 /// Whether the observation's remark is about the hold of a remembered problem.
@@ -119,7 +136,7 @@ void RememberedProblems::addTo(std::vector<Problem>& problems) const
 {
     const size_t observed = problems.size();
     for (const Problem& remembered : m_problems) {
-        if (!isDisprovedByTrace(remembered)
+        if (!isDisprovedByTrace(remembered) && !isExplainedByDeclaration(remembered)
             && std::ranges::none_of(std::span(problems).first(observed),
                 [&remembered](const Problem& own) { return coversRemembered(own, remembered); }))
             problems.push_back(remembered);

@@ -119,6 +119,8 @@ private Q_SLOTS:
     void rememberedDataIsNeverReleased();
     void aRememberedDeadlockNeedsACheck();
     void aKeyThatMayBeACooldownIsCalledOne();
+    void aDeclarationEndsARememberedWarning();
+    void aDeclaredThrottleMayExpireWhileClientsRetry();
 
 private:
     [[nodiscard]] const Scenario& scenarioNamed(const QByteArray& name) const
@@ -342,6 +344,29 @@ void AdviceTest::aKeyThatMayBeACooldownIsCalledOne()
         AdviceStage stage(scenarioNamed(name));
         const QString advice = adviceFor(Replay(stage.workload, true).diagnose());
         QVERIFY2(advice.contains(u"cooldown") == mayBeCooldown, qPrintable(QLatin1StringView(name) + advice));
+    }
+}
+
+void AdviceTest::aDeclarationEndsARememberedWarning()
+{
+    const AdviceStage declared(
+        scenarioNamed("rivals-try-once"), "[group cooldowns]\nkey = lock:reminder:*\nrole = throttle");
+    const std::tuple<Rule, const char*, bool> cases[] = { { Rule::RepeatedExpiry, "lock:reminder:1", false },
+        { Rule::RepeatedExpiry, "lock:other:1", true }, { Rule::DroppedByServer, "lock:reminder:1", true } };
+    for (const auto& [rule, key, isKept] : cases) {
+        AssessedLocks locks;
+        rememberWarning(locks, rule, key, false);
+        locks.publish();
+        QCOMPARE(locks.finder.diagnose(nullptr, locks.now()).hasWarnings(), isKept);
+    }
+}
+
+void AdviceTest::aDeclaredThrottleMayExpireWhileClientsRetry()
+{
+    for (const bool isDeclared : { true, false }) {
+        AdviceStage stage(
+            scenarioNamed("holders-never-release"), isDeclared ? "[group g]\nkey = lock:render\nrole = throttle" : "");
+        QCOMPARE(Replay(stage.workload, true).diagnose().hasWarnings(), !isDeclared);
     }
 }
 

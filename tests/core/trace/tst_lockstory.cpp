@@ -80,6 +80,7 @@ private Q_SLOTS:
     void anExpiredPermitIsReleasedLate();
     void aFreeLockIsReleased();
     void aDeleteBeforeAnAcquisitionIsNotTold();
+    void clientsOfASocketShareNoConnection();
 };
 
 void LockStoryTest::aLateDeleteShowsTheOverlap()
@@ -327,6 +328,19 @@ void LockStoryTest::aDeleteBeforeAnAcquisitionIsNotTold()
         capture.release("10.0.0.1:1", storyKey, storyToken(run));
     }
     QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired b:refused a:released a:acquired b:refused a:released");
+}
+
+void LockStoryTest::clientsOfASocketShareNoConnection()
+{
+    const QByteArray socket = "unix:/run/redis.sock";
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(socket, storyKey, storyToken(1));
+    capture.wait(9000);
+    capture.setNx(socket, storyKey, storyToken(2));
+    capture.wait(2000);
+    capture.release(socket, storyKey, storyToken(1));
+    const QString evidence = storyReportOf(capture).findings.value(0).evidence;
+    QVERIFY2(evidence.endsWith(u"Another client acquired the lock in the meantime."), qPrintable(evidence));
 }
 
 QTEST_GUILESS_MAIN(LockStoryTest)
