@@ -330,7 +330,7 @@ void StoryPageTest::noLaneIsEmpty()
         QVERIFY(picture != blank);
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, plot.center());
         QVERIFY(!clicked.isEmpty());
-        QCOMPARE(clicked.takeLast().first().toInt() / 2, lane);
+        QCOMPARE(clicked.takeLast().constFirst().toInt() / 2, lane);
     }
 }
 

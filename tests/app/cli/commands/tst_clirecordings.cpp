@@ -347,7 +347,7 @@ void CliRecordingsTest::historyTellsWhoAndHowItEnded()
     const CliResult events = m_cli->run({ QStringLiteral("watch"), QStringLiteral("--in"), m_file,
         QStringLiteral("--speed"), QStringLiteral("1000"), QStringLiteral("--json") });
     QCOMPARE(events.status, 0);
-    QCOMPARE(events.lines().last().value(QLatin1StringView("key")).toString(), QStringLiteral("lock:last"));
+    QCOMPARE(events.lines().constLast().value(QLatin1StringView("key")).toString(), QStringLiteral("lock:last"));
 }
 
 void CliRecordingsTest::theConnectionsOwnRecordingIsFound()
