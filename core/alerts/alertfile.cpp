@@ -420,7 +420,7 @@ QByteArray alertFileTemplate()
 #for = 30s
 
 # Change or disable a default rule by using its name: holder-gone, lost, fence-back,
-# renewals-missed, waiters, held-long, no-ttl, lease-expired, polled or deadlock.
+# renewals-missed, waiters, held-long, no-ttl, lease-expired, polled, deadlock or blocking.
 
 #[rule waiters]
 #condition = waiters 50

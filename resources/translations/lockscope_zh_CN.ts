@@ -23934,6 +23934,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>clients that wait on Redisson&apos;s channels may be missing, because the server refused to list the channels (+pubsub|channels +pubsub|shardchannels)</source>
         <translation>服务器拒绝列出频道（+pubsub|channels +pubsub|shardchannels），因此可能遗漏在 Redisson 频道上等待的客户端</translation>
     </message>
+    <message>
+        <source>Another client acquired the lock in the meantime.</source>
+        <translation>在此期间，另一个客户端获取了该锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>

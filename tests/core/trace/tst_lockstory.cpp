@@ -338,7 +338,7 @@ void LockStoryTest::clientsOfASocketShareNoConnection()
     capture.wait(9000);
     capture.setNx(socket, storyKey, storyToken(2));
     capture.wait(2000);
-    capture.release(socket, storyKey, storyToken(1));
+    capture.release(socket, storyKey, storyToken(1), false);
     const QString evidence = storyReportOf(capture).findings.value(0).evidence;
     QVERIFY2(evidence.endsWith(u"Another client acquired the lock in the meantime."), qPrintable(evidence));
 }
