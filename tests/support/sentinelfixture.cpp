@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/sentinelfixture.h"
 
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QTcpSocket>
 #include <QTest>
@@ -22,6 +23,20 @@ QByteArray configurationOf(const QStringList& arguments)
     for (const QString& word : arguments)
         text += word.startsWith(QLatin1StringView("--")) ? '\n' + word.mid(2).toUtf8() : ' ' + word.toUtf8();
     return text + '\n';
+}
+
+/// False if the Sentinel has exited. Another socket can take a free port before the Sentinel binds it.
+bool hasSentinelBoundItsPort(QProcess& process, const QString& logFile)
+{
+    const auto hasStarted = [&logFile] {
+        QFile log(logFile);
+        return log.open(QIODevice::ReadOnly) && log.readAll().contains("+monitor");
+    };
+    for (const QDeadlineTimer limit(60'000); !hasStarted() && !limit.hasExpired();) {
+        if (process.waitForFinished(10))
+            return false;
+    }
+    return hasStarted();
 }
 
 } // namespace
@@ -46,10 +61,13 @@ SentinelFixture::SentinelFixture(const TestAuthority* tls)
         if (i == 0)
             master = QByteArray::number(tls ? tlsPort : m_servers.server(0).port());
     }
-    for (int i = 0; i < 3; ++i) {
+    for (int attempt = 0; m_sentinels.size() < 3; ++attempt) {
+        if (attempt == 10)
+            qFatal("the Sentinels do not start");
         m_ports += freeLoopbackPort();
         const QByteArray port = QByteArray::number(m_ports.last());
-        const QString name = m_folder.filePath(QString::fromLatin1("sentinel-" + port + ".conf"));
+        const QString name
+            = m_folder.filePath(QString::fromLatin1("sentinel-" + QByteArray::number(attempt) + ".conf"));
         QFile file(name);
         if (!file.open(QIODevice::WriteOnly))
             qFatal("no configuration of a Sentinel");
@@ -63,7 +81,8 @@ SentinelFixture::SentinelFixture(const TestAuthority* tls)
             + " 2\nsentinel down-after-milliseconds mymaster 600\nsentinel failover-timeout mymaster 1500\n");
         file.close();
         auto process = std::make_unique<QProcess>();
-        process->setStandardOutputFile(QProcess::nullDevice());
+        const QString log = name + QStringLiteral(".log");
+        process->setStandardOutputFile(log);
 #ifdef __linux__
         // A test that is killed by its time limit takes them along.
         process->setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
@@ -71,7 +90,10 @@ SentinelFixture::SentinelFixture(const TestAuthority* tls)
         process->start(QStringLiteral("redis-server"), { name, QStringLiteral("--sentinel") });
         if (!process->waitForStarted())
             qFatal("not a Sentinel");
-        m_sentinels.push_back(std::move(process));
+        if (hasSentinelBoundItsPort(*process, log))
+            m_sentinels.push_back(std::move(process));
+        else
+            m_ports.removeLast();
     }
 }
 
