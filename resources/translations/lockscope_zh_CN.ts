@@ -8537,8 +8537,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>未验证：%1</translation>
     </message>
     <message>
-        <source>%1 does not exist</source>
-        <translation>%1 不存在</translation>
+        <source>file not found (expected at %1)</source>
+        <translation>未找到文件（预期路径：%1）</translation>
     </message>
 </context>
 <context>

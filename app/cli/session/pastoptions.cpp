@@ -28,7 +28,7 @@ Result<Recording> openRecording(
     if (path.isEmpty())
         path = existingRecording(session.invocation().deployment.specs);
     if (file.isEmpty() && !QFileInfo::exists(path)) {
-        Error error = makeError(ErrorKind::Unreadable, Cli::tr("%1 does not exist").arg(path));
+        Error error = makeError(ErrorKind::Unreadable, Cli::tr("file not found (expected at %1)").arg(path));
         error.trouble = Trouble::NoRecording;
         error.elsewhere = SuggestedCommand("record").text(commandTarget(session.invocation()));
         return fail(error);
