@@ -68,16 +68,17 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
     QCOMPARE(problem[u"holder"][u"addr"].toString(), lock.holder.address());
     QCOMPARE(problem[u"waiters"].toInt(), 1);
     QVERIFY(problem[u"next"][0][u"command"].isNull());
-    // This process renews the lock, and a busy machine can delay it for so long that the holder's status is unknown.
+    // On an overloaded machine, the saved evidence may not suffice to detect later renewals. The holder's status is
+    // then unknown until the next diagnosis.
     const auto runWhileAlive = [&fixture](const char* command) {
-        CliResult run;
-        std::ignore = QTest::qWaitFor(
-            [&] {
-                run = fixture.cli.run(words(command));
-                const QByteArray all = QByteArray(run.out + run.err).simplified();
-                return all.contains("The holder is alive") || all.contains(R"("liveness":"alive")");
-            },
-            30'000);
+        CliResult run = fixture.cli.run(words(command));
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            const QByteArray all = QByteArray(run.out + run.err).simplified();
+            if (!all.contains("The holder's status is unknown") && !all.contains(R"("liveness":"unknown")"))
+                break;
+            std::ignore = fixture.cli.run(words("diagnose --yes --force --duration 10s"));
+            run = fixture.cli.run(words(command));
+        }
         return run;
     };
     for (const QJsonObject& verdict : { runWhileAlive("list --stuck --json").json()[u"locks"][0].toObject(),
