@@ -5,7 +5,15 @@ include(CheckCXXCompilerFlag)
 
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-    set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE_PROGRAM}")
+    set(CMAKE_CXX_COMPILER_LAUNCHER "${PROJECT_SOURCE_DIR}/cmake/cachedcompile.sh" "${CCACHE_PROGRAM}" "${PROJECT_SOURCE_DIR}")
+
+    # __FILE__ and the debug information then name no checkout, so that another checkout can use the same objects.
+    target_compile_options(lockscope_config INTERFACE "-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.")
+
+    # Clang's precompiled headers contain the paths of their checkout. Large batches gain little from any precompiled header.
+    if(LOCKSCOPE_BATCH GREATER 32)
+        set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
+    endif()
 endif()
 
 # Some two hundred tests are linked: mold takes a fifth of the time.

@@ -20,6 +20,7 @@ packages_run=(
 packages_desktop=(qt6-wayland qt6-gtk-platformtheme)
 packages_test=(
     mold # links two hundred tests
+    ccache
     openssl openssh-client openssh-server desktop-file-utils appstream
     gnome-keyring dbus-x11 # a secret service, and a session bus that brings no systemd along
     python3-redis python3-dogpile.cache php-cli php-redis php-symfony-lock php-illuminate-cache php-illuminate-redis # real lock libraries

@@ -7,6 +7,22 @@ if(LOCKSCOPE_BENCHMARKS)
 elseif(LOCKSCOPE_QUICK_BUILD)
     add_compile_options($<$<CONFIG:Release>:-O0>)
 endif()
+
+# The compiler cache shares an object file between checkouts only if it contains no path. Qt Test defines two paths for
+# QFINDTESTDATA, which no test uses; support/buildpaths.cpp alone receives the others.
+get_target_property(qt_test_definitions Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
+list(FILTER qt_test_definitions EXCLUDE REGEX "^QT_TESTCASE_")
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${qt_test_definitions}")
+
+set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")
+if(APPLE)
+    string(APPEND window_program ".app/Contents/MacOS/lockscope")
+endif()
+set(build_paths LOCKSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" LOCKSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}"
+    LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>" LOCKSCOPE_GUI_PROGRAM="${window_program}")
+set_source_files_properties(support/buildpaths.cpp PROPERTIES
+    COMPILE_DEFINITIONS "${build_paths}" SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS "support/*.h" "support/*.cpp")
 lockscope_add_library(lockscope_testsupport ${support_sources})
 target_include_directories(lockscope_testsupport PUBLIC "${PROJECT_SOURCE_DIR}/tests")
@@ -41,11 +57,6 @@ set(sanitized_tests
     "/tests/(fuzz|core/(recording|operations|base|families|table))/"
     "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
-
-set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")
-if(APPLE)
-    string(APPEND window_program ".app/Contents/MacOS/lockscope")
-endif()
 
 # Hooks and the scripted kubectl start python3 very often, and the shim of a Python version manager is slower than they are.
 set(test_tools "${CMAKE_CURRENT_BINARY_DIR}/tools")
@@ -91,11 +102,11 @@ function(lockscope_add_tests program label sources)
         endif()
         target_link_options(${program} PRIVATE LINKER:--whole-archive ${optimized} LINKER:--no-whole-archive)
     endif()
-    set(namesPaths "")
+    set(used_macros "")
     foreach(source name IN ZIP_LISTS sources names)
         set(moc "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc")
         add_custom_command(OUTPUT "${moc}"
-            COMMAND Qt6::moc $<$<BOOL:${LOCKSCOPE_GUI}>:-DLOCKSCOPE_GUI_PROGRAM> "${source}" -o "${moc}"
+            COMMAND Qt6::moc $<$<BOOL:${LOCKSCOPE_GUI}>:-DLOCKSCOPE_HAS_GUI> "${source}" -o "${moc}"
             DEPENDS "${source}" VERBATIM COMMAND_EXPAND_LISTS) # without the GUI, the empty argument must disappear
         set_property(GLOBAL APPEND PROPERTY LOCKSCOPE_TEST_MOCS "${moc}")
         set_property(SOURCE "${compiled}" APPEND PROPERTY OBJECT_DEPENDS "${moc}")
@@ -112,18 +123,12 @@ function(lockscope_add_tests program label sources)
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
             add_dependencies(tests_of_sanitized ${program})
         endif()
-        file(STRINGS "${source}" paths REGEX "LOCKSCOPE_[A-Z]" LIMIT_COUNT 1)
-        string(APPEND namesPaths "${paths}")
+        file(STRINGS "${source}" macros REGEX "LOCKSCOPE_(CMAKE|LUPDATE|HAS_GUI)" LIMIT_COUNT 1)
+        string(APPEND used_macros "${macros}")
     endforeach()
-    # Only where they are used: a compiler cache can then share the other objects between checkouts.
-    if(namesPaths)
+    if(used_macros)
         target_compile_definitions(${program} PRIVATE
-            LOCKSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-            LOCKSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}"
-            LOCKSCOPE_CMAKE="${CMAKE_COMMAND}"
-            LOCKSCOPE_LUPDATE="${LOCKSCOPE_LUPDATE}"
-            LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
-            $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${window_program}">)
+            LOCKSCOPE_CMAKE="${CMAKE_COMMAND}" LOCKSCOPE_LUPDATE="${LOCKSCOPE_LUPDATE}" $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_HAS_GUI>)
     endif()
 endfunction()
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/sourcerules.h"
 
 #include <QDir>
@@ -43,7 +44,7 @@ static void writeHeaders(const QDir& root)
 
 void IncludeOrderTest::theHouseKeepsItsRules()
 {
-    SourceRules rules(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    SourceRules rules(sourceDir());
     const QStringList faults = rules.faults();
     QVERIFY2(rules.filesRead() > 30, "the sources were not found");
     QVERIFY2(faults.isEmpty(), qPrintable(faults.join(QLatin1Char('\n'))));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/version.h"
+#include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testprograms.h"
 
@@ -30,7 +31,7 @@ private Q_SLOTS:
     void theServiceHasAStaticGroup();
     void theCliRuns();
     void theCliHasAllItNeeds();
-#ifdef LOCKSCOPE_GUI_PROGRAM
+#ifdef LOCKSCOPE_HAS_GUI
     void theProgramRuns();
     void theManualsOptionsOmitDependencies();
     void theProgramHasAllItNeeds();
@@ -77,8 +78,7 @@ Ended run(const QString& program, const QStringList& arguments, const QString& l
 void InstallTest::initTestCase()
 {
     const Ended install = run(QStringLiteral(LOCKSCOPE_CMAKE),
-        { QStringLiteral("--install"), QStringLiteral(LOCKSCOPE_BINARY_DIR), QStringLiteral("--prefix"),
-            m_prefix.path() });
+        { QStringLiteral("--install"), buildDir(), QStringLiteral("--prefix"), m_prefix.path() });
     QVERIFY2(install.status == 0, qPrintable(install.output));
 }
 
@@ -96,7 +96,7 @@ void InstallTest::nothingNeedsTheCheckout()
             continue;
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray bytes = file.readAll();
-        for (const char* folder : { LOCKSCOPE_SOURCE_DIR "/", LOCKSCOPE_BINARY_DIR "/" })
+        for (const QByteArray& folder : { sourceDir("/").toUtf8(), buildDir("/").toUtf8() })
             QVERIFY2(!bytes.contains(folder), qPrintable(file.fileName()));
         ++files;
     }
@@ -106,9 +106,9 @@ void InstallTest::nothingNeedsTheCheckout()
 void InstallTest::noLibraryComesFromTheCheckout()
 {
     QStringList arguments { QStringLiteral("LD_DEBUG=files"), QStringLiteral("PATH=/usr/bin:/bin") };
-#ifdef LOCKSCOPE_GUI_PROGRAM
+#ifdef LOCKSCOPE_HAS_GUI
     arguments << installed("bin/lockscope") << QStringLiteral("--screenshot") << installed("loaded.png")
-              << QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec");
+              << sourceDir("/tests/core/recording/samples/version1.lockrec");
 #else
     arguments << installed("bin/lockscope-cli") << QStringLiteral("--version");
 #endif
@@ -117,7 +117,7 @@ void InstallTest::noLibraryComesFromTheCheckout()
     const QStringList loaded = started.output.split(u'\n').filter(QStringLiteral("calling init:"));
     if (loaded.isEmpty())
         QSKIP("the dynamic linker of glibc is not installed");
-    QCOMPARE(loaded.filter(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/")), QStringList());
+    QCOMPARE(loaded.filter(sourceDir("/")), QStringList());
 }
 
 void InstallTest::everyFileIsThere_data()
@@ -135,7 +135,7 @@ void InstallTest::everyFileIsThere_data()
     row("lib/systemd/user/lockscope-record.service");
     row("lib/sysusers.d/lockscope.conf");
     row("share/lockscope/lockscope-recorder.yaml");
-#ifdef LOCKSCOPE_GUI_PROGRAM
+#ifdef LOCKSCOPE_HAS_GUI
     row("bin/lockscope");
     row("share/man/man1/lockscope.1");
     row("share/applications/org.lockscope.Lockscope.desktop");
@@ -165,7 +165,7 @@ void InstallTest::programsAreFoundUnderAnyFolder_data()
     for (const char* launcher : {
              "lib/systemd/system/lockscope-record@.service",
              "lib/systemd/user/lockscope-record.service",
-#ifdef LOCKSCOPE_GUI_PROGRAM
+#ifdef LOCKSCOPE_HAS_GUI
              "share/applications/org.lockscope.Lockscope.desktop",
 #endif
          })
@@ -223,7 +223,7 @@ void InstallTest::theServiceHasAStaticGroup()
 void InstallTest::thePackagesAgreeWithTheBuild()
 {
     const auto textOf = [](const char* path) -> QString {
-        QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QString::fromLatin1(path));
+        QFile file(sourceDir("/") + QString::fromLatin1(path));
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     };
     const QString changes = textOf("debian/changelog");
@@ -254,7 +254,7 @@ void InstallTest::theCliHasAllItNeeds()
     QVERIFY2(chinese.output.contains(QStringLiteral("锁")), qPrintable(chinese.output));
 }
 
-#ifdef LOCKSCOPE_GUI_PROGRAM
+#ifdef LOCKSCOPE_HAS_GUI
 void InstallTest::theProgramHasAllItNeeds()
 {
     const QString picture = m_prefix.filePath(QStringLiteral("window.png"));
@@ -275,10 +275,10 @@ void InstallTest::theProgramRuns()
 /// By its name, and by how it begins.
 void InstallTest::theManualsOptionsOmitDependencies()
 {
-    const QByteArray manual = lockscope::fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/docs/installing.md"));
-    const QByteArray cache = lockscope::fileContents(QStringLiteral(LOCKSCOPE_BINARY_DIR "/CMakeCache.txt"));
+    const QByteArray manual = lockscope::fileContents(sourceDir("/docs/installing.md"));
+    const QByteArray cache = lockscope::fileContents(buildDir("/CMakeCache.txt"));
     const QTemporaryDir build;
-    QStringList arguments { QStringLiteral("-S" LOCKSCOPE_SOURCE_DIR), QStringLiteral("-B") + build.path(),
+    QStringList arguments { QStringLiteral("-S") + sourceDir(), QStringLiteral("-B") + build.path(),
         QStringLiteral("-GNinja"), QStringLiteral("-DLOCKSCOPE_TESTS=OFF") };
     static const QRegularExpression toolchain(
         QStringLiteral("^(CMAKE_(C|CXX)_COMPILER|CMAKE_PREFIX_PATH|LOCKSCOPE_CONDA_ENVIRONMENT):.*"),

@@ -19,7 +19,7 @@ constexpr int mostFilesPerFolder = 50;
 Sources projectSources()
 {
     Sources sources;
-    const QDir root(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    const QDir root(sourceDir());
     for (const QString& top : { u"core"_s, u"ui"_s, u"app"_s }) {
         for (QDirIterator files(root.filePath(top), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
             QFile file(files.next());
@@ -221,7 +221,7 @@ void LayoutTest::fileNamesAreValidOnWindows()
 {
     static const QRegularExpression invalid(
         uR"(^(con|prn|aux|nul|com\d|lpt\d)(\.|$)|[<>:"|?*\\]|[ .]$)"_s, QRegularExpression::CaseInsensitiveOption);
-    const QDir root(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    const QDir root(sourceDir());
     QSet<QString> seen; // macOS and Windows ignore case
     for (const char* top : { "app", "cmake", "core", "docs", "resources", "scripts", "tests", "ui" }) {
         QDirIterator entries(root.filePath(QLatin1StringView(top)), QDir::AllEntries | QDir::NoDotAndDotDot,
@@ -236,4 +236,5 @@ void LayoutTest::fileNamesAreValidOnWindows()
 }
 
 QTEST_GUILESS_MAIN(LayoutTest)
+#include "support/buildpaths.h"
 #include "tst_layout.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testprograms.h"
 
@@ -29,8 +30,7 @@ public:
     {
         for (const char* file : { "run.sh", "test.sh", "scripts/packages.sh", "scripts/install.sh", "environment.yml",
                  "CMakePresets.json" })
-            write("checkout/"_ba + file,
-                fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QLatin1StringView(file)));
+            write("checkout/"_ba + file, fileContents(sourceDir("/") + QLatin1StringView(file)));
         environment.insert(u"PATH"_s, path("bin"));
         environment.insert(u"SYSTEM"_s, m_folder.path());
         stub("uname", "echo Linux");
@@ -404,8 +404,8 @@ void ScriptsTest::theManifestsSecretHasNoNewline()
 {
     const StubSystem system("debian");
     system.write("FILE", "secret\n");
-    const QString manifest = QString::fromUtf8(
-        fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/kubernetes/lockscope-recorder.yaml")));
+    const QString manifest
+        = QString::fromUtf8(fileContents(sourceDir("/resources/kubernetes/lockscope-recorder.yaml")));
     const QString command = manifest.split(u'\n').filter(u"create secret"_s).value(0).mid(1);
     QProcess shell;
     shell.setWorkingDirectory(system.path(""));
@@ -463,8 +463,7 @@ void ScriptsTest::theScriptsAvoidNewerShellFeatures()
     static const QRegularExpression newer(
         uR"(mapfile|readarray|BASHPID|coproc|readlink -f|realpath|sed -[iEr]|(declare|local) -[Agn]|exec \{|&>>|\|&|;;&|\[\[ -v |\$\{\w+(,,|\^\^|@\w)|\[-1\])"_s);
     for (const char* file : { "run.sh", "test.sh", "scripts/packages.sh", "scripts/install.sh" }) {
-        const QString text
-            = QString::fromUtf8(fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + QLatin1StringView(file)));
+        const QString text = QString::fromUtf8(fileContents(sourceDir("/") + QLatin1StringView(file)));
         QVERIFY(!text.isEmpty());
         QCOMPARE(newer.match(text).captured(), QString());
     }
@@ -497,7 +496,7 @@ void ScriptsTest::anOldToolGivesOneMessage()
             + ")\nset(CMAKE_CXX_COMPILER_VERSION " + words[1]
             + ")\nset(CMAKE_PREFIX_PATH ${CMAKE_CURRENT_LIST_DIR}/qt)\n"
             + "set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)\nset(CMAKE_FIND_USE_CMAKE_ENVIRONMENT_PATH OFF)\n"
-            + "include([[" LOCKSCOPE_SOURCE_DIR "/cmake/LockscopeRequirements.cmake]])\n");
+            + "include([[" + sourceDir().toUtf8() + "/cmake/LockscopeRequirements.cmake]])\n");
     if (!qt.isEmpty()) {
         system.write("qt/Qt6Config.cmake", {});
         system.write("qt/Qt6ConfigVersion.cmake",

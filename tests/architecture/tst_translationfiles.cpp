@@ -38,7 +38,7 @@ struct Message {
     }
 };
 
-const QString sourceRoot = QStringLiteral(LOCKSCOPE_SOURCE_DIR);
+const QString sourceRoot = sourceDir();
 
 QString translationFile(const QString& language)
 {
@@ -162,7 +162,7 @@ void TranslationFilesTest::lupdateFindsNothingNew()
     arguments += options;
     for (const QString& room : { QStringLiteral("/core"), QStringLiteral("/ui"), QStringLiteral("/app") })
         arguments.append(sourceRoot + room);
-    arguments.append(QStringLiteral(LOCKSCOPE_BINARY_DIR "/resources/datatexts.cpp"));
+    arguments.append(buildDir("/resources/datatexts.cpp"));
     arguments += { QStringLiteral("-ts"), fresh };
     QProcess lupdate;
     lupdate.setProcessChannelMode(QProcess::MergedChannels);
@@ -244,4 +244,5 @@ void TranslationFilesTest::faultsAreFound()
 }
 
 QTEST_GUILESS_MAIN(TranslationFilesTest)
+#include "support/buildpaths.h"
 #include "tst_translationfiles.moc"

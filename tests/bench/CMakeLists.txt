@@ -11,8 +11,6 @@ foreach(source IN LISTS bench_sources)
     endif()
     add_executable(${name} "${source}")
     target_link_libraries(${name} PRIVATE lockscope_testsupport lockscope_cli_commands)
-    target_compile_definitions(${name} PRIVATE LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
-        LOCKSCOPE_GUI_PROGRAM="${PROJECT_BINARY_DIR}/app/gui/lockscope")
     add_dependencies(${name} lockscope-cli)
     add_dependencies(benchmarks ${name})
     if(name MATCHES "^bench_(alerts|share|table|live|proxy)$")

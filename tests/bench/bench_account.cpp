@@ -6,6 +6,7 @@
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QProcess>
@@ -165,7 +166,7 @@ bool benchWatch(int rounds)
     for (int round = 0; round < rounds; ++round) {
         if (!baselineCli.isEmpty())
             measureWatch(baseline, baselineCli, **server);
-        measureWatch(current, QStringLiteral(LOCKSCOPE_CLI), **server);
+        measureWatch(current, cliPath(), **server);
     }
     const double commands = bench::median(current.idleCommands);
     const double events = bench::median(current.eventsPerCpuSecond);

@@ -2,6 +2,7 @@
 // `lockscope-cli diagnose` with default options: how soon a terminal shows an old abandoned lock among 50,000 keys, and
 // whether 10,000 contended locks among a million keys are all reported, and with how much memory.
 #include "bench/benchreport.h"
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/pseudoterminal.h"
 
@@ -19,7 +20,7 @@ constexpr int contendedLocks = 10'000;
 
 bool measureFirstFinding()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "DEBUG", "POPULATE", "50000", "cache:page", "16" });
     fixture.client.run({ "SET", "lock:import", ContendedLock::token });
     const QByteArray dump = fixture.client.run({ "DUMP", "lock:import" }).text;
@@ -27,8 +28,8 @@ bool measureFirstFinding()
     PseudoTerminal terminal(200, 40);
     QElapsedTimer timer;
     timer.start();
-    const auto process = terminal.start(
-        QStringLiteral(LOCKSCOPE_CLI), QStringLiteral("diagnose --yes").split(u' '), fixture.cli.environment());
+    const auto process
+        = terminal.start(cliPath(), QStringLiteral("diagnose --yes").split(u' '), fixture.cli.environment());
     const double seconds
         = terminal.waitFor("Abandoned  lock:import") ? double(timer.elapsed()) / 1000 : bench::notMeasured;
     process->kill();
@@ -39,7 +40,7 @@ bool measureFirstFinding()
 /// Each lock has one waiting thread, which retries with its own token about every five seconds.
 bool measureContendedLocks()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "DEBUG", "POPULATE", QByteArray::number(1'000'000 - contendedLocks), "cache:page", "16" });
     fixture.client.run(
         { "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'lock:order:' .. i, redis.sha1hex(i), 'EX', 3600) end", "0",

@@ -6,6 +6,7 @@
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QTemporaryDir>
@@ -33,7 +34,7 @@ struct Cost {
 /// One run of the command line, its output thrown away.
 Cost run(const QList<QByteArray>& arguments)
 {
-    QList<QByteArray> words { LOCKSCOPE_CLI };
+    QList<QByteArray> words { cliPath().toUtf8() };
     words += arguments;
     std::vector<char*> argv;
     for (QByteArray& word : words)

@@ -3,6 +3,7 @@
 // whether the time without a recorder is told as one gap each. Usage: bench_kills [times]
 #include "bench/benchreport.h"
 #include "recording/lockhistory.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QCoreApplication>
@@ -43,7 +44,7 @@ int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     const int kills = argc > 1 ? QByteArray(argv[1]).toInt() : usualKills;
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QString file = cli.path(QStringLiteral("killed.lockrec"));
     std::vector<double> lost;
     std::vector<double> opened;

@@ -4,6 +4,7 @@
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "watch/watchengine.h"
 
 #include <QCoreApplication>
@@ -74,7 +75,7 @@ double listByProgram(const SandboxServer& server)
     timer.start();
     QProcess program;
     program.setStandardOutputFile(QProcess::nullDevice());
-    program.start(QStringLiteral(LOCKSCOPE_CLI),
+    program.start(cliPath(),
         { QStringLiteral("--uri"), QStringLiteral("unix://") + server.socketPath(), QStringLiteral("list"),
             QStringLiteral("--json"), QStringLiteral("--pace"), QStringLiteral("full"), QStringLiteral("--match"),
             QStringLiteral("lock:*") });

@@ -16,6 +16,7 @@
 #include "monitor/locktree.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "ui/tabinshell.h"
 
 #include <QApplication>
@@ -342,7 +343,7 @@ bool commandLineMemory()
     fill((*server)->socketPath(), locks);
     QProcess program;
     program.setStandardOutputFile(QProcess::nullDevice());
-    program.start(QStringLiteral(LOCKSCOPE_CLI),
+    program.start(cliPath(),
         { QStringLiteral("--uri"), QStringLiteral("unix://") + (*server)->socketPath(), QStringLiteral("--match"),
             QStringLiteral("lock:*"), QStringLiteral("--pace"), QStringLiteral("full"), QStringLiteral("watch"),
             QStringLiteral("--json"), QStringLiteral("--duration"), QStringLiteral("15") });

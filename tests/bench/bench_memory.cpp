@@ -6,6 +6,7 @@
 #include "bench/recordedweek.h"
 #include "deployment/recordingplace.h"
 #include "recording/incidentfile.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QCoreApplication>
@@ -59,7 +60,7 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     const quint32 perSecond = argc > 1 ? std::max(1U, QByteArray(argv[1]).toUInt()) : 40;
     const QByteArray keys = argc > 2 ? argv[2] : "200000";
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QString recorded = cli.path(u"recorded"_s);
     qputenv("XDG_DATA_HOME", QFile::encodeName(recorded));
     const QString file = standardRecording({ parseConnectionUri(cli.uri()).value_or(ConnectionSpec()) });

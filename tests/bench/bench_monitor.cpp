@@ -8,6 +8,7 @@
 #include "recording/holdstatistics.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QProcess>
@@ -65,7 +66,7 @@ int main(int argc, char** argv)
     qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.path()));
     qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()));
     QProcess program;
-    program.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), { (*server)->spec().redactedUri() });
+    program.start(guiPath(), { (*server)->spec().redactedUri() });
     if (!program.waitForStarted())
         return 1;
     BlockingClient client((*server)->socketPath());

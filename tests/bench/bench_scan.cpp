@@ -11,6 +11,7 @@
 #include "redis/link/connection.h"
 #include "redis/sandboxserver.h"
 #include "redis/serverfacts.h"
+#include "support/buildpaths.h"
 #include "support/tcpproxy.h"
 #include "watch/watchengine.h"
 
@@ -55,7 +56,7 @@ std::optional<QByteArray> outputOf(const QString& program, const QStringList& ar
 QJsonArray listedLocks(const QString& uri, const QStringList& options = {})
 {
     const QStringList arguments { QStringLiteral("--uri"), uri, QStringLiteral("list"), QStringLiteral("--json") };
-    const QByteArray json = outputOf(QStringLiteral(LOCKSCOPE_CLI), arguments + options).value_or(QByteArray());
+    const QByteArray json = outputOf(cliPath(), arguments + options).value_or(QByteArray());
     return QJsonDocument::fromJson(json).object().value(QLatin1StringView("locks")).toArray();
 }
 
@@ -275,7 +276,7 @@ bool compareTunedList(const SandboxServer& server, BlockingClient& client, const
     Series runs;
     for (int round = 0; round < 3 * setting("LOCKSCOPE_BENCH_ROUNDS", 3); ++round) {
         runs.time("baseline_s", [&] { return outputOf(baseline, arguments, false).has_value(); });
-        runs.time("list_s", [&] { return outputOf(QStringLiteral(LOCKSCOPE_CLI), arguments, false).has_value(); });
+        runs.time("list_s", [&] { return outputOf(cliPath(), arguments, false).has_value(); });
     }
     return bench::report("tuned list, 100 000 locks of 1 000 000 keys", runs.json(),
         { { "tuned list to baseline", runs["list_s"] / runs["baseline_s"], 1.1 } });

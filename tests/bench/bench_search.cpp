@@ -4,6 +4,7 @@
 #include "bench/benchreport.h"
 #include "bench/recordedweek.h"
 #include "recording/search/recordingsearch.h"
+#include "support/buildpaths.h"
 #include "support/pseudoterminal.h"
 #include "support/tracefixture.h"
 
@@ -19,14 +20,14 @@ constexpr double goalSeconds = 3;
 
 bool measureKeys()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "DEBUG", "POPULATE", "1000000", "cache:page", "16" });
     fixture.client.run({ "SET", "job-lock:default:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "3600" });
     PseudoTerminal terminal(200, 40);
     QElapsedTimer timer;
     timer.start();
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
-        QStringLiteral("diagnose weekly-invoice --no-trace").split(u' '), fixture.cli.environment());
+    const auto process = terminal.start(
+        cliPath(), QStringLiteral("diagnose weekly-invoice --no-trace").split(u' '), fixture.cli.environment());
     const double seconds
         = terminal.waitFor("matching so far: job-lock") ? double(timer.elapsed()) / 1000 : bench::notMeasured;
     process->kill();

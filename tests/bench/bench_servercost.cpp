@@ -5,6 +5,7 @@
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -81,7 +82,7 @@ double costWhileWatched(BlockingClient& client, const SandboxServer& server, con
     const QString stream = folder.filePath(QStringLiteral("events.json"));
     QProcess program;
     program.setStandardOutputFile(stream);
-    program.start(QStringLiteral(LOCKSCOPE_CLI),
+    program.start(cliPath(),
         { QStringLiteral("--uri"), QStringLiteral("unix://") + server.socketPath(), QStringLiteral("--match"),
             QStringLiteral("lock:*"), QStringLiteral("--pace"), QStringLiteral("full"), QStringLiteral("--listen"), ear,
             QStringLiteral("watch"), QStringLiteral("--json") });

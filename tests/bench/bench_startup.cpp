@@ -4,6 +4,7 @@
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QProcess>
@@ -30,8 +31,7 @@ double firstRowsMs(const SandboxServer& server, const QString& home)
     program.setProcessChannelMode(QProcess::MergedChannels); // only the output channel can be waited for
     QElapsedTimer timer;
     timer.start();
-    program.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM),
-        { QStringLiteral("--uri"), QStringLiteral("unix://") + server.socketPath() });
+    program.start(guiPath(), { QStringLiteral("--uri"), QStringLiteral("unix://") + server.socketPath() });
     QByteArray log;
     double painted = -1;
     while (painted < 0 && timer.elapsed() < 20'000 && program.waitForReadyRead(20'000)) {

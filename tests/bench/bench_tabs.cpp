@@ -6,6 +6,7 @@
 #include "connections/savedconnections.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QProcess>
@@ -60,7 +61,7 @@ int main(int argc, char** argv)
     environment.insert(QStringLiteral("XDG_DATA_HOME"), home.path());
     QProcess program;
     program.setProcessEnvironment(environment);
-    program.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), arguments);
+    program.start(guiPath(), arguments);
     if (!program.waitForStarted())
         return 1;
     QThread::sleep(settlingSeconds);

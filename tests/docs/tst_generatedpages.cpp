@@ -5,6 +5,7 @@
 #include "cli/commands/commands.h"
 #include "docs/generatedpage.h"
 #include "reports/diagnosisreport.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/replay/replay.h"
 #include "support/testfiles.h"
@@ -22,7 +23,7 @@ constexpr int exampleWidth = 80;
 constexpr char exampleConfigHome[] = "/home/ops/.config";
 constexpr char exampleSandboxUri[] = "unix:///tmp/lockscope-AbCdEf/redis.sock";
 
-QString sourcePath(const QString& path) { return QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + path; }
+QString sourcePath(const QString& path) { return sourceDir("/") + path; }
 QString sourceText(const QString& path) { return QString::fromUtf8(fileContents(sourcePath(path))); }
 
 replay::Scenario exampleScenario(const QString& name)
@@ -151,7 +152,7 @@ private:
 
 void GeneratedPagesTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"lockscope-config"_s));
     m_cli->setEnvironment(u"LOCKSCOPE_LANGUAGE"_s, u"en"_s);
     for (const char* name : { "LOCKSCOPE_FAMILIES_FILE", "LOCKSCOPE_ALERTS_FILE" }) {

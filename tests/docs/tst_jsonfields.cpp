@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/audittext.h"
 #include "reports/lockjson.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
@@ -41,7 +42,7 @@ QStringList wordsInCode(const QString& text)
 /// The tables of fields of docs/json.md, by the heading above each.
 QMap<QString, JsonTable> readTables()
 {
-    QFile page(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/docs/json.md"));
+    QFile page(sourceDir("/docs/json.md"));
     QMap<QString, JsonTable> tables;
     if (!page.open(QIODevice::ReadOnly))
         return tables;
@@ -238,7 +239,7 @@ void JsonFieldsTest::record()
 void JsonFieldsTest::initTestCase()
 {
     m_tables = readTables();
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     for (int i = 0; i < 3; ++i) {
         auto server = SandboxServer::start();
         VERIFY_RESULT(server);

@@ -3,6 +3,7 @@
 #include "cli/commandline.h"
 #include "cli/run.h"
 #include "cli/session/sharedoptions.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 
 #include <QBuffer>
@@ -17,7 +18,7 @@ using namespace lockscope::cli;
 
 namespace {
 
-QDir source() { return QDir(QStringLiteral(LOCKSCOPE_SOURCE_DIR)); }
+QDir source() { return QDir(sourceDir()); }
 
 /// A block between fences, without the blanks that stand before it in a list.
 struct Block {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
@@ -20,7 +21,7 @@ struct Recipe {
 
 QList<Recipe> readRecipes()
 {
-    QFile page(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/docs/recipes.md"));
+    QFile page(sourceDir("/docs/recipes.md"));
     QList<Recipe> recipes;
     if (!page.open(QIODevice::ReadOnly))
         return recipes;
@@ -85,8 +86,8 @@ void RecipesTest::write(const QString& name, const QByteArray& text)
 
 void RecipesTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
-    const QString programs = QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path();
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    const QString programs = QFileInfo(cliPath()).path();
     m_cli->setEnvironment(QStringLiteral("PATH"), programs + QLatin1Char(':') + qEnvironmentVariable("PATH"));
     write(QStringLiteral("backup.sh"), "#!/bin/sh\necho backed up\n");
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
+#include "support/buildpaths.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
@@ -23,7 +24,7 @@ private Q_SLOTS:
 private:
     [[nodiscard]] static QDir folderOf(const FuzzTarget& target)
     {
-        return QDir(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/fuzz/corpus/") + QString::fromLatin1(target.name));
+        return QDir(sourceDir("/tests/fuzz/corpus/") + QString::fromLatin1(target.name));
     }
     [[nodiscard]] static QByteArrayList readAll(const FuzzTarget& target);
     static void addTargets();

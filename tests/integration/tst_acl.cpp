@@ -5,6 +5,7 @@
 #include "redis/sandboxserver.h"
 #include "support/accessrights.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
@@ -20,7 +21,7 @@ namespace {
 
 using Words = AclWords;
 
-constexpr const char* rightsPage = LOCKSCOPE_SOURCE_DIR "/docs/access-rights.md";
+const QString rightsPage = sourceDir("/docs/access-rights.md");
 constexpr int database = 3; ///< not 0, so that SELECT is needed, too
 constexpr int patienceMs = 20000; ///< for what must come, on a busy machine
 

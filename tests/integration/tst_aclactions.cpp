@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/accessrights.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testfiles.h"
 
@@ -11,12 +12,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr const char* aclManual = LOCKSCOPE_SOURCE_DIR "/docs/access-rights.md";
+const QString aclManual = sourceDir("/docs/access-rights.md");
 
 /// The grants of the table "Optional permission".
 AclWords optionalGrants()
 {
-    QByteArray table = fileContents(QString::fromUtf8(aclManual));
+    QByteArray table = fileContents(aclManual);
     table = table.mid(table.indexOf("| Optional permission"));
     AclWords grants;
     for (const QByteArrayList rows = table.left(table.indexOf("\n\n")).split('\n'); const QByteArray& row : rows) {
@@ -63,7 +64,7 @@ void AclActionsTest::init()
 {
     QFETCH_GLOBAL(const bool, everyKey);
     m_match = everyKey ? "" : " --match lock:*";
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->ask({ "CONFIG", "SET", "notify-keyspace-events", "Kg$hszlxe" });
     QCOMPARE(m_cli->ask(adapted(aclLines(aclManual).value(manager), 0, everyKey)), "OK"_ba);
     AclWords grants = optionalGrants() + libraryGrants(aclManual);

@@ -7,6 +7,7 @@
 #include "redis/sandboxserver.h"
 #include "support/accessrights.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/doctorfixture.h"
 
 #include <QSet>
@@ -35,7 +36,7 @@ private:
 
 namespace {
 
-constexpr const char* rightsPage = LOCKSCOPE_SOURCE_DIR "/docs/access-rights.md";
+const QString rightsPage = sourceDir("/docs/access-rights.md");
 
 WatchOptions matching(const QList<QByteArray>& globs)
 {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/accessrights.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/sentinelfixture.h"
@@ -32,7 +33,7 @@ private:
 
 void AclTopologiesTest::initTestCase()
 {
-    const char* page = LOCKSCOPE_SOURCE_DIR "/docs/access-rights.md";
+    const QString page = sourceDir("/docs/access-rights.md");
     m_lines = aclLines(page);
     QVERIFY(m_lines.contains(observer) && m_lines.contains(manager));
     const QList<AclWords> cluster = aclLinesUnder(page, "Cluster");
@@ -57,7 +58,7 @@ void AclTopologiesTest::createUsers(GroupFixture& servers, const AclWords& added
 
 CliResult AclTopologiesTest::run(const QString& uri, const QStringList& arguments)
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     return cli.run(QStringList { QStringLiteral("--uri"), uri, QStringLiteral("--match"), QStringLiteral("lock:*"),
                        QStringLiteral("--timeout"), QStringLiteral("5000") }
         + arguments);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/realshell.h"
 #include "support/testseed.h"
 
@@ -34,7 +35,7 @@ private:
     void runStep(const QJsonObject& problem, const QJsonObject& step);
 
     QRandomGenerator m_random { testSeed() };
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
     std::array<std::unique_ptr<BlockingClient>, 2> m_clients; // by database
     std::unique_ptr<BlockingClient> m_waiter;
     QList<Lock> m_locks;
@@ -92,7 +93,7 @@ void AdvicePropertyTest::runStep(const QJsonObject& problem, const QJsonObject& 
     const QString options = isRelease     ? QStringLiteral(" --yes --watch-after 0")
         : command.contains(u" diagnose ") ? QStringLiteral(" --no-trace --duration 1s")
                                           : QString();
-    const CliResult result = runInShell(m_cli, QStringLiteral(LOCKSCOPE_CLI), QStringLiteral("sh"), command + options);
+    const CliResult result = runInShell(m_cli, cliPath(), QStringLiteral("sh"), command + options);
     const QByteArray context = command.toUtf8() + '\n' + result.out + result.err;
     QVERIFY2(result.status == 0 || result.status == 1, context.constData());
     const bool isWarned = step[u"text"].toString().contains(u"same token");

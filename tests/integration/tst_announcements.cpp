@@ -7,6 +7,7 @@
 #include "recording/announcements/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/deploymentfixture.h"
@@ -311,15 +312,14 @@ void AnnouncementsTest::floodDoesNotDisplaceMatchedActions()
 
 void AnnouncementsTest::storedFormatStaysReadable()
 {
-    const QList<Announcement> stored
-        = readAnnouncements(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/version1.actions.json")).value();
+    const QList<Announcement> stored = readAnnouncements(sourceDir("/tests/integration/version1.actions.json")).value();
     QCOMPARE(announcementText(stored.value(0)), uR"(ann@laptop force-released lock:a: "stuck" (ticket INC-7))");
     QCOMPARE(stored.first().receivedMs - stored.first().locks.first().endedMs, 25);
 }
 
 void AnnouncementsTest::eachActionIsPublishedOnce()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     BlockingClient listener(cli.server().socketPath());
     listener.run({ "SUBSCRIBE", announcementChannel });
     const auto next
@@ -349,7 +349,7 @@ void AnnouncementsTest::eachActionIsPublishedOnce()
 
 void AnnouncementsTest::recorderKeepsAColleaguesRelease()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     BlockingClient client(cli.server().socketPath());
     client.run({ "HSET", "lock:billing", "8743c9c0-0795-4907-87fd-6c719a6b4586:1", "1" });
     client.run({ "RESTORE", "lock:billing", "600000", client.run({ "DUMP", "lock:billing" }).text, "REPLACE",
@@ -394,7 +394,7 @@ void AnnouncementsTest::recorderKeepsAColleaguesRelease()
 
 void AnnouncementsTest::refusedChannelIsHarmless()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "SET", "lock:a", token, "EX", "600" });
     cli.ask({ "ACL", "SETUSER", "default", "resetchannels", "&__keyspace@0__:*", "&__redis__:invalidate" });
     const quint16 port = freeLoopbackPort();
@@ -413,11 +413,11 @@ void AnnouncementsTest::refusedChannelIsHarmless()
 
 void AnnouncementsTest::terminalShowsAColleaguesRelease()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     PseudoTerminal terminal(120, 20);
     QProcessEnvironment environment = cli.environment();
     environment.insert(u"TERM"_s, u"xterm-256color"_s);
-    const auto watch = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { u"watch"_s }, environment);
+    const auto watch = terminal.start(cliPath(), { u"watch"_s }, environment);
     QTRY_VERIFY_WITH_TIMEOUT(hasSubscriber(cli), patienceMs);
     cli.ask({ "PUBLISH", announcementChannel, messageFor("lock:a") });
     QVERIFY(terminal.waitForScreen(u"ann@laptop force-released lock:a: \"stuck\""_s));
@@ -427,7 +427,7 @@ void AnnouncementsTest::terminalShowsAColleaguesRelease()
 
 void AnnouncementsTest::eventStreamHasAnnouncementsOnRequest()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const auto plain = cli.start({ u"watch"_s, u"--json"_s });
     const auto full = cli.start({ u"watch"_s, u"--json"_s, u"--actions"_s });
     QTRY_VERIFY_WITH_TIMEOUT(cli.ask({ "PUBSUB", "NUMSUB", announcementChannel }).endsWith(" 2"), patienceMs);
@@ -456,7 +456,7 @@ void AnnouncementsTest::nobodyIsAdvisedToUndoATakeOver_data()
 void AnnouncementsTest::nobodyIsAdvisedToUndoATakeOver()
 {
     QFETCH(QByteArrayList, acquire);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     BlockingClient client(cli.server().socketPath());
     client.run(acquire);
     client.run({ "EXPIRE", "lock:billing", "30" });

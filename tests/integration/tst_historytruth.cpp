@@ -2,6 +2,7 @@
 
 // Real redis-py workers log their own holds while `lockscope-cli record` runs. The invariant: `history` reports every
 // true hold correctly, or admits that it does not know.
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/groupfixture.h"
 #include "support/tcpproxy.h"
@@ -195,7 +196,7 @@ void HistoryTruthTest::init()
     if (!notifications)
         options.notifyFlags.clear();
     m_servers = std::make_unique<GroupFixture>(2, options);
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_log.clear();
     m_hasNotifications = notifications;
     m_faultTimes.clear();
@@ -256,8 +257,8 @@ void HistoryTruthTest::start(const QString& uri)
     awaitRecorded("lock:second", 0);
     m_workers = std::make_unique<QProcess>();
     m_workers->start(testPython(),
-        { QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/loggingworkers.py"),
-            m_cli->path(QStringLiteral("master.sock")), QString::number(testSeed()) });
+        { sourceDir("/tests/integration/loggingworkers.py"), m_cli->path(QStringLiteral("master.sock")),
+            QString::number(testSeed()) });
 }
 
 void HistoryTruthTest::runHolds(int count)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QJsonArray>
@@ -21,7 +22,7 @@ private:
 
 void IncidentHistoryTest::incidentOutlivesTheProblem()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QByteArray holder = "8743c9c0-0795-4907-87fd-6c719a6b4586:1";
     BlockingClient client(cli.server().socketPath());
     client.run({ "HSET", "lock:billing", holder, "1" });
@@ -67,7 +68,7 @@ void IncidentHistoryTest::incidentOutlivesTheProblem()
 
 void IncidentHistoryTest::alertOmitsTheRecordersUser()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "ACL", "SETUSER", "observer", "on", ">pw", "~*", "&*", "+@all", "-@write" });
     cli.ask({ "SET", "lock:export", "worker-1:4711", "EX", "600" });
     QFile rules(cli.path(QStringLiteral("alerts.conf")));
@@ -88,7 +89,7 @@ void IncidentHistoryTest::alertOmitsTheRecordersUser()
 
 void IncidentHistoryTest::silenceWithoutARecorderWarns()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const auto warns = [&cli] {
         return run(cli, QStringLiteral("alerts silence lock:* --for 1h --reason test"))
             .err.contains("no running recorder");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/jobs/jobstore.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/commandcalls.h"
@@ -55,7 +56,7 @@ QByteArray pickledArqJob()
 class JobRecordsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { leave({ { "FLUSHALL" }, { "CONFIG", "RESETSTAT" } }); }
     void stalledJobsOutlastTheirLocks();
     void healthyQueuesGiveNoLead();

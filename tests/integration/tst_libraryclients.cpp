@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 #include "operations/release/acttext.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/groupfixture.h"
@@ -35,7 +36,7 @@ QByteArray firstMessage(BlockingClient& subscriber)
 class LibraryClientsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void acquireWritesNoStringAfterAHash();
     void anOwnHashLastsAsLongAsItsCommand();

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/httpvisit.h"
 #include "support/testprograms.h"
@@ -23,7 +24,7 @@ constexpr int patienceMs = 60000;
 
 QByteArray sourceText(const QString& path)
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + path);
+    QFile file(sourceDir("/") + path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
@@ -102,7 +103,7 @@ QStringList listeningAt(qint64 processId)
 class MetricsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { m_cli->ask({ "FLUSHALL" }); }
     void cleanup();
     void figuresFollowTheLocks();
@@ -264,12 +265,11 @@ void MetricsTest::promtoolFindsNoFault()
     QVERIFY(comes(recorder, "lockscope_locks{family=\"plain\",state=\"held\"} 1"));
     const Checked metrics = check(promtool, { QStringLiteral("check"), QStringLiteral("metrics") }, textOf(recorder));
     QVERIFY2(metrics.status == 0 && metrics.output.isEmpty(), metrics.output.constData());
-    const Checked rules = check(promtool,
-        { QStringLiteral("check"), QStringLiteral("rules"), QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + rulesFile });
+    const Checked rules
+        = check(promtool, { QStringLiteral("check"), QStringLiteral("rules"), sourceDir("/") + rulesFile });
     QVERIFY2(rules.status == 0, rules.output.constData());
     const Checked fired = check(promtool,
-        { QStringLiteral("test"), QStringLiteral("rules"),
-            QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/prometheus-rules-test.yml") });
+        { QStringLiteral("test"), QStringLiteral("rules"), sourceDir("/tests/integration/prometheus-rules-test.yml") });
     QVERIFY2(fired.status == 0, fired.output.constData());
 }
 
@@ -292,7 +292,7 @@ void MetricsTest::prometheusScrapesTenRecorders()
     file.write(QStringLiteral("global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
                               "rule_files: ['%1']\n"
                               "scrape_configs: [{job_name: lockscope, static_configs: [{targets: [%2]}]}]\n")
-                   .arg(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/") + rulesFile, targets.join(QLatin1Char(',')))
+                   .arg(sourceDir("/") + rulesFile, targets.join(QLatin1Char(',')))
                    .toUtf8());
     file.close();
     const quint16 port = [] {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/lockprogram.h"
 #include "support/testprograms.h"
 #include "support/tracefixture.h"
@@ -64,8 +65,8 @@ void SharedServerTest::threadsOnAPoolAreCountedExactly()
     QFETCH(QStringList, threads);
     if (QProcess::execute(testPython(), { QStringLiteral("-c"), u"import " + module }) != 0)
         QSKIP(qPrintable(library + u" is not installed"));
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
-    const QStringList arguments { QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/pooledworkers.py"),
+    TraceFixture fixture(cliPath());
+    const QStringList arguments { sourceDir("/tests/integration/pooledworkers.py"),
         QString::number(fixture.server->port()), library, connections };
     LockProgram service(testPython(), arguments + threads);
     QVERIFY2(service.says("waiting"), service.faults().constData());
@@ -83,7 +84,7 @@ void SharedServerTest::threadsOnAPoolAreCountedExactly()
 
 void SharedServerTest::onlyTheLockOfALostJobIsAbandoned()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "SADD", "shop:queues", "default", "low" });
     cli.ask({ "SADD", "shop:processes", "web-1:7:3fa8" });
     // The sought jobs are beyond the first page.
@@ -125,7 +126,7 @@ void SharedServerTest::onlyTheLockOfALostJobIsAbandoned()
 
 void SharedServerTest::everyOutputHasTheDeclaredGroups()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     QFile declarations(cli.path(QStringLiteral("families.conf")));
     QVERIFY(declarations.open(QIODevice::WriteOnly) && declarations.write("[group users]\nkey = lock:user:<name>\n") > 0
         && declarations.flush());
@@ -158,7 +159,7 @@ void SharedServerTest::everyOutputHasTheDeclaredGroups()
 
 void SharedServerTest::aRecorderFollowsDeclarationsAndMarks()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     QFile declarations(cli.path(QStringLiteral("families.conf")));
     QVERIFY(declarations.open(QIODevice::WriteOnly));
     cli.setEnvironment(QStringLiteral("LOCKSCOPE_FAMILIES_FILE"), declarations.fileName());
@@ -178,7 +179,7 @@ void SharedServerTest::aRecorderFollowsDeclarationsAndMarks()
 
 void SharedServerTest::exhaustedSemaphoresAreReportedAndClaimsAreKept()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "MSET", "pdf:semaphore", "3", "uploads", "0", "downloads", "2", "name:7", "1001" });
     fixture.client.run({ "HSET", "SEMAPHORE:mail:GRABBED", "0", "1700000000.5" });
     TracedApplication counter(fixture.server->port());

@@ -9,6 +9,7 @@
 #include "sharing/recorderclient.h"
 #include "sharing/shareserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/groupfixture.h"
 #include "support/httpvisit.h"
@@ -82,7 +83,7 @@ public:
         return found == alerts.end() ? QJsonObject() : *found;
     }
 
-    CliFixture cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture cli { cliPath() };
     const QString socket = cli.path(u"recorder.sock"_s);
     std::unique_ptr<QProcess> recorder;
 };
@@ -249,7 +250,7 @@ void SharingTest::aLaptopFindsANameInTheRecordersPast()
 void SharingTest::oneRecorderSharesSeveralDeployments()
 {
     Team team;
-    CliFixture other(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture other(cliPath());
     other.ask({ "SET", "lock:elsewhere", "worker-3:4713", "EX", "600" });
     QVERIFY(team.configure(u"service"_s, u"connections.json"_s,
         (uR"({"version":1,"connections":[{"name":"x","uris":["%1"]},{"name":"y","uris":["%2"]}]})"_s)
@@ -296,7 +297,7 @@ void SharingTest::aRecorderOfAnotherServerIsNotUsed()
 {
     Team team;
     QVERIFY(team.startRecorder());
-    CliFixture other(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture other(cliPath());
     other.ask({ "SET", "lock:local", "worker-1:4711", "EX", "600" });
     const QString history = u"history --uri "_s + other.uri();
     const auto own = other.start({ u"record"_s, u"--out"_s, other.path(u"own.lockrec"_s) });
@@ -529,8 +530,7 @@ void SharingTest::theRecordersTextsAndCommandsAreNotTrusted()
 void SharingTest::storedHoldTimesStayReadable()
 {
     HoldHistory history;
-    QVERIFY(history.addFromJson(
-        fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/integration/version1.holds.json"))));
+    QVERIFY(history.addFromJson(fileContents(sourceDir("/tests/integration/version1.holds.json"))));
     const HoldHistory::Usual usual = history.usual("lock:job:9").value_or(HoldHistory::Usual());
     QCOMPARE(usual.holds, 1003U);
     // The slow tail is 20 s, although the p99 is 200 ms.
@@ -568,8 +568,7 @@ void SharingTest::theRecordersAlertNeverHidesMore()
 void SharingTest::theServiceSharesItsSocket()
 {
     Team team;
-    const QString unit = QString::fromUtf8(
-        fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/systemd/lockscope-record@.service")));
+    const QString unit = QString::fromUtf8(fileContents(sourceDir("/resources/systemd/lockscope-record@.service")));
     const auto setting
         = [&unit](const QString& name) { return unit.section(u'\n' + name + u'=', 1).section(u'\n', 0, 0); };
     QCOMPARE(setting(u"Group"_s), u"lockscope");
@@ -590,8 +589,7 @@ void SharingTest::theServiceSharesItsSocket()
 /// Runs the container's arguments, with local paths and a loopback port.
 void SharingTest::theManifestRunsASharedRecorder()
 {
-    const QByteArray manifest
-        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/kubernetes/lockscope-recorder.yaml"));
+    const QByteArray manifest = fileContents(sourceDir("/resources/kubernetes/lockscope-recorder.yaml"));
     for (const char* setting : { "runAsNonRoot: true", "readOnlyRootFilesystem: true", "name: POD_NAMESPACE" })
         VERIFY_CONTAINS(manifest, setting);
     Team team;
@@ -617,8 +615,7 @@ void SharingTest::theManifestRunsASharedRecorder()
 
 void SharingTest::hooksAndPrometheusRulesSuggestDiagnose()
 {
-    const QString rules = QString::fromUtf8(
-        fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/monitoring/prometheus-rules.yml")));
+    const QString rules = QString::fromUtf8(fileContents(sourceDir("/resources/monitoring/prometheus-rules.yml")));
     for (const char* name : { "LockHeldLong", "LocksExpireUnderTheirHolders", "LockWaitersPileUp", "LockscopeRule" }) {
         const QString rule = rules.section(u"- alert: "_s + QLatin1StringView(name) + u'\n', 1);
         VERIFY_CONTAINS(rule.section(u"- alert: "_s, 0, 0).toUtf8(), "Run: lockscope-cli diagnose");
@@ -631,7 +628,7 @@ void SharingTest::hooksAndPrometheusRulesSuggestDiagnose()
     team.cli.ask({ "SET", "lock:billing", "worker-2:4712", "EX", "600" });
     QTRY_VERIFY_WITH_TIMEOUT(team.recorder->canReadLine(), 30'000);
     QProcess hook;
-    hook.setWorkingDirectory(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/hooks"));
+    hook.setWorkingDirectory(sourceDir("/resources/hooks"));
     hook.start(python, { u"-Bc"_s, u"import lockscope_hooks as h; print(h.details(h.read_alert()))"_s });
     hook.write(team.recorder->readLine());
     hook.closeWriteChannel();
@@ -640,9 +637,9 @@ void SharingTest::hooksAndPrometheusRulesSuggestDiagnose()
 
 void SharingTest::kubectlRunsTheRelay()
 {
-    KubeFixture kube(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    KubeFixture kube(sourceDir());
     kube.setCluster({ kubeClientPod(u"recorder-0"_s, u"10.0.0.7"_s) });
-    kube.set("pod-path", QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path().toUtf8());
+    kube.set("pod-path", QFileInfo(cliPath()).path().toUtf8());
     Team team;
     team.cli.setEnvironment(u"LOCKSCOPE_SHARE"_s, team.socket);
     QVERIFY(team.startRecorder());
@@ -660,7 +657,7 @@ void SharingTest::twoOperatorsRespondOverSsh()
     const SshFixture ssh;
     // The remote command finds the program in the PATH that the key prescribes.
     const QString keys = QFileInfo(ssh.configFile()).path() + u"/authorized_keys"_s;
-    const QByteArray programs = QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path().toUtf8();
+    const QByteArray programs = QFileInfo(cliPath()).path().toUtf8();
     QVERIFY(writeFile(
         keys, "restrict,command=\"PATH=" + programs + ":$PATH; eval $SSH_ORIGINAL_COMMAND\" " + fileContents(keys)));
     Team team;
@@ -717,7 +714,7 @@ void SharingTest::aStoredRecordingPathStaysReadable()
 {
     // The sample's path is relative, because the location of the checkout varies.
     const QString before = QDir::currentPath();
-    QVERIFY(QDir::setCurrent(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples")));
+    QVERIFY(QDir::setCurrent(sourceDir("/tests/core/recording/samples")));
     const QList<ConnectionSpec> specs { parseConnectionUri(u"redis://127.0.0.1:1"_s).value() };
     const QString pointer = standardRecording(specs) + u".path";
     const bool isCopied = QDir().mkpath(QFileInfo(pointer).path()) && QFile::copy(u"version1.lockrec.path"_s, pointer);

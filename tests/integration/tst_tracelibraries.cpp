@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/lockprogram.h"
 #include "support/testprograms.h"
 #include "support/tracefixture.h"
@@ -82,7 +83,7 @@ void TraceLibrariesTest::findsDeadlockAndOverlap()
     QFETCH(QString, probe);
     if (QProcess::execute(interpreter, { script.first(), probe }) != 0)
         QSKIP(qPrintable(QStringLiteral("%1 is not installed").arg(QLatin1StringView(QTest::currentDataTag()))));
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     const auto arguments = [&](const char* line) {
         return script + QStringList(QString::number(fixture.server->port())) + QString::fromLatin1(line).split(u' ');
     };

@@ -9,9 +9,9 @@ namespace lockscope {
 namespace {
 
 /// Empty where there is no such file; every test asks for lines that must be there.
-QList<QByteArray> linesOf(const char* path)
+QList<QByteArray> linesOf(const QString& path)
 {
-    QFile file(QString::fromUtf8(path));
+    QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll().split('\n') : QList<QByteArray>();
 }
 
@@ -19,7 +19,7 @@ bool isUserLine(const QByteArray& line) { return line.startsWith("ACL SETUSER ")
 
 } // namespace
 
-QMap<QByteArray, AclWords> aclLines(const char* file)
+QMap<QByteArray, AclWords> aclLines(const QString& file)
 {
     QMap<QByteArray, AclWords> lines;
     for (const QByteArray& line : linesOf(file)) {
@@ -29,7 +29,7 @@ QMap<QByteArray, AclWords> aclLines(const char* file)
     return lines;
 }
 
-QList<AclWords> aclLinesUnder(const char* file, const char* heading)
+QList<AclWords> aclLinesUnder(const QString& file, const char* heading)
 {
     QList<AclWords> lines;
     bool isWanted = false;
@@ -44,7 +44,7 @@ QList<AclWords> aclLinesUnder(const char* file, const char* heading)
 
 AclWords grantsOf(const AclWords& line) { return line.mid(3); }
 
-AclWords libraryGrants(const char* file)
+AclWords libraryGrants(const QString& file)
 {
     AclWords grants;
     static const QRegularExpression row(QStringLiteral("^\\|[^|]+\\| `([~&][^`]+)` \\|$"));

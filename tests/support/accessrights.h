@@ -17,13 +17,13 @@ inline constexpr const char* tracker = "lockscope-tracker";
 using AclWords = QList<QByteArray>;
 
 /// The lines that make a user (`ACL SETUSER NAME reset …`), by user.
-[[nodiscard]] QMap<QByteArray, AclWords> aclLines(const char* file);
+[[nodiscard]] QMap<QByteArray, AclWords> aclLines(const QString& file);
 /// The ACL SETUSER lines below one heading, in their order.
-[[nodiscard]] QList<AclWords> aclLinesUnder(const char* file, const char* heading);
+[[nodiscard]] QList<AclWords> aclLinesUnder(const QString& file, const char* heading);
 /// What such a line grants: its words behind the name of the user.
 [[nodiscard]] AclWords grantsOf(const AclWords& line);
 /// The keys and channels of single libraries, as the table names them: `~redisson_lock_queue:* …`.
-[[nodiscard]] AclWords libraryGrants(const char* file);
+[[nodiscard]] AclWords libraryGrants(const QString& file);
 /// The line as a reader adapts it: another database and, where wanted, every key.
 [[nodiscard]] AclWords adapted(AclWords words, int database, bool everyKey);
 

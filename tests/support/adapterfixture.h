@@ -12,7 +12,7 @@ namespace lockscope {
 /// Runs `stress` with scriptedadapter.py or a shipped adapter.
 class AdapterFixture : public CliFixture {
 public:
-    /// `program`: LOCKSCOPE_CLI; `sources`: LOCKSCOPE_SOURCE_DIR.
+    /// `program`: cliPath(); `sources`: sourceDir().
     AdapterFixture(QString program, QString sources)
         : CliFixture(std::move(program))
         , m_sources(std::move(sources))

@@ -8,7 +8,7 @@ namespace lockscope {
 /// `record --alerts` against a private server, with a rules file and a hook that logs every message.
 class AlertFixture {
 public:
-    /// `program`: LOCKSCOPE_CLI.
+    /// `program`: cliPath().
     explicit AlertFixture(const QString& program);
     ~AlertFixture(); ///< stops the recorder
     Q_DISABLE_COPY_MOVE(AlertFixture)

@@ -26,7 +26,7 @@ struct CliResult {
 /// The real program against a private server, with an audit log in a temporary folder.
 class CliFixture {
 public:
-    /// `program`: LOCKSCOPE_CLI.
+    /// `program`: cliPath().
     explicit CliFixture(QString program);
 
     [[nodiscard]] SandboxServer& server() { return *m_server; }

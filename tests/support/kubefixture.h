@@ -55,11 +55,11 @@ inline QJsonObject kubeSecret(const QByteArray& password)
 /// Puts scriptedkubectl.py into $PATH for as long as it lives. The current context is `staging`.
 class KubeFixture {
 public:
-    /// `sourceDir`: LOCKSCOPE_SOURCE_DIR.
-    explicit KubeFixture(const QString& sourceDir)
+    /// `sources`: sourceDir().
+    explicit KubeFixture(const QString& sources)
         : m_path(qgetenv("PATH"))
     {
-        QFile::link(sourceDir + QStringLiteral("/tests/support/scriptedkubectl.py"), path("kubectl"));
+        QFile::link(sources + QStringLiteral("/tests/support/scriptedkubectl.py"), path("kubectl"));
         qputenv("PATH", QByteArray(m_folder.path().toUtf8() + ':' + m_path));
         qputenv("SCRIPTED_KUBECTL", m_folder.path().toUtf8());
         set("current-context", "staging");

@@ -15,7 +15,7 @@ namespace lockscope {
 struct LiveWindow {
     static constexpr int patienceMs = 30'000;
 
-    /// `program`: LOCKSCOPE_CLI.
+    /// `program`: cliPath().
     explicit LiveWindow(const QString& program, const QByteArray& rules = {})
         : cli(program)
     {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Errors and notes must name the real cause.
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QJsonArray>
@@ -10,7 +11,7 @@ using namespace lockscope;
 class CliCausesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void busyServerNamesTheKillCommand_data();
     void busyServerNamesTheKillCommand();
     void lostLockNamesTheRefusedRenewal_data();

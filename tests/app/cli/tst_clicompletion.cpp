@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testprograms.h"
@@ -28,7 +29,7 @@ private:
         R"(lock:2:it's "q" \n \\ \' \$ !! a!b $HOME ~ * ? {a,b} [c] #&|<>%self @=)"
         "\xe5\xba\x93",
         "lock:3:\xff\t\n\\x41 x" };
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
     int m_runs = 0;
 };
 
@@ -41,7 +42,7 @@ void CliCompletionTest::initTestCase()
 QProcessEnvironment CliCompletionTest::shellEnvironment() const
 {
     QProcessEnvironment environment = m_cli.environment();
-    const QString programs = QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path();
+    const QString programs = QFileInfo(cliPath()).path();
     environment.insert(QStringLiteral("PATH"), programs + u':' + environment.value(QStringLiteral("PATH")));
     environment.insert(QStringLiteral("HOME"), m_cli.path({}));
     environment.insert(QStringLiteral("TERM"), QStringLiteral("xterm"));

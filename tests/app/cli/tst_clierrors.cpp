@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
@@ -29,7 +30,7 @@ void CliErrorsTest::theyNameTheNextStep()
 {
     QFETCH(const QString, typed);
     QFETCH(const QByteArray, told);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const CliResult result = cli.run(typed.split(QLatin1Char(' ')));
     QCOMPARE(result.status, 2);
     QVERIFY2(result.err.endsWith(QByteArray(told + '\n')), result.err.constData());

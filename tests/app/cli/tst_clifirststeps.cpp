@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
@@ -34,7 +35,7 @@ private:
 
 void CliFirstStepsTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
     m_cli->clearEnvironment(u"LOCKSCOPE_FAMILIES_FILE"_s);
     m_cli->clearEnvironment(u"LOCKSCOPE_ALERTS_FILE"_s);

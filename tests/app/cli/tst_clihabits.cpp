@@ -2,6 +2,7 @@
 #include "base/text/bytetext.h"
 #include "cli/commandline.h"
 #include "cli/tui/boardtexts.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testauthority.h"
@@ -63,7 +64,7 @@ private:
 
 void CliHabitsTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
     m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm"));
     m_cli->setEnvironment(QStringLiteral("LC_ALL"), QStringLiteral("C.UTF-8"));
@@ -74,7 +75,7 @@ void CliHabitsTest::init()
 QString CliHabitsTest::listOnTerminal(const QString& line, int columns)
 {
     PseudoTerminal terminal(columns, 50);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), words(line), m_cli->environment());
+    const auto process = terminal.start(cliPath(), words(line), m_cli->environment());
     if (!terminal.waitFor("keys scanned") || CliFixture::finish(*process).status != 0)
         return {};
     const QString all = QString::fromUtf8(terminal.output()).section(QStringLiteral("lockscope-cli: "), 0, 0);
@@ -237,7 +238,7 @@ void CliHabitsTest::askpassAsksBeforeConnecting()
     const QString line = QStringLiteral("list --user ops --askpass");
     QVERIFY(run(line, "Zebra77\n").out.contains("lock:a"));
     PseudoTerminal terminal(80, 24);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), words(line), m_cli->environment());
+    const auto process = terminal.start(cliPath(), words(line), m_cli->environment());
     QVERIFY(terminal.waitFor("Password for"));
     terminal.type("Zebra77\n");
     QVERIFY(terminal.waitFor("lock:a"));
@@ -424,7 +425,7 @@ void CliHabitsTest::waitingShowsProgress()
     QFETCH(const QString, status);
     const auto piped = m_cli->start(words(line));
     PseudoTerminal terminal(80, 24);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), words(line), m_cli->environment());
+    const auto process = terminal.start(cliPath(), words(line), m_cli->environment());
     QVERIFY(terminal.waitForScreen(status));
     terminal.type("\x03");
     QVERIFY(terminal.waitUntilGone(status));
@@ -445,8 +446,7 @@ void CliHabitsTest::showPrintsAUsableFingerprint()
 void CliHabitsTest::terminalUiHelpFitsEightyColumns()
 {
     PseudoTerminal terminal(80, 24);
-    const auto process
-        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, m_cli->environment());
+    const auto process = terminal.start(cliPath(), { QStringLiteral("watch") }, m_cli->environment());
     QVERIFY(terminal.waitForScreen(QStringLiteral("lock:a")));
     terminal.type("?");
     QVERIFY2(terminal.waitForScreen(QStringLiteral("how the hold ended")), qPrintable(terminal.picture().text()));
@@ -500,8 +500,7 @@ void CliHabitsTest::showAndTheQuickStartPointToDiagnose()
     QVERIFY(m_cli->run({}).err.contains("lockscope-cli diagnose"));
     QVERIFY(run(QStringLiteral("show lock:a")).out.contains("run: lockscope-cli diagnose lock:a --uri "));
     PseudoTerminal terminal(70, 24);
-    const auto process
-        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), words(QStringLiteral("show lock:a")), m_cli->environment());
+    const auto process = terminal.start(cliPath(), words(QStringLiteral("show lock:a")), m_cli->environment());
     QVERIFY(terminal.waitFor("\nlockscope-cli diagnose lock:a --uri "));
     QCOMPARE(CliFixture::finish(*process).status, 0);
 }

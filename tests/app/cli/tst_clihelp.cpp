@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
 #include "cli/session/sharedoptions.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
@@ -41,14 +42,14 @@ void CliHelpTest::write(const QString& name, const QByteArray& text)
 
 void CliHelpTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
-    const QString programs = QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path();
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    const QString programs = QFileInfo(cliPath()).path();
     m_cli->setEnvironment(QStringLiteral("PATH"), programs + QLatin1Char(':') + qEnvironmentVariable("PATH"));
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
     write(QStringLiteral("backup.sh"), "#!/bin/sh\n");
     write(QStringLiteral("start-workers.sh"), "#!/bin/sh\n");
     write(QStringLiteral("families.conf"), "[family billing]\nkey = billing:<order>:lock\n");
-    m_billing = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_billing = std::make_unique<CliFixture>(cliPath());
     QVERIFY(QDir().mkpath(m_cli->path(QStringLiteral("config/lockscope"))));
     write(QStringLiteral("config/lockscope/connections.json"),
         R"({"version": 1, "connections": [{"name": "orders", "uris": [")" + m_cli->uri().toUtf8()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/scriptedserver.h"
 #include "support/testsupport.h"
@@ -35,7 +36,7 @@ private:
 
 void CliHostileTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->ask({ "SET", key, token, "PX", "600000" });
     m_cli->ask({ "HSET", "lock:h" + evil, "b983c153-7421-469a-addb-44fb92259a1b:31", "1" });
     m_cli->ask({ "PEXPIRE", "lock:h" + evil, "600000" });

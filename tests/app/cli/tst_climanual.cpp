@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testprograms.h"
@@ -26,7 +27,7 @@ private:
     /// As the words stand at the end of a line with what is typed of them.
     [[nodiscard]] QByteArrayList wordsFor(const QString& line);
 
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
 };
 
 QByteArrayList CliManualTest::wordsFor(const QString& line)
@@ -170,7 +171,7 @@ void CliManualTest::aShellCompletesAKey()
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(m_cli.run({ QStringLiteral("manual"), shell }).out) > 0);
     file.close();
     QProcessEnvironment environment = m_cli.environment();
-    const QString programs = QFileInfo(QStringLiteral(LOCKSCOPE_CLI)).path();
+    const QString programs = QFileInfo(cliPath()).path();
     environment.insert(QStringLiteral("PATH"), programs + QLatin1Char(':') + environment.value(QStringLiteral("PATH")));
     environment.insert(QStringLiteral("HOME"), m_cli.path(QStringLiteral("home")));
     environment.insert(QStringLiteral("TERM"), QStringLiteral("xterm"));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testfiles.h"
 
@@ -59,7 +60,7 @@ public:
         return folder.filePath(folder.entryList({ u'*' + ending }).value(0));
     }
 
-    CliFixture cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture cli { cliPath() };
 
 private:
     std::unique_ptr<QProcess> m_recorder;

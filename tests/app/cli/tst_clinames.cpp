@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/tcpproxy.h"
 #include "support/tracefixture.h"
 #include "support/writtenrecording.h"
@@ -36,7 +37,7 @@ private Q_SLOTS:
 
 void CliNamesTest::historyTakesAKeyAPatternOrAName()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     const QString file = fixture.cli.path(QStringLiteral("a.lockrec"));
     {
         WrittenRecording written(file, QDateTime::currentMSecsSinceEpoch() - 60'000);
@@ -71,7 +72,7 @@ void CliNamesTest::historyTakesAKeyAPatternOrAName()
 
 void CliNamesTest::listAndShowNameSimilarKeys()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "job-lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
     fixture.client.run({ "SELECT", "4" });
     fixture.client.run({ "SET", "WEEKLY_INVOICE", "1" });
@@ -86,7 +87,7 @@ void CliNamesTest::listAndShowNameSimilarKeys()
 
 void CliNamesTest::diagnoseReportsTheMatchesAndTheRest()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SELECT", "2" });
     fixture.client.run({ "SET", "nightly_report:state", "done" });
     fixture.client.run({ "SELECT", "0" });
@@ -123,7 +124,7 @@ void CliNamesTest::diagnoseReportsTheMatchesAndTheRest()
 
 void CliNamesTest::diagnoseTellsTheStoryOfAKeyThatAppears()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     TracedApplication holder(fixture.server->port());
     TracedApplication waiter(fixture.server->port());
     const auto process
@@ -142,7 +143,7 @@ void CliNamesTest::diagnoseTellsTheStoryOfAKeyThatAppears()
 
 void CliNamesTest::aMatchOnALostServerShowsWhenItWasHeld()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "job-lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
     const auto process
         = fixture.cli.start(QStringLiteral("diagnose weekly-invoice --yes --force --duration 9s").split(u' '));
@@ -155,7 +156,7 @@ void CliNamesTest::aMatchOnALostServerShowsWhenItWasHeld()
 
 void CliNamesTest::aLockInAnotherDatabaseIsNoAllClear()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "DEBUG", "POPULATE", "20000", "cache:page", "16" });
     fixture.client.run({ "SET", "state:weeklyInvoice", "done" });
     TracedApplication job(fixture.server->port());
@@ -175,7 +176,7 @@ void CliNamesTest::aLockInAnotherDatabaseIsNoAllClear()
 
 void CliNamesTest::aLargeDatabaseDoesNotDelayASmallOne()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "DEBUG", "POPULATE", "1000000", "cache:page", "16" });
     fixture.client.run({ "SELECT", "3" });
     fixture.client.run({ "SET", "lock:weeklyInvoice", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
@@ -192,7 +193,7 @@ void CliNamesTest::aLargeDatabaseDoesNotDelayASmallOne()
 
 void CliNamesTest::aProvenOverlapIsRemembered()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     TracedApplication first(fixture.server->port());
     TracedApplication second(fixture.server->port());
     const auto process = fixture.cli.start(QStringLiteral("diagnose --yes --force --duration 8s").split(u' '));

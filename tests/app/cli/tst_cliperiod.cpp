@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/tracefixture.h"
 
 #include <QJsonArray>
@@ -39,7 +40,7 @@ private Q_SLOTS:
 
 void CliPeriodTest::evidenceDoesNotSurviveARestart()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "lock:nightly", "1", "PX", "200000" });
     {
         TracedApplication waiter(fixture.server->port());
@@ -63,7 +64,7 @@ void CliPeriodTest::evidenceDoesNotSurviveARestart()
 
 void CliPeriodTest::aPatternKeepsItsAbandonedLocks()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     for (const QByteArray& key : QByteArrayList { "lock:import:1", "lock:import:2", "lock:other" }) {
         fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b" });
         fixture.client.run(
@@ -80,7 +81,7 @@ void CliPeriodTest::aPatternKeepsItsAbandonedLocks()
 
 void CliPeriodTest::reportsAFlushErrorsAndGroups()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     TracedApplication application(fixture.server->port());
     application.tryLock("lock:report", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b");
     QTimer work;
@@ -105,7 +106,7 @@ void CliPeriodTest::reportsAFlushErrorsAndGroups()
 
 void CliPeriodTest::aKeyListsItsHolds()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     TracedApplication application(fixture.server->port());
     QTimer job;
     int step = 0;
@@ -123,7 +124,7 @@ void CliPeriodTest::aKeyListsItsHolds()
 
 void CliPeriodTest::aTraceNamesTheClientOfEachHold()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     TracedApplication first(fixture.server->port());
     TracedApplication second(fixture.server->port());
     const auto process
@@ -145,7 +146,7 @@ void CliPeriodTest::aTraceNamesTheClientOfEachHold()
 
 void CliPeriodTest::anOldPossibleLockIsALead()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "job:lock", "false" });
     QVERIFY(!runPeriodCommand(fixture, "list").out.contains("job:lock"));
     QVERIFY(runPeriodCommand(fixture, "list --possible").out.contains("job:lock"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/platform/processtree.h"
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/secretsearch.h"
@@ -54,7 +55,7 @@ struct GuardedServer {
     {
         auto process = std::make_unique<QProcess>();
         process->setProcessEnvironment(environment);
-        process->start(QStringLiteral(LOCKSCOPE_CLI), arguments);
+        process->start(cliPath(), arguments);
         return process;
     }
 };
@@ -155,7 +156,7 @@ void CliSecretsTest::inTheWrongPlace()
     for (const QStringList& command : commands) {
         QProcess process;
         process.setProcessEnvironment(home.environment());
-        process.start(QStringLiteral(LOCKSCOPE_CLI), command);
+        process.start(cliPath(), command);
         const CliResult result = CliFixture::finish(process);
         QCOMPARE(result.status, 2);
         QVERIFY2(!result.out.contains(secret) && !result.err.contains(secret), result.err.constData());
@@ -167,8 +168,8 @@ void CliSecretsTest::refusedInThePlaceOfAUser()
     GuardedServer guarded;
     guarded.client->run({ "CONFIG", "SET", "requirepass", "the-right-one" });
     PseudoTerminal terminal(100, 30);
-    const auto process = terminal.start(
-        QStringLiteral(LOCKSCOPE_CLI), watching + QStringList { guarded.uri(secret) }, guarded.home.environment());
+    const auto process
+        = terminal.start(cliPath(), watching + QStringList { guarded.uri(secret) }, guarded.home.environment());
     QVERIFY2(terminal.waitFor("Password for redis://***@127.0.0.1"), terminal.output().constData());
     // It was no user either: what is typed now is the default user's.
     terminal.type("the-right-one\n");
@@ -232,8 +233,8 @@ void CliSecretsTest::typedAtThePrompt()
 {
     GuardedServer guarded;
     PseudoTerminal terminal(100, 30);
-    const auto process = terminal.start(
-        QStringLiteral(LOCKSCOPE_CLI), watching + QStringList { guarded.uri("ops") }, guarded.home.environment());
+    const auto process
+        = terminal.start(cliPath(), watching + QStringList { guarded.uri("ops") }, guarded.home.environment());
     QVERIFY2(terminal.waitFor("Password for"), terminal.output().constData());
     terminal.type(secret + '\n');
     QVERIFY2(terminal.waitFor("lock:a"), terminal.output().constData());

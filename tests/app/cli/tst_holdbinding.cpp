@@ -6,6 +6,7 @@
 #include "operations/release/holdcondition.h"
 #include "operations/release/releaseselection.h"
 #include "support/awkwardbytes.h"
+#include "support/buildpaths.h"
 #include "support/realshell.h"
 #include "support/testseed.h"
 
@@ -19,7 +20,7 @@ using namespace std::chrono_literals;
 class HoldBindingTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void filterIsCheckedBeforeEachRelease_data();
     void filterIsCheckedBeforeEachRelease();
     void rowsOfALiveTableAreCheckedAgain();
@@ -47,8 +48,7 @@ private:
     }
     CliResult paste(const QString& command)
     {
-        return runInShell(
-            *m_cli, QStringLiteral(LOCKSCOPE_CLI), QStringLiteral("sh"), command + u" --yes --watch-after 0");
+        return runInShell(*m_cli, cliPath(), QStringLiteral("sh"), command + u" --yes --watch-after 0");
     }
     void putOld(const QByteArray& key, const QByteArray& token); ///< without a TTL, and idle for two hours
     /// Without a TTL if `ttl` is 0.
@@ -226,8 +226,7 @@ void HoldBindingTest::printedKeysParseBack()
         }
         script += u"words " + releaseOf(locks).command.section(u' ', 1) + u'\n';
     }
-    const QString printed
-        = QString::fromUtf8(runInShell(*m_cli, QStringLiteral(LOCKSCOPE_CLI), QStringLiteral("sh"), script).out);
+    const QString printed = QString::fromUtf8(runInShell(*m_cli, cliPath(), QStringLiteral("sh"), script).out);
     const QStringList commands = printed.split(QStringLiteral("\nEND\n"), Qt::SkipEmptyParts);
     QCOMPARE(commands.size(), wanted.size());
     for (qsizetype i = 0; i < commands.size(); ++i) {

@@ -5,6 +5,7 @@
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "support/buildpaths.h"
 #include "support/messagetexts.h"
 #include "support/steppedclock.h"
 #include "support/testfiles.h"
@@ -326,9 +327,8 @@ void TestAlertJudge::aNewHoldInheritsNoAlertAcrossARestart()
         const LockRecord stuck = watch.slow("orders:1", "1");
         watch.change(stuck);
         watch.wait(2min);
-        const QByteArray saved = isSample
-            ? fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/alerts/memory-1.json"))
-            : watch.judge().memory(watch.moment());
+        const QByteArray saved = isSample ? fileContents(sourceDir("/tests/core/alerts/memory-1.json"))
+                                          : watch.judge().memory(watch.moment());
         watch.wait(5min);
         watch.restart(shippedAlertRules(), saved);
         watch.setLink(LinkState::Ready, false);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/hookrunner.h"
 #include "alerts/noticejson.h"
+#include "support/buildpaths.h"
 #include "support/httpreceiver.h"
 
 #include <QFile>
@@ -107,10 +108,7 @@ QDateTime endOf(const QJsonValue& alert)
     return QDateTime::fromString(alert[QStringLiteral("endsAt")].toString(), Qt::ISODateWithMs);
 }
 
-QString example(const char* name)
-{
-    return QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/hooks/") + QString::fromLatin1(name);
-}
+QString example(const char* name) { return sourceDir("/resources/hooks/") + QString::fromLatin1(name); }
 
 } // namespace
 

@@ -6,6 +6,7 @@
 #include "monitor/releaseadvice.h"
 #include "recording/recordedincident.h"
 #include "support/assessedlocks.h"
+#include "support/buildpaths.h"
 #include "support/replay/replay.h"
 
 #include <QRegularExpression>
@@ -103,7 +104,7 @@ QString rememberedAdvice(AssessedLocks& locks)
 class AdviceTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_scenarios = readScenarios(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/scenarios")); }
+    void initTestCase() { m_scenarios = readScenarios(sourceDir("/tests/scenarios")); }
     void noAdviceDoesHarm_data();
     void noAdviceDoesHarm();
     void dataIsNeverReleased_data();

@@ -4,6 +4,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "support/assessedlocks.h"
+#include "support/buildpaths.h"
 #include "support/testseed.h"
 
 #include <QFile>
@@ -341,7 +342,7 @@ void EvidenceLedgerTest::aRefusedClientIsNotGuessedToBeTheHolder()
 
 void EvidenceLedgerTest::readsTheSampleFile()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/assessment/evidence-1.json"));
+    QFile file(sourceDir("/tests/core/assessment/evidence-1.json"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     AssessedLocks locks;
     locks.clock.advance(3s);
@@ -396,7 +397,7 @@ void EvidenceLedgerTest::survivesDamagedFiles()
 
 void EvidenceLedgerTest::readsTheFieldsThatWereAddedToVersionOne()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/assessment/evidence-1-extended.json"));
+    QFile file(sourceDir("/tests/core/assessment/evidence-1-extended.json"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     AssessedLocks locks;
     const QByteArray saved = evidenceToJson(evidenceFromJson(file.readAll(), locks.now()).value(), locks.now());

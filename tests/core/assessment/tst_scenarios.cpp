@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
 #include "locks/names/keypattern.h"
+#include "support/buildpaths.h"
 #include "support/replay/replay.h"
 #include "support/testseed.h"
 
@@ -277,7 +278,7 @@ private:
 
 void ScenariosTest::initTestCase()
 {
-    m_scenarios = readScenarios(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/scenarios"));
+    m_scenarios = readScenarios(sourceDir("/tests/scenarios"));
     QVERIFY(m_scenarios.size() >= 60);
     m_seed = testSeed();
 }

@@ -3,6 +3,7 @@
 #include "connections/connectionimport.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testseed.h"
 
@@ -425,8 +426,7 @@ void SavedConnectionsTest::hostileExportsAreSafe()
 
 void SavedConnectionsTest::theSampleWithARecorderOpens()
 {
-    const QByteArray sample
-        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/connections/samples/version1-recorder.json"));
+    const QByteArray sample = fileContents(sourceDir("/tests/core/connections/samples/version1-recorder.json"));
     const Result<SavedConnections> saved = parseSavedConnections(sample);
     QVERIFY(saved && saved->faults.isEmpty() && saved->doubts.isEmpty());
     QCOMPARE(saved->connections.value(0).recorder, u"ssh://ops.example/run/lockscope/shop.sock");

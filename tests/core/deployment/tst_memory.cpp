@@ -9,6 +9,7 @@
 #include "deployment/memory/recordedgroups.h"
 #include "recording/incidentfile.h"
 #include "support/assessedlocks.h"
+#include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testseed.h"
 #include "watch/holds/earlierholds.h"
@@ -277,7 +278,7 @@ void MemoryTest::aGroupIsRegularIfItsLongestPauseRecurs()
 
 void MemoryTest::readsTheSampleFiles()
 {
-    const QString samples = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/");
+    const QString samples = sourceDir("/tests/core/recording/samples/");
     const EvidenceMoment now { SteadyTime() + 100h, 1'798'000'060'000 };
     const StoredAges ages = readAges(samples + u"version1.ages.json", now).value_or(StoredAges());
     QCOMPARE(ages.servers.value(0).runId, "5c1d0e9f");
@@ -306,8 +307,7 @@ void MemoryTest::survivesDamagedAges()
 {
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"ages.json"_s);
-    const QByteArray sample
-        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.ages.json"));
+    const QByteArray sample = fileContents(sourceDir("/tests/core/recording/samples/version1.ages.json"));
     const QByteArrayList insertions { "9", "-", "e30", "99999999", "\"", "[", "," };
     const EvidenceMoment now { SteadyTime() + 100h, 1'798'000'060'000 };
     QRandomGenerator random(testSeed());
@@ -325,8 +325,7 @@ void MemoryTest::keepsTheLatestLeadOfEachGroupForADay()
     constexpr qint64 nowMs = 1'798'000'060'000;
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"leads.json"_s);
-    QVERIFY(
-        QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.leads.json"), file));
+    QVERIFY(QFile::copy(sourceDir("/tests/core/recording/samples/version1.leads.json"), file));
     const auto stored = [&file](qint64 atMs) { return readLeads(file, atMs).value_or(StoredLeads()); };
     const RememberedLead sample = stored(nowMs).leads.value(0);
     QCOMPARE(sample.keys, QByteArrayList { "lock:thumbnail:\xff" });
@@ -357,8 +356,7 @@ void MemoryTest::survivesDamagedLeads()
     constexpr qint64 nowMs = 1'798'000'060'000;
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"leads.json"_s);
-    const QByteArray sample
-        = fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.leads.json"));
+    const QByteArray sample = fileContents(sourceDir("/tests/core/recording/samples/version1.leads.json"));
     const QByteArrayList insertions { "9", "-", "e30", "99999999", "\"", "[", "," };
     QRandomGenerator random(testSeed());
     for (int round = 0; round < 500; ++round) {

@@ -5,6 +5,7 @@
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/familyfixture.h"
 #include "support/testsupport.h"
 
@@ -63,7 +64,7 @@ private:
 
 namespace {
 
-const QString fixtureFolder = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/fixtures/");
+const QString fixtureFolder = sourceDir("/tests/core/families/fixtures/");
 
 QByteArrayList texts(const Answer& answer)
 {

@@ -2,6 +2,7 @@
 
 // resources/families.md is what the families say of themselves. With --update this program writes it.
 #include "families/familyregistry.h"
+#include "support/buildpaths.h"
 #include "support/familytable.h"
 
 #include <QFile>
@@ -20,7 +21,7 @@ private Q_SLOTS:
 
 namespace {
 
-const QString tableFile = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/families.md");
+const QString tableFile = sourceDir("/resources/families.md");
 
 bool update()
 {

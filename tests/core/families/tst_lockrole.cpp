@@ -4,6 +4,7 @@
 
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
+#include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testseed.h"
 
@@ -214,7 +215,7 @@ void LockRoleTest::deadlinesAreReadInAnyUnit()
 
 void LockRoleTest::theSampleFileIsRead()
 {
-    declareGroups(fileContents(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/groups-1.conf")));
+    declareGroups(fileContents(sourceDir("/tests/core/families/groups-1.conf")));
     QCOMPARE(roleText("lock:tenant:acme:poller"), u"leader/declared");
     QCOMPARE(roleText("lock:region:eu:poller"), u"leader/declared");
     QCOMPARE(roleText("lock:page:7"), u"none/declared");

@@ -5,6 +5,7 @@
 #include "recording/incidentfile.h"
 #include "recording/incidentwriter.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "support/buildpaths.h"
 #include "support/steppedclock.h"
 
 #include <QTemporaryDir>
@@ -297,8 +298,8 @@ void IncidentsTest::oldIncidentsAreDeleted()
 
 void IncidentsTest::fileOfVersionOneOpens()
 {
-    QVERIFY(QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.incidents.json"),
-        incidentFileOf(recording())));
+    QVERIFY(
+        QFile::copy(sourceDir("/tests/core/recording/samples/version1.incidents.json"), incidentFileOf(recording())));
     const RecordedIncident incident = stored().value(0);
     QCOMPARE(incident.kind, ProblemKind::Abandoned);
     QCOMPARE(incident.severity, TraceSeverity::Critical);

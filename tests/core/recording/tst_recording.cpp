@@ -8,6 +8,7 @@
 #include "recording/recordinghead.h"
 #include "recording/replay.h"
 #include "reports/recordingjson.h"
+#include "support/buildpaths.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
 #include "support/testfiles.h"
@@ -818,8 +819,7 @@ void RecordingTest::whoeverReadsCanBeStopped()
 // As it was written once; it stays as it is, and so does what it tells.
 void RecordingTest::aFileOfVersionOneOpens()
 {
-    Result<Recording> recording
-        = Recording::open(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec"));
+    Result<Recording> recording = Recording::open(sourceDir("/tests/core/recording/samples/version1.lockrec"));
     VERIFY_RESULT(recording);
     const LockHistory all = historyOf(*recording, {});
     QCOMPARE(all.intervals.size(), size_t(3));
@@ -1051,7 +1051,7 @@ void RecordingTest::aFileOfVersionOneIsContinued()
 {
     m_writer.reset();
     QFile::remove(path());
-    QVERIFY(QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec"), path()));
+    QVERIFY(QFile::copy(sourceDir("/tests/core/recording/samples/version1.lockrec"), path()));
     QVERIFY(QFile::setPermissions(path(), QFile::ReadOwner | QFile::WriteOwner));
     const QByteArrayList before = answerOf(path(), {});
     begin();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockscripts.h"
 #include "redis/commandflags.h"
+#include "support/buildpaths.h"
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
 #include "support/steppedclock.h"
@@ -241,7 +242,7 @@ static QString readSource(const QString& path)
 /// gate; whoever makes a link must name one; and gates are made where a deployment begins, nowhere else.
 void WriteAccessTest::everyWayToTheServerHasAGate()
 {
-    const QString root = QStringLiteral(LOCKSCOPE_SOURCE_DIR);
+    const QString root = sourceDir();
     for (const char* header : { "connection", "subscriber", "serverlink" }) {
         const QString text = readSource(root + QStringLiteral("/core/redis/link/%1.h").arg(QLatin1StringView(header)));
         static const QRegularExpression constructor(

@@ -2,6 +2,7 @@
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
+#include "support/buildpaths.h"
 #include "support/monitorcapture.h"
 #include "support/testseed.h"
 #include "trace/traceanalysis.h"
@@ -369,7 +370,7 @@ void TraceAnalysisTest::redissonLateUnlock()
 
 void TraceAnalysisTest::recordedNodeLibraries()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/watch/captures/node.txt"));
+    QFile file(sourceDir("/tests/core/watch/captures/node.txt"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const TraceReport report = analyse(file.readAll());
     const auto hosts = [](const QByteArray& text) {

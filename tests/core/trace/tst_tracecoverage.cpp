@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/topology/topologymap.h"
 #include "reports/tracejson.h"
+#include "support/buildpaths.h"
 #include "support/clusterfixture.h"
 #include "support/monitorcapture.h"
 #include "support/sentinelfixture.h"
@@ -217,7 +218,7 @@ void TraceCoverageTest::namesForeignFormats()
 
 void TraceCoverageTest::admitsUnreadableKeys()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "lock:b:1", firstHolderToken });
     fixture.client.run({ "ACL", "SETUSER", "default", "resetkeys", "~lock:a:*" });
     QCOMPARE(blindSpotKinds(fixture.trace(QStringLiteral("lock:b:1 --force --duration 2s"))),
@@ -233,7 +234,7 @@ void TraceCoverageTest::followsAClusterNodeAndAdmitsASlotMove()
     QVERIFY(cluster.waitUntilOk());
     const QByteArray key = cluster.keyOn(1, "lock:");
     cluster.set(1, key, firstHolderToken);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QString uri = u"redis://" + cluster.nameOf(0);
     for (const QString& scope : { QString::fromLatin1(key), QStringLiteral("--quiet") }) {
         const CliResult result = cli.run(traceWords(uri, scope + u" --json --duration 1s"));
@@ -260,7 +261,7 @@ void TraceCoverageTest::followsASentinelAndAdmitsReplicaAndFailover()
     SentinelFixture sentinels;
     QVERIFY(sentinels.waitUntilSettled());
     sentinels.servers().run(0, { "SET", "lock:a", firstHolderToken });
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QString sentinel = u"redis://" + sentinels.spec().endpoints.last().text();
     const CliResult followed = cli.run(traceWords(sentinel, QStringLiteral("lock:a --json --duration 1s")));
     QVERIFY2(followed.json()[u"complete"].toBool() && !tracedEntry(followed, "locks", "key", "lock:a").isEmpty(),

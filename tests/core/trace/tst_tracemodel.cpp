@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
+#include "support/buildpaths.h"
 #include "support/monitorcapture.h"
 #include "support/tracefixture.h"
 #include "trace/traceanalysis.h"
@@ -137,7 +138,7 @@ private Q_SLOTS:
 // scripts/try-servers.sh runs this against other versions of Redis and Valkey.
 void TraceModelTest::tableCoversTheServersCommands()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     const auto namesIn = [&fixture](const char* category) {
         QByteArrayList names;
         for (const auto reply = fixture.client.run({ "ACL", "CAT", category }); const auto& name : reply.items)
@@ -477,7 +478,7 @@ void TraceModelTest::processesDeadlockThroughRenewals()
 
 void TraceModelTest::liveFieldLockAndFreeSession()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     const QByteArray results = "huey.results.shop";
     const QByteArray session = "PHPREDIS_SESSION:k3v9q1t7m2c8r5n0b4x6z1h8dj_LOCK";
     QByteArrayList fill { "HSET", results, "shop.lock.reports", "1" };

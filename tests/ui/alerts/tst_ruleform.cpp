@@ -5,6 +5,7 @@
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "locktable/filterbar.h"
+#include "support/buildpaths.h"
 #include "ui/livewindow.h"
 
 #include <QCheckBox>
@@ -102,7 +103,7 @@ void RuleFormTest::deletingARuleKeepsItsComments()
 
 void RuleFormTest::aFilterBecomesAnAlertThatTheCliShows()
 {
-    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    LiveWindow live(cliPath());
     live.hold("lock:invoice:1", "worker-1:1");
     live.hold("lock:order:1", "worker-2:1");
     QVERIFY(live.waitForScan());
@@ -136,7 +137,7 @@ void RuleFormTest::editsKeepCommentsAndUnknownKeys()
 {
     const QByteArray before = "# Owned by SRE\n[rule slow] ; see the runbook\nfilter=lock:a  # why\nteam = payments\n\n"
                               "# pager\n[hook page]\ncommand = cat\n";
-    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI), before);
+    const LiveWindow live(cliPath(), before);
     live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     type(live, "ruleFilter", u"lock:b"_s);
@@ -148,7 +149,7 @@ void RuleFormTest::editsKeepCommentsAndUnknownKeys()
 
 void RuleFormTest::aDefaultRuleKeepsItsCondition()
 {
-    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    const LiveWindow live(cliPath());
     live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     auto* choice = live.part<QComboBox>("ruleChoice");
@@ -163,7 +164,7 @@ void RuleFormTest::aDefaultRuleKeepsItsCondition()
 
 void RuleFormTest::anotherProgramsChangeIsNotOverwritten()
 {
-    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    const LiveWindow live(cliPath());
     live.action(ActionId::ShowAlerts)->trigger();
     live.part<QPushButton>("alertRules")->click();
     live.part<QPushButton>("newRule")->click();
@@ -177,7 +178,7 @@ void RuleFormTest::anotherProgramsChangeIsNotOverwritten()
 
 void RuleFormTest::presentationModeHidesHoldersAndServers()
 {
-    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI), "[rule all]\nfilter = lock:*\n");
+    LiveWindow live(cliPath(), "[rule all]\nfilter = lock:*\n");
     live.hold("lock:payments", "secret-host:4242");
     const AlertControl& control = *live.part<AlertControl>();
     QTRY_COMPARE_WITH_TIMEOUT(control.watch().firingCount(), 1, patienceMs);

@@ -4,6 +4,7 @@
 #include "connections/connector.h"
 #include "deployment/livedeployment.h"
 #include "shell/shellwindow.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "ui/connections/connectionsfixture.h"
 #include "ui/onscreen.h"
@@ -48,7 +49,7 @@ private:
 
 void ConnectFormTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_saved = std::make_unique<DialogFixture>();
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_saved->folder.path());
     m_cli->clearEnvironment(QStringLiteral("LOCKSCOPE_URI"));

@@ -9,6 +9,7 @@
 #include "deployment/livedeployment.h"
 #include "lockdetails/lockcopy.h"
 #include "shell/storedtabs.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/kubefixture.h"
 #include "support/secretsearch.h"
@@ -50,7 +51,7 @@ void KubeWindowTest::init()
     m_server = tcpServer();
     QVERIFY(m_server);
     BlockingClient(m_server->socketPath()).run({ "CONFIG", "SET", "requirepass", "c0rrect-h0rse-9481" });
-    m_kube = std::make_unique<KubeFixture>(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+    m_kube = std::make_unique<KubeFixture>(sourceDir());
     for (const QString& context : { u"staging"_s, u"prod"_s })
         m_kube->setCluster({ kubePod(u"redis-0"_s, u"10.0.0.5"_s, m_server->port()), kubeService(u"redis"_s),
                                kubeSecret("c0rrect-h0rse-9481") },
@@ -168,7 +169,7 @@ void KubeWindowTest::aLinkRunsNoKubectl()
 
 void KubeWindowTest::theProgramOpensATarget()
 {
-    CliFixture program(QStringLiteral(LOCKSCOPE_GUI_PROGRAM));
+    CliFixture program(guiPath());
     const QString picture = program.path(u"window.png"_s);
     const CliResult result
         = program.run({ u"--kube=shop/svc/redis"_s, u"--kube-secret=redis"_s, u"--screenshot"_s, picture });

@@ -3,6 +3,7 @@
 #include "connections/commandpasswordprovider.h"
 #include "connections/connectionimport.h"
 #include "redis/link/passwordprovider.h"
+#include "support/buildpaths.h"
 #include "support/rotatingpassword.h"
 #include "ui/connections/connectionsfixture.h"
 
@@ -107,7 +108,7 @@ void SavedSettingsTest::programAppliesScopeAndSurvivesRotation()
         environment.insert(QString::fromLatin1(name), fixture.folder.path());
     QProcess program;
     program.setProcessEnvironment(environment);
-    program.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), arguments);
+    program.start(guiPath(), arguments);
     const auto watchesDatabase = [&servers] {
         static const QRegularExpression client(QStringLiteral(" db=3 .* user=app "));
         return QString::fromLatin1(servers.run(0, { "CLIENT", "LIST" }).text).contains(client);

@@ -6,6 +6,7 @@
 #include "deployment/livedeployment.h"
 #include "shell/shellwindow.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/secretsearch.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
@@ -205,7 +206,7 @@ void SecretServiceTest::theNextStartReadsIt()
     ConnectionsDialog dialog(file, store);
     dialog.show();
     const auto isReadByTheNextStart = [&](const QByteArray& word) {
-        TypedProgram program(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), QStringLiteral(LOCKSCOPE_BINARY_DIR));
+        TypedProgram program(guiPath(), buildDir());
         program.start({ QStringLiteral("--connection"), QStringLiteral("guarded") }, home.environment());
         QTRY_VERIFY_WITH_TIMEOUT(server.hasOperator(), longWait);
         QCOMPARE(program.leftBehind(word, home.path()), QString());
@@ -249,10 +250,9 @@ void SecretServiceTest::theEndOfTheProgramForgetsIt()
     VERIFY_RESULT(file.update([&connection](SavedConnections& book) { book.put(connection); }));
     KeychainSecretStore store;
     VERIFY_RESULT(writeInto(store, connection.id, secretWord));
-    TypedProgram program(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), QStringLiteral(LOCKSCOPE_BINARY_DIR));
+    TypedProgram program(guiPath(), buildDir());
     // Without an argument, the program would probe the default server.
-    program.start(
-        { QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec") }, home.environment());
+    program.start({ sourceDir("/tests/core/recording/samples/version1.lockrec") }, home.environment());
     program.type("click New tab");
     program.type("click Saved connections");
     program.type("click Delete");

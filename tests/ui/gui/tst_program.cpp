@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/version.h"
 #include "redis/sandboxserver.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 
 #include <QImage>
@@ -41,7 +42,7 @@ private:
         for (const auto& [name, value] : variables)
             environment.insert(name, value);
         process.setProcessEnvironment(environment);
-        process.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), arguments);
+        process.start(guiPath(), arguments);
         if (!QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 60000))
             process.kill();
         const int status = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
@@ -146,9 +147,8 @@ void ProgramTest::picturesARecording()
 {
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("window.png"));
-    const Outcome outcome
-        = run({ QStringLiteral(LOCKSCOPE_SOURCE_DIR) + QStringLiteral("/tests/core/recording/samples/version1.lockrec"),
-            QStringLiteral("--screenshot"), file });
+    const Outcome outcome = run({ sourceDir() + QStringLiteral("/tests/core/recording/samples/version1.lockrec"),
+        QStringLiteral("--screenshot"), file });
     QVERIFY2(outcome.status == 0, outcome.errors.constData());
     QVERIFY(!QImage(file).isNull());
 }

@@ -2,6 +2,7 @@
 #include "connections/savedconnections.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/secretsearch.h"
 #include "support/testsupport.h"
 #include "support/typedprogram.h"
@@ -35,8 +36,7 @@ private:
 
 void ProgramEndTest::start(const QStringList& arguments)
 {
-    m_program
-        = std::make_unique<TypedProgram>(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), QStringLiteral(LOCKSCOPE_BINARY_DIR));
+    m_program = std::make_unique<TypedProgram>(guiPath(), buildDir());
     m_program->start(arguments, m_home.environment());
 }
 

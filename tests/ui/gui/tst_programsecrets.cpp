@@ -2,6 +2,7 @@
 #include "connections/savedconnections.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/secretsearch.h"
 #include "support/testsupport.h"
 #include "support/typedprogram.h"
@@ -58,8 +59,7 @@ void ProgramSecretsTest::cleanup()
 
 void ProgramSecretsTest::start(const QStringList& arguments, const QProcessEnvironment& environment)
 {
-    m_program
-        = std::make_unique<TypedProgram>(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), QStringLiteral(LOCKSCOPE_BINARY_DIR));
+    m_program = std::make_unique<TypedProgram>(guiPath(), buildDir());
     m_program->start(arguments, environment);
 }
 

@@ -12,6 +12,7 @@
 #include "operations/forcereleasecontroller.h"
 #include "problems/problempanel.h"
 #include "shell/deploymenttabbar.h"
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
@@ -106,7 +107,7 @@ private:
 void MonitorTest::initTestCase()
 {
     applyTheme(ThemeMode::Light);
-    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_server = std::make_unique<TraceFixture>(cliPath());
     m_poller = std::make_unique<HungHolder>(m_server->server->port(), "lock:poller");
     m_importer = std::make_unique<HungHolder>(m_server->server->port(), "lock:import");
     connect(&m_orders, &QTimer::timeout, this, [this] {

@@ -5,6 +5,7 @@
 #include "locktable/filterbar.h"
 #include "operations/cautionbox.h"
 #include "operations/forcereleasecontroller.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testseed.h"
@@ -234,8 +235,8 @@ void FrontEndsTest::releaseByTerminal(CliFixture& cli, const QString& filter)
 {
     cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
     PseudoTerminal terminal(160, 60);
-    const auto board = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
-        { QStringLiteral("watch"), QStringLiteral("--filter"), filter }, cli.environment());
+    const auto board
+        = terminal.start(cliPath(), { QStringLiteral("watch"), QStringLiteral("--filter"), filter }, cli.environment());
     const auto press = [&terminal](const QByteArray& keys, const char* expected) {
         terminal.type(keys);
         return terminal.waitForScreen(QString::fromLatin1(expected));
@@ -274,7 +275,7 @@ void FrontEndsTest::allReleaseTheSameHolds()
     QRandomGenerator random(testSeed() + quint32(qHash(QByteArrayView(QTest::currentDataTag()), 0)));
     const QList<Hold> holds = randomHolds(random);
     for (const auto release : { &releaseByCli, &releaseByTerminal, &releaseByWindow }) {
-        CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+        CliFixture cli(cliPath());
         const bool doubtsStrings = hasRunScript && cli.ask({ "EVAL", "return 1", "0" }) == "1"
             && cli.ask({ "INFO", "server" }).contains("redis_version:7.0.");
         Holds expected;
@@ -297,7 +298,7 @@ void FrontEndsTest::allReleaseTheSameHolds()
 
 void FrontEndsTest::windowExplainsAnUnprovenAge()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     create(cli, { { "lock:a", "11@web-1", true, "readers" } });
     cli.ask({ "BGSAVE" });
     LiveWindow window(cli);
@@ -323,7 +324,7 @@ void FrontEndsTest::windowKeepsANewHoldWithTheSameToken()
 {
     QFETCH(const QByteArray, token);
     QFETCH(const QString, filter);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     create(cli, { { "lock:a", token, true } });
     LiveWindow window(cli);
     ForceReleaseDialog* dialog = window.open(filter);
@@ -340,7 +341,7 @@ void FrontEndsTest::windowKeepsANewHoldWithTheSameToken()
 void FrontEndsTest::windowReleasesAMultiKeyLockOnlyWithoutAFilter()
 {
     for (const bool isFiltered : { true, false }) {
-        CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+        CliFixture cli(cliPath());
         create(cli,
             { { "lock:a", processToken, false, "string", true }, { "lock:b", processToken, false, "string", true } });
         LiveWindow window(cli);
@@ -355,7 +356,7 @@ void FrontEndsTest::windowReleasesAMultiKeyLockOnlyWithoutAFilter()
 
 void FrontEndsTest::restoreOfferEndsWithTheNextHolder()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     create(cli, { { "lock:a", "web-1:4711" } });
     LiveWindow window(cli);
     ForceReleaseDialog* dialog = window.open({});

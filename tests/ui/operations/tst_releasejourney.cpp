@@ -11,6 +11,7 @@
 #include "locktable/locktableview.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/releaselist.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/timetoken.h"
 #include "tab/deploymenttab.h"
@@ -75,7 +76,7 @@ void ReleaseJourneyTest::initTestCase()
 
 void ReleaseJourneyTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_listen = ListenChoice::Auto;
     m_settings = std::make_unique<Settings>(Settings::inMemory());
     const auto factory = [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {

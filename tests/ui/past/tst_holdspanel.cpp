@@ -5,6 +5,7 @@
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
 #include "story/storypage.h"
+#include "support/buildpaths.h"
 #include "ui/past/recordedwindow.h"
 
 #include <QCheckBox>
@@ -154,8 +155,7 @@ void HoldsPanelTest::anOldRecordingTellsOfItsLastDay()
         [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> { return fail(ErrorKind::NotSupported); },
         settings, DeploymentTab::Options {});
     DeploymentTab& window = host.window;
-    window.past()->openFile(
-        QStringLiteral(LOCKSCOPE_SOURCE_DIR) + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
+    window.past()->openFile(sourceDir() + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
     window.registry().action(ActionId::ShowHistory)->trigger();
     window.findChild<StoryPage*>()->showHoldsOf({});
     const HoldsPanel* page = window.findChild<HoldsPanel*>();

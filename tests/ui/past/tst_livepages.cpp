@@ -18,6 +18,7 @@
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "stresslab/violationmodel.h"
+#include "support/buildpaths.h"
 #include "tab/pastcontrol.h"
 #include "ui/livewindow.h"
 
@@ -68,7 +69,7 @@ private:
 
 void LivePagesTest::init()
 {
-    m_live = std::make_unique<LiveWindow>(QStringLiteral(LOCKSCOPE_CLI), "[rule deploys]\nfilter = lock:deploy\n");
+    m_live = std::make_unique<LiveWindow>(cliPath(), "[rule deploys]\nfilter = lock:deploy\n");
     m_live->hold("lock:deploy", "web-1:11");
     m_live->hold("lock:order:7", "web-2:22");
     QVERIFY(waitForHolds(2));

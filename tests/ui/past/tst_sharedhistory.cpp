@@ -8,6 +8,7 @@
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "story/storyview.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
@@ -42,7 +43,7 @@ private:
 
 void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     qputenv("XDG_DATA_HOME", QFile::encodeName(cli.path(u"laptop"_s)));
     ConnectionChoice choice;
     choice.spec = parseConnectionUri(cli.uri()).value_or(ConnectionSpec());
@@ -97,7 +98,7 @@ void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
 
 void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     qputenv("XDG_DATA_HOME", QFile::encodeName(cli.path(u"laptop"_s)));
     ConnectionChoice choice;
     choice.spec = parseConnectionUri(cli.uri()).value_or(ConnectionSpec());

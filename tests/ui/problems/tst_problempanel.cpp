@@ -18,6 +18,7 @@
 #include "problems/problempanel.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
+#include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
 #include "ui/onscreen.h"
@@ -173,7 +174,7 @@ void ProblemPanelTest::initTestCase()
 {
     installTranslations(*qApp, QLocale(QLocale::English)); // for the plurals in the manual's pictures
     applyTheme(ThemeMode::Light);
-    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_server = std::make_unique<TraceFixture>(cliPath());
     m_incident = std::make_unique<StagedIncident>(*m_server);
     m_fixture = std::make_unique<ShellFixture>();
     m_tab = m_fixture->shell->openSaved(
@@ -605,7 +606,7 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
 
 void ProblemPanelTest::anOldSilentHoldIsALead()
 {
-    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture server(cliPath());
     server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
     const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
     server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10800" });
@@ -619,7 +620,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     keepPicture(*other.shell, u"problems-lead"_s);
 
     const QByteArray longKey = "lock:" + QByteArray(400, 'w');
-    TraceFixture unread(QStringLiteral(LOCKSCOPE_CLI)); // a watch resets the idle time
+    TraceFixture unread(cliPath()); // a watch resets the idle time
     unread.client.run({ "RESTORE", longKey, "64800000", dump, "IDLETIME", "20000" });
     const ShellFixture small;
     small.shell->resize(800, 480);
@@ -632,7 +633,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
 
 void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
 {
-    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture server(cliPath());
     server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
     const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
     server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10900" });
@@ -647,7 +648,7 @@ void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
 {
-    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI), { u"--min-replicas-to-write"_s, u"1"_s });
+    TraceFixture server(cliPath(), { u"--min-replicas-to-write"_s, u"1"_s });
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);

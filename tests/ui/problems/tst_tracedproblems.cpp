@@ -4,6 +4,7 @@
 #include "past/recordingkeeper.h"
 #include "problems/problempanel.h"
 #include "recording/incidentfile.h"
+#include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
 #include "ui/onscreen.h"
@@ -24,7 +25,7 @@ private Q_SLOTS:
 void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
 {
     constexpr int patience = 90'000;
-    TraceFixture server(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture server(cliPath());
     server.client.run({ "SET", "uploads", "0" });
     TracedApplication subscriber(server.server->port());
     subscriber.run({ "SUBSCRIBE", "redisson_sc:{uploads}" });

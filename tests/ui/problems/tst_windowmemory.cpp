@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
 #include "ui/treerows.h"
@@ -18,7 +19,7 @@ private Q_SLOTS:
 
 void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
 {
-    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    LiveWindow live(cliPath());
     QVERIFY(live.waitForScan());
     const auto treeText = [&live] { return spokenTree(*live.window); };
     const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
@@ -36,7 +37,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
 
 void WindowMemoryTest::droppedLocksAreAProblem()
 {
-    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    LiveWindow live(cliPath());
     live.hold("lock:export", "7f9c2ba4e88f827d616045507605853e");
     QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().locks, 1, LiveWindow::patienceMs);
     QVERIFY(live.waitForScan());

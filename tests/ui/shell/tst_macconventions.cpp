@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/messagestrip.h"
 #include "connections/locklink.h"
+#include "support/buildpaths.h"
 #include "tab/pastcontrol.h"
 #include "ui/shell/shellfixture.h"
 
@@ -65,7 +66,7 @@ void MacConventionsTest::aFileOpenEventOpensTheRecording()
 {
     const ShellFixture fixture;
     const QString file = fixture.folder.filePath(u"last night #2.lockrec"_s);
-    QVERIFY(QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec"), file));
+    QVERIFY(QFile::copy(sourceDir("/tests/core/recording/samples/version1.lockrec"), file));
     requestOpening(QUrl::fromLocalFile(file));
     QCOMPARE(fixture.shell->tabs().size(), 1);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.shell->windowTitle().contains(u"last night #2"), ShellFixture::patience);
@@ -86,7 +87,7 @@ void MacConventionsTest::aFileOpenEventFollowsALink()
 
 void MacConventionsTest::theBundleDeclaresLinksAndRecordings()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/macos/Info.plist.in"));
+    QFile file(sourceDir("/resources/macos/Info.plist.in"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QMultiHash<QString, QString> values;
     QString key;

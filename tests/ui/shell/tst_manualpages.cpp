@@ -2,6 +2,7 @@
 #include "docs/generatedpage.h"
 #include "shell/helpdialogs.h"
 #include "shell/manualwindow.h"
+#include "support/buildpaths.h"
 #include "tab/actionregistry.h"
 
 #include <QListWidget>
@@ -38,7 +39,7 @@ void ManualPagesTest::theShortcutPageIsCurrent()
         if (!rows.isEmpty())
             page += u"\n## %1\n\n| Action | Keys |\n| --- | --- |\n"_s.arg(group->text(0)) + rows;
     }
-    verifyGeneratedPage(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/docs/reference/shortcuts.md"), page);
+    verifyGeneratedPage(sourceDir("/docs/reference/shortcuts.md"), page);
 }
 
 void ManualPagesTest::pagesInSubfoldersAreListedAndLinked()

@@ -13,6 +13,7 @@
 #include "story/searchresults.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
+#include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
@@ -71,7 +72,7 @@ private:
 
 void StoryPageTest::init()
 {
-    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_server = std::make_unique<TraceFixture>(cliPath());
     m_window = std::make_unique<ShellFixture>();
     m_window->shell->resize(1280, 720);
     m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });

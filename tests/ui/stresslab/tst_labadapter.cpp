@@ -3,6 +3,7 @@
 #include "stresslab/comparemodel.h"
 #include "stresslab/labverdict.h"
 #include "stresslab/stresslabwindow.h"
+#include "support/buildpaths.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
 
@@ -67,7 +68,7 @@ void LabAdapterTest::aBrokenAdapterIsCaught()
 {
     Settings settings = Settings::inMemory();
     StressLabWindow window(settings);
-    run(window, testPython() + QStringLiteral(" \"" LOCKSCOPE_SOURCE_DIR "/resources/adapters/broken.py\""));
+    run(window, testPython() + QStringLiteral(" \"%1\"").arg(sourceDir("/resources/adapters/broken.py")));
     QVERIFY(window.report());
     QCOMPARE(window.report()->verdict(), StressVerdict::Violated);
     QVERIFY(!window.report()->habits.isEmpty());

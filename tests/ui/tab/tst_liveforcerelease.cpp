@@ -6,6 +6,7 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "support/await.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 #include "ui/windowfixture.h"
@@ -88,7 +89,7 @@ void LiveForceReleaseTest::filterSortSelectRelease()
 
 void LiveForceReleaseTest::showsAColleaguesRelease()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "SET", "lock:a", "worker-3", "EX", "600" });
     Settings settings = Settings::inMemory();
     const auto factory = [&](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {

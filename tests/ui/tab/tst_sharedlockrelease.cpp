@@ -3,6 +3,7 @@
 #include "locktable/filterbar.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/lockprogram.h"
 #include "support/testsupport.h"
@@ -150,7 +151,7 @@ void SharedLockReleaseTest::otherHoldersKeepWorking()
     const QString probe = QStringLiteral("require '/usr/share/php/Symfony/Component/Lock/autoload.php'; new Redis();");
     if (QProcess::execute(php, { QStringLiteral("-r"), probe }) != 0)
         QSKIP("php-symfony-lock and php-redis are not installed");
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     startReaders();
     QCOMPARE(refreshAll(), QByteArray("+++"));
 

@@ -9,6 +9,7 @@
 #include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
 #include "story/storyview.h"
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/tracedcapture.h"
 #include "tab/pagelist.h"
@@ -39,7 +40,7 @@ constexpr int tracePatience = 30'000;
 /// A main window on a real server.
 struct TracedWindow {
     TracedWindow()
-        : fixture(QStringLiteral(LOCKSCOPE_CLI))
+        : fixture(cliPath())
         , host(
               [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
                   DeploymentOptions options;

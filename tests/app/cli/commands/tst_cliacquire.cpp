@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
 #include "support/pseudoterminal.h"
@@ -12,7 +13,7 @@ using namespace lockscope;
 class CliAcquireTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { m_cli->ask({ "FLUSHALL" }); }
     void printsTokenAndValidity();
     void aTakenLockIsStatusOne();
@@ -209,7 +210,7 @@ void CliAcquireTest::ctrlCOnATerminalReleases()
 {
     PseudoTerminal terminal(100, 30);
     const termios before = terminal.settings();
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--"), QStringLiteral("sh"),
             QStringLiteral("-c"), QStringLiteral("echo ready; exec sleep 60") },
         m_cli->environment());

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/adapterfixture.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -13,7 +14,7 @@ private Q_SLOTS:
     void init()
     {
         SKIP_WITHOUT(testPython());
-        m_cli = std::make_unique<AdapterFixture>(QStringLiteral(LOCKSCOPE_CLI), QStringLiteral(LOCKSCOPE_SOURCE_DIR));
+        m_cli = std::make_unique<AdapterFixture>(cliPath(), sourceDir());
     }
     void realLibrariesHold_data();
     void realLibrariesHold();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -28,7 +29,7 @@ QByteArray tokenMadeAt(const QDateTime& time)
 class CliAlertRulesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_alerts = std::make_unique<AlertFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { m_alerts = std::make_unique<AlertFixture>(cliPath()); }
     void cleanup() { m_alerts.reset(); }
     void lockStuckBeforeTheRecorderIsReported();
     void usualHoldSurvivesARestart();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/fencing.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/commandcalls.h"
 #include "support/messagetexts.h"
@@ -46,7 +47,7 @@ private:
 
 void CliAlertsTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("XDG_DATA_HOME"), m_cli->path(QStringLiteral("data")));
     m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_ALERTS_FILE"), m_cli->path(QStringLiteral("alerts.conf")));
     m_hook = "[hook log]\ncommand = /bin/sh -c 'cat >> \"$0\"' " + m_cli->path(QStringLiteral("told")).toUtf8() + '\n';

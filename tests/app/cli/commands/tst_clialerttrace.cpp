@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 
 #include <QFile>
@@ -30,8 +31,8 @@ private:
 
 void CliAlertTraceTest::init()
 {
-    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
-    m_alerts = std::make_unique<AlertFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_server = std::make_unique<TraceFixture>(cliPath());
+    m_alerts = std::make_unique<AlertFixture>(cliPath());
     m_alerts->cli().setEnvironment(QStringLiteral("LOCKSCOPE_URI"), m_server->server->tcpSpec().redactedUri());
 }
 

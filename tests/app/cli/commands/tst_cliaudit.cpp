@@ -3,6 +3,7 @@
 #include "audit/auditlog.h"
 #include "base/text/bytetext.h"
 #include "support/auditsupport.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
 #include "support/testsupport.h"
@@ -24,7 +25,7 @@ using namespace lockscope;
 class CliAuditTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void anEmptyLogIsNoFault();
     void actsAreListedNewestLast();
@@ -281,8 +282,7 @@ void CliAuditTest::anExportOfAnyLengthTakesLittleMemory()
         const rlimit limit { little, little };
         ::setrlimit(RLIMIT_DATA, &limit);
     });
-    process.start(QStringLiteral(LOCKSCOPE_CLI),
-        { QStringLiteral("audit"), QStringLiteral("--json"), QStringLiteral("--export"), path });
+    process.start(cliPath(), { QStringLiteral("audit"), QStringLiteral("--json"), QStringLiteral("--export"), path });
     const CliResult written = CliFixture::finish(process);
     QVERIFY2(written.status == 0, written.err.constData());
     QCOMPARE(written.json().value(QLatin1StringView("exported")).toInt(), entries);
@@ -437,7 +437,7 @@ void CliAuditTest::aFullDiskMeansNoAct()
         const rlimit none { 0, 0 };
         ::setrlimit(RLIMIT_FSIZE, &none);
     });
-    process.start(QStringLiteral(LOCKSCOPE_CLI),
+    process.start(cliPath(),
         { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token"),
             QStringLiteral("--yes"), QStringLiteral("--json"), QStringLiteral("--reason"), QStringLiteral("r") });
     const CliResult result = CliFixture::finish(process);
@@ -467,7 +467,7 @@ void CliAuditTest::anUnwritableLogMeansNoAct()
         if (::setgid(nobody) != 0 || ::setuid(nobody) != 0)
             ::_exit(99);
     });
-    process.start(QStringLiteral(LOCKSCOPE_CLI),
+    process.start(cliPath(),
         { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token"),
             QStringLiteral("--yes"), QStringLiteral("--json"), QStringLiteral("--reason"), QStringLiteral("r") });
     const CliResult result = CliFixture::finish(process);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/commandproxy.h"
 #include "support/messagetexts.h"
@@ -42,7 +43,7 @@ private:
 
 void CliBetweenTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_proxy = std::make_unique<CommandProxy>(QStringList { m_cli->server().socketPath() });
     m_cli->ask({ "SET", "lock:a", "t", "PX", "600000" });
 }

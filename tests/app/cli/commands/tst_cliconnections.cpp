@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QJsonArray>
@@ -21,7 +22,7 @@ private Q_SLOTS:
 };
 
 struct BookFixture {
-    CliFixture cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture cli { cliPath() };
     SavedConnectionsFile file { cli.path(QStringLiteral("config/lockscope/connections.json")) };
 
     BookFixture()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
+#include "support/buildpaths.h"
 #include "support/clusterfixture.h"
 #include "support/httpvisit.h"
 #include "support/testsupport.h"
@@ -101,7 +102,7 @@ private:
 
 void CliCoverageTest::init()
 {
-    m_alerts = std::make_unique<AlertFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_alerts = std::make_unique<AlertFixture>(cliPath());
     m_key = "lock:payroll";
 }
 
@@ -364,7 +365,7 @@ void CliCoverageTest::aBlockedOutputDoesNotStopTheRecorder()
     recorder.setProcessEnvironment(cli().environment());
     recorder.setStandardOutputFile(pipe, QIODevice::Append);
     recorder.setStandardErrorFile(pipe, QIODevice::Append);
-    recorder.start(QStringLiteral(LOCKSCOPE_CLI), wordsOf(QStringLiteral("record --alerts --metrics %1").arg(port)));
+    recorder.start(cliPath(), wordsOf(QStringLiteral("record --alerts --metrics %1").arg(port)));
     cli().ask({ "SET", m_key, stuckToken, "EX", "600" });
     QTRY_COMPARE_WITH_TIMEOUT(m_alerts->firingKeys("any").size(), 1, coveragePatience);
     QVERIFY(pageAt(port, "/metrics").contains("lockscope_up 1\n"));

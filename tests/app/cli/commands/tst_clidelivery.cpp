@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
+#include "support/buildpaths.h"
 #include "support/httpreceiver.h"
 #include "support/testsupport.h"
 
@@ -17,7 +18,7 @@ namespace {
 
 QByteArray shippedHookSection(const QByteArray& name, const QString& url)
 {
-    return "[hook " + name + "]\ncommand = \"" LOCKSCOPE_SOURCE_DIR "/resources/hooks/" + name + "\" " + url.toUtf8()
+    return "[hook " + name + "]\ncommand = \"" + sourceDir("/resources/hooks/").toUtf8() + name + "\" " + url.toUtf8()
         + '\n';
 }
 
@@ -63,7 +64,7 @@ private:
     const QByteArray m_rule = "[rule any]\nfilter = lock:*\n";
 };
 
-void CliDeliveryTest::init() { m_alerts = std::make_unique<AlertFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+void CliDeliveryTest::init() { m_alerts = std::make_unique<AlertFixture>(cliPath()); }
 
 void CliDeliveryTest::testHookSendsAndResolves()
 {
@@ -196,8 +197,7 @@ void CliDeliveryTest::alertsWorkUnderAMemoryLimit()
     shell.setProcessEnvironment(m_alerts->cli().environment());
     shell.start(QStringLiteral("sh"),
         { QStringLiteral("-c"),
-            QStringLiteral(R"(ulimit -v 921600 && "$0" record --alerts --duration 0.5 && "$0" alerts)"),
-            QStringLiteral(LOCKSCOPE_CLI) });
+            QStringLiteral(R"(ulimit -v 921600 && "$0" record --alerts --duration 0.5 && "$0" alerts)"), cliPath() });
     const CliResult result = CliFixture::finish(shell);
     QVERIFY2(result.status == 0, result.err.constData());
 }

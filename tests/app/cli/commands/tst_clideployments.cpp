@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/httpvisit.h"
 #include "support/testsupport.h"
@@ -46,8 +47,8 @@ private:
 
 void CliDeploymentsTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
-    m_billing = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    m_billing = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
     m_errors.clear();
     save(u"orders"_s, m_cli->server().spec());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/pseudoterminal.h"
 #include "support/realshell.h"
@@ -12,7 +13,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr QLatin1StringView program(LOCKSCOPE_CLI);
+const QString program = cliPath();
 
 QStringList words(const char* line) { return QString::fromLatin1(line).split(u' '); }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 #include "support/timetoken.h"
 
@@ -31,7 +32,7 @@ QByteArrayList keysListedIn(const CliResult& result)
 class CliEvidenceTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_alerts = std::make_unique<AlertFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { m_alerts = std::make_unique<AlertFixture>(cliPath()); }
     void cleanup() { m_alerts.reset(); }
     void pollingRaisesAnAlert();
     void forcedHoldsAreNotLearned();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/options/rawargument.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/scriptedserver.h"
 #include "support/testsupport.h"
@@ -48,14 +49,14 @@ private:
 void CliFaultsTest::init()
 {
     m_cli.reset();
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
 }
 
 CliResult CliFaultsTest::shell(const QString& script)
 {
     QProcess process;
     QProcessEnvironment environment = m_cli->environment();
-    environment.insert(QStringLiteral("CLI"), QStringLiteral(LOCKSCOPE_CLI));
+    environment.insert(QStringLiteral("CLI"), cliPath());
     process.setProcessEnvironment(environment);
     process.start(QStringLiteral("sh"), { QStringLiteral("-c"), script });
     return CliFixture::finish(process);
@@ -115,8 +116,8 @@ void CliFaultsTest::aReaderThatStandsStillHoldsNobody()
     QProcess process;
     process.setProcessEnvironment(m_cli->environment());
     process.setStandardOutputFile(QString::fromLocal8Bit(fifo));
-    process.start(QStringLiteral(LOCKSCOPE_CLI),
-        { QStringLiteral("watch"), QStringLiteral("--json"), QStringLiteral("--duration"), duration });
+    process.start(
+        cliPath(), { QStringLiteral("watch"), QStringLiteral("--json"), QStringLiteral("--duration"), duration });
     const auto pipeIsFull = [reader] { return ::write(reader, "", 1) < 0; };
     if (signal != 0) {
         QTRY_VERIFY_WITH_TIMEOUT(pipeIsFull(), 10'000);

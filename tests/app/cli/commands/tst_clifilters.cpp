@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/realshell.h"
 
 #include <QJsonArray>
@@ -21,10 +22,7 @@ private Q_SLOTS:
     void suggestedReleaseKeepsTheSafeguards();
 
 private:
-    CliResult shell(const QString& line)
-    {
-        return runInShell(*m_cli, QStringLiteral(LOCKSCOPE_CLI), QStringLiteral("sh"), line);
-    }
+    CliResult shell(const QString& line) { return runInShell(*m_cli, cliPath(), QStringLiteral("sh"), line); }
     CliResult run(const QByteArray& arguments) { return shell(QString::fromUtf8("lockscope-cli " + arguments)); }
     void write(const char* name, const QByteArray& text)
     {
@@ -52,7 +50,7 @@ private:
 
 void CliFiltersTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path({}));
     m_cli->ask({ "SET", "lock:order:1", "api-1", "PX", "600000" });
     m_cli->ask({ "SET", "lock:order:17", "batch-7", "PX", "600000" });

@@ -2,6 +2,7 @@
 #include "audit/auditlog.h"
 #include "base/text/bytetext.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
@@ -21,7 +22,7 @@ using namespace lockscope;
 class CliForceReleaseTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void theExpectedTokenIsReleasedAndAudited();
     void aFilterChoosesAndTheGuardsStay();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/groupfixture.h"
 #include "support/testsupport.h"
@@ -34,7 +35,7 @@ private:
 QJsonObject CliGroupsTest::listOf(const QStringList& arguments, QByteArray* errors)
 {
     QProcess process;
-    process.start(QStringLiteral(LOCKSCOPE_CLI), QStringList { QStringLiteral("list") } + arguments);
+    process.start(cliPath(), QStringList { QStringLiteral("list") } + arguments);
     if (!process.waitForFinished(30000) || process.exitCode() != 0)
         qWarning() << process.readAllStandardError();
     if (errors)
@@ -45,7 +46,7 @@ QJsonObject CliGroupsTest::listOf(const QStringList& arguments, QByteArray* erro
 CliResult CliGroupsTest::run(const QStringList& arguments)
 {
     QProcess process;
-    process.start(QStringLiteral(LOCKSCOPE_CLI), arguments);
+    process.start(cliPath(), arguments);
     return CliFixture::finish(process);
 }
 

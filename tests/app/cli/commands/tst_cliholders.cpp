@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
 #include "operations/inspect/savedholder.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/testsupport.h"
@@ -83,7 +84,7 @@ QByteArray holderColumn(const QJsonArray& rows, const char* name)
 
 void CliHoldersTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_options.clear();
     declare(poolDeclaration);
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/messagetexts.h"
@@ -59,7 +60,7 @@ private:
     std::unique_ptr<CliFixture> m_cli;
 };
 
-void CliIllServerTest::init() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+void CliIllServerTest::init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
 
 CliIllServerTest::Server CliIllServerTest::started(const QStringList& arguments)
 {
@@ -448,8 +449,8 @@ void CliIllServerTest::aQuietWatchEndsWithItsReader()
     m_cli->ask({ "SET", "lock:a", "t", "PX", "600000" });
     QProcess shell;
     shell.setProcessEnvironment(m_cli->environment());
-    shell.start(QStringLiteral("sh"),
-        { QStringLiteral("-c"), QStringLiteral("\"$0\" watch --json | head -n 1"), QStringLiteral(LOCKSCOPE_CLI) });
+    shell.start(
+        QStringLiteral("sh"), { QStringLiteral("-c"), QStringLiteral("\"$0\" watch --json | head -n 1"), cliPath() });
     const CliResult result = CliFixture::finish(shell);
     QCOMPARE(result.status, 0);
     QCOMPARE(result.out.count('\n'), 1);

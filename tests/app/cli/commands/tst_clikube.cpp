@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/kubefixture.h"
@@ -57,8 +58,8 @@ private:
 void CliKubeTest::init()
 {
     SKIP_WITHOUT(u"python3"_s);
-    m_kube = std::make_unique<KubeFixture>(QStringLiteral(LOCKSCOPE_SOURCE_DIR));
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_kube = std::make_unique<KubeFixture>(sourceDir());
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
     m_servers = std::make_unique<GroupFixture>();
     addServer();

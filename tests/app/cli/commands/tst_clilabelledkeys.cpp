@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // Recall and precision of `list` on the labelled keys in tests/core/families/corpus.
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/ruleexamples.h"
 #include "support/testsupport.h"
@@ -126,10 +127,9 @@ void CliLabelledKeysTest::recallAndPrecisionHold()
 {
     QFETCH(int, mostMissed);
     QFETCH(int, mostFalse);
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
-        + QString::fromLatin1(QTest::currentDataTag()));
+    QFile file(sourceDir("/tests/core/families/corpus/") + QString::fromLatin1(QTest::currentDataTag()));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     QList<QJsonObject> rows;
     QByteArrayList exists { "EXISTS" };
     while (!file.atEnd()) {
@@ -154,10 +154,9 @@ void CliLabelledKeysTest::recallAndPrecisionHold()
 
 void CliLabelledKeysTest::samplingLosesNoLock()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
-        + QString::fromLatin1(QTest::currentDataTag()));
+    QFile file(sourceDir("/tests/core/families/corpus/") + QString::fromLatin1(QTest::currentDataTag()));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     while (!file.atEnd())
         createLabelledKey(cli, QJsonDocument::fromJson(file.readLine()).object());
     const QSet<QByteArray> alone = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));
@@ -167,7 +166,7 @@ void CliLabelledKeysTest::samplingLosesNoLock()
 
 void CliLabelledKeysTest::samplingLosesNoRuleExample()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     QSet<QByteArray> locks;
     for (const RuleExample& example : ruleExamples) {
         cli.ask({ "SET", example.key, example.value });
@@ -181,7 +180,7 @@ void CliLabelledKeysTest::samplingLosesNoRuleExample()
 
 void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "EVAL",
         "for i = 1, 200 do"
         " redis.call('SET', 'export:' .. i, '1', 'EX', 600)"
@@ -203,10 +202,9 @@ void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
 
 void CliLabelledKeysTest::losingItsTtlHidesNoLock()
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
-        + QString::fromLatin1(QTest::currentDataTag()));
+    QFile file(sourceDir("/tests/core/families/corpus/") + QString::fromLatin1(QTest::currentDataTag()));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     while (!file.atEnd())
         createLabelledKey(cli, QJsonDocument::fromJson(file.readLine()).object());
     QSet<QByteArray> listed = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));

@@ -4,6 +4,7 @@
 // waiter that must wake where the library has one.
 #include "operations/release/acttext.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
 
@@ -16,7 +17,7 @@ using Commands = QList<QByteArrayList>;
 class CliLibrariesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { m_cli->ask({ "FLUSHALL" }); }
     void numbersThatCountStay_data();
     void numbersThatCountStay();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/platform/processtree.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testprograms.h"
@@ -34,7 +35,7 @@ bool isStoppedShell(qint64 process)
 class CliLockedChildTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { m_cli->ask({ "FLUSHALL" }); }
     void signalsReachTheCommand_data();
     void signalsReachTheCommand();
@@ -154,7 +155,7 @@ void CliLockedChildTest::aCommandThatIgnoresSigtermIsKilledWhenTheLockIsLost()
 void CliLockedChildTest::inATerminalALostLockEndsTheWholeCommand()
 {
     PseudoTerminal terminal(100, 30);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--ttl"), QStringLiteral("1500"),
             QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
             QStringLiteral("sleep 120 & echo child:$!.; wait") },
@@ -296,7 +297,7 @@ void CliLockedChildTest::aStoppedServerEndsTheCommandBeforeTheLeaseIsOver()
 
 void CliLockedChildTest::aRestartedServerIsALostLock()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const auto process = cli.start({ QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--ttl"),
         QStringLiteral("3000"), QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
         QStringLiteral("echo $$; exec sleep 60") });
@@ -325,7 +326,7 @@ void CliLockedChildTest::theReleaseSurvivesALostLink()
 void CliLockedChildTest::inATerminalTheCommandReadsItAndHearsCtrlCOnce()
 {
     PseudoTerminal terminal(100, 30);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--"), QStringLiteral("sh"),
             QStringLiteral("-c"),
             QStringLiteral("trap 'echo interrupted' INT; echo ready; read line; echo \"read:$line\"; "
@@ -349,7 +350,7 @@ void CliLockedChildTest::aPipelineKeepsItsTerminal()
     // The reader at the end of the pipe is in our process group and reads the terminal itself.
     const QString pipeline = QStringLiteral("%1 acquire lock:a -- sh -c 'echo ready; sleep 1' | "
                                             "(read first; echo \"$first\"; read typed < /dev/tty; echo typed:$typed)")
-                                 .arg(QStringLiteral(LOCKSCOPE_CLI));
+                                 .arg(cliPath());
     const auto process
         = terminal.start(QStringLiteral("/bin/sh"), { QStringLiteral("-c"), pipeline }, m_cli->environment());
     QVERIFY(terminal.waitFor("ready"));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QDir>
@@ -30,7 +31,7 @@ private:
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray("(none)");
     }
 
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
 };
 
 void CliOutputGuardTest::initTestCase()

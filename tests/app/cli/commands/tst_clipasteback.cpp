@@ -8,6 +8,7 @@
 #include "connections/suggestedcommand.h"
 #include "families/familyregistry.h"
 #include "support/awkwardbytes.h"
+#include "support/buildpaths.h"
 #include "support/familyfixture.h"
 #include "support/realshell.h"
 #include "support/testprograms.h"
@@ -35,7 +36,7 @@ private Q_SLOTS:
 private:
     CliResult shell(const QString& script, const QString& name = {})
     {
-        return runInShell(m_cli, QStringLiteral(LOCKSCOPE_CLI), name.isEmpty() ? randomShell() : name, script);
+        return runInShell(m_cli, cliPath(), name.isEmpty() ? randomShell() : name, script);
     }
     QString randomShell()
     {
@@ -55,7 +56,7 @@ private:
     const QStringList m_shells { QStringLiteral("sh"), QStringLiteral("bash"), QStringLiteral("zsh"),
         QStringLiteral("fish") };
     QRandomGenerator m_random { testSeed() };
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
     QHash<QByteArray, FamilyCase> m_examples; // by family
 };
 
@@ -109,7 +110,7 @@ QByteArray CliPasteBackTest::hold(const FamilyCase& example, const QByteArray& k
 void CliPasteBackTest::locksOfEveryFamily_data()
 {
     QTest::addColumn<QByteArray>("family");
-    const QDir folder(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/fixtures"));
+    const QDir folder(sourceDir("/tests/core/families/fixtures"));
     for (const QFileInfo& entry : folder.entryInfoList(QDir::Files, QDir::Name)) {
         QFile file(entry.filePath());
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/deltawriter.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testfiles.h"
 #include "support/testsupport.h"
@@ -54,7 +55,7 @@ private:
 
 void CliRecordingsTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_file = m_cli->path(QStringLiteral("a.lockrec"));
 }
 
@@ -235,8 +236,7 @@ void CliRecordingsTest::nothingAbortsWithoutThreads()
         process.setProcessEnvironment(m_cli->environment());
         process.start(QStringLiteral("/bin/sh"),
             { QStringLiteral("-c"),
-                QStringLiteral("ulimit -s 4000000 && ulimit -v 3000000 && exec \"$0\" ") + arguments,
-                QStringLiteral(LOCKSCOPE_CLI) });
+                QStringLiteral("ulimit -s 4000000 && ulimit -v 3000000 && exec \"$0\" ") + arguments, cliPath() });
         return CliFixture::finish(process);
     };
     if (limited(QStringLiteral("--version")).status != 0)

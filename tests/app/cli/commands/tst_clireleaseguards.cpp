@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/restorable.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
 #include "support/pseudoterminal.h"
@@ -14,7 +15,7 @@ using namespace lockscope;
 class CliReleaseGuardsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void aYesIsForTheHolderThatWasNamed();
     void aYesIsForTheReadersThatWereNamed();
@@ -57,8 +58,8 @@ CliResult CliReleaseGuardsTest::release(const QStringList& options)
 int CliReleaseGuardsTest::answerYes(const QStringList& options, const std::function<void()>& meanwhile)
 {
     PseudoTerminal terminal(200, 50);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
-        QStringList { QStringLiteral("force-release") } + because + options, m_cli->environment());
+    const auto process = terminal.start(
+        cliPath(), QStringList { QStringLiteral("force-release") } + because + options, m_cli->environment());
     if (!terminal.waitFor("Type yes"))
         return -1;
     meanwhile();
@@ -223,7 +224,7 @@ void CliReleaseGuardsTest::whatCannotComeBackWantsAYesOfItsOwn()
 {
     m_cli->ask({ "SET", "lock:a", largeValue(), "PX", "60000" });
     PseudoTerminal terminal(200, 50);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         QStringList { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token") }
             + because,
         m_cli->environment());
@@ -243,7 +244,7 @@ void CliReleaseGuardsTest::theReportIsWrittenOnIntoALog()
     QProcess process;
     process.setProcessEnvironment(m_cli->environment());
     process.setStandardOutputFile(log, QIODevice::Append);
-    process.start(QStringLiteral(LOCKSCOPE_CLI),
+    process.start(cliPath(),
         QStringList { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token"),
             QStringLiteral("--yes"), QStringLiteral("--report"), QStringLiteral("/dev/stdout") }
             + because);

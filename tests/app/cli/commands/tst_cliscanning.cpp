@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
@@ -52,7 +53,7 @@ private Q_SLOTS:
 
 void CliScanningTest::samplingIsReportedAndDeepReadsEverything()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QByteArray hidden = hideLockInCache(cli);
     QVERIFY(field(cli.run(words("list --json")).json(), "sampled_out").toInt() > 20'000);
     QVERIFY(cli.run(words("list")).err.contains("--deep"));
@@ -67,7 +68,7 @@ void CliScanningTest::samplingIsReportedAndDeepReadsEverything()
 
 void CliScanningTest::bulkReleaseNeverSamples()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QByteArray hidden = hideLockInCache(cli);
     const CliResult released = cli.run(words("force-release --filter ttl<1h --reason test --yes"));
     QVERIFY2(released.status == 0, released.err.constData());
@@ -76,7 +77,7 @@ void CliScanningTest::bulkReleaseNeverSamples()
 
 void CliScanningTest::oldestStuckLockComesFirst()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "MSET", "lock:1", "1@worker-1", "lock:3", "1@worker-3" });
     setIdle(cli, "lock:2", "1@worker-2");
     const QJsonValue first = locksOf(cli.run(words("list --stuck --json"))).at(0);
@@ -87,7 +88,7 @@ void CliScanningTest::oldestStuckLockComesFirst()
 
 void CliScanningTest::ageFilterReportsUnknownAges()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "MSET", "lock:a", holderToken(), "lock:b", holderToken(), "lock:c", holderToken(), "other-lock",
         holderToken() });
     setIdle(cli, "lock:old", holderToken());
@@ -98,7 +99,7 @@ void CliScanningTest::ageFilterReportsUnknownAges()
 
 void CliScanningTest::showReportsTheAgeAndLeavesOtherKeysAlone()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     const QByteArray multiKeyToken = "rQ7uY3Jt8m0fQ2xJ_v1bLg";
     setIdle(cli, "lock:shown", multiKeyToken, "600000");
     setIdle(cli, "lock:other", holderToken());
@@ -116,7 +117,7 @@ void CliScanningTest::showReportsTheAgeAndLeavesOtherKeysAlone()
 
 void CliScanningTest::showIgnoresTheIdleTimeOfASharedInteger()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     setIdle(cli, "counter", "1");
     cli.ask({ "SET", "lock:fresh", "1" });
     const QJsonObject shown = cli.run(words("show lock:fresh --json")).json();

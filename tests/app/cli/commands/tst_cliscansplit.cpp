@@ -2,6 +2,7 @@
 #include "redis/command.h"
 #include "redis/link/respreader.h"
 #include "redis/serverfacts.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/groupfixture.h"
 #include "support/tcpproxy.h"
@@ -131,7 +132,7 @@ void CliScanSplitTest::noLockIsMissedWhateverTheCursors()
     QFETCH(const QByteArray, replacement);
     QFETCH(const quint64, offset);
     QFETCH(const bool, hasMatch);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     fill(cli);
     CursorProxy proxy(
         cli, [&](quint64 cursor) { return replacement.isEmpty() ? sameCursor(cursor + offset) : replacement; });
@@ -161,7 +162,7 @@ void CliScanSplitTest::someScansStaySequential_data()
 void CliScanSplitTest::someScansStaySequential()
 {
     QFETCH(const QString, command);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "DEBUG", "POPULATE", "17000", "item" });
     cli.ask({ "SET", "lock:1", "7f9c2ba4e88f827d616045507605853e", "EX", "600" });
     CursorProxy proxy(cli, &sameCursor);
@@ -180,7 +181,7 @@ void CliScanSplitTest::someScansStaySequential()
 
 void CliScanSplitTest::aReplicaIsSplit()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     GroupFixture servers;
     SandboxServer::Options options;
     options.tcp = true;
@@ -217,7 +218,7 @@ void CliScanSplitTest::phpSessionsAreSampledButMagentoLocksAreFound_data()
 void CliScanSplitTest::phpSessionsAreSampledButMagentoLocksAreFound()
 {
     QFETCH(const bool, isSlow);
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.ask({ "EVAL",
         "for i = 1, 60000 do local key = 'sess_' .. redis.sha1hex(i):sub(1, 26) "
         "if i % 1200 == 0 then redis.call('HSET', key, 'data', 'cart|a:0:{}', 'lock', 1, 'pid', 'web-2|' .. i) "

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/sentinelfixture.h"
 #include "support/testsupport.h"
@@ -42,7 +43,7 @@ private:
 
 void CliSentinelTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_sentinels = std::make_unique<SentinelFixture>();
     QVERIFY(m_sentinels->waitUntilSettled());
     // The one that was asked first is not there; the others know the rest.

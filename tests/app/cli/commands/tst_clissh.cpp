@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/messagetexts.h"
@@ -42,7 +43,7 @@ void CliSshTest::initTestCase()
     if (!SshFixture::isPossible())
         QSKIP("the package openssh-server is not installed");
     m_ssh = std::make_unique<SshFixture>();
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); // takes the environment over
+    m_cli = std::make_unique<CliFixture>(cliPath()); // takes the environment over
     SandboxServer::Options options;
     options.tcp = true;
     Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start(options);

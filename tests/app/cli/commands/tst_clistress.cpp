@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testsupport.h"
@@ -15,7 +16,7 @@ using namespace lockscope;
 class CliStressTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void aCleanRunIsStatusZero();
     void aViolationIsStatusFour();
     void aCleanupWithoutReplyIsInTheHistory();
@@ -162,7 +163,7 @@ void CliStressTest::ctrlCOnATerminalLeavesNothingBehind()
     m_cli->ask({ "SET", "somebody:else", "1" });
     PseudoTerminal terminal(100, 30);
     const termios before = terminal.settings();
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         { QStringLiteral("stress"), QStringLiteral("--strategy"), QStringLiteral("fenced"), QStringLiteral("--hold"),
             QStringLiteral("1..5"), QStringLiteral("--duration"), QStringLiteral("600") },
         m_cli->environment());

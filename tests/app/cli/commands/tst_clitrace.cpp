@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/monitorcapture.h"
 #include "support/pseudoterminal.h"
 #include "support/tracefixture.h"
@@ -10,7 +11,7 @@ using namespace lockscope;
 
 namespace {
 
-constexpr QLatin1StringView program(LOCKSCOPE_CLI);
+const QString program = cliPath();
 constexpr char heldToken[] = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
 constexpr char wantedToken[] = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracesafety.h"
 
@@ -16,7 +17,7 @@ using namespace lockscope;
 
 namespace {
 
-constexpr QLatin1StringView program(LOCKSCOPE_CLI);
+const QString program = cliPath();
 
 QString stopReason(const CliResult& result) { return result.json()[u"stopped_because"].toString(); }
 

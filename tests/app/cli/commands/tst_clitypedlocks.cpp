@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 
 #include <QFile>
@@ -22,7 +23,7 @@ private Q_SLOTS:
     void aTokenThatFitsNobodyIsRefused();
 
 private:
-    CliFixture m_cli { QStringLiteral(LOCKSCOPE_CLI) };
+    CliFixture m_cli { cliPath() };
 
     CliResult run(const QStringList& arguments)
     {

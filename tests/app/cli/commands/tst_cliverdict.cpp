@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
 #include "support/testsupport.h"
@@ -54,7 +55,7 @@ static const QStringList list { QStringLiteral("list"), QStringLiteral("--json")
 
 void CliVerdictTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/sandboxserver.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testsupport.h"
@@ -17,7 +18,7 @@ class CliWatchTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+        m_cli = std::make_unique<CliFixture>(cliPath());
         m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
     }
     void init();
@@ -144,7 +145,7 @@ void CliWatchTest::theScreenHasTheChosenColumns()
     m_cli->ask({ "SET", "lock:two", "web-3:2", "PX", "90000" });
     m_cli->ask({ "SET", "lock:out", "web-7:2", "PX", "90000" });
     PseudoTerminal terminal(100, 20);
-    const std::unique_ptr<QProcess> process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const std::unique_ptr<QProcess> process = terminal.start(cliPath(),
         { QStringLiteral("watch"), QStringLiteral("--columns"), QStringLiteral("key,family"), QStringLiteral("--sort"),
             QStringLiteral("-ttl"), QStringLiteral("--filter"), QStringLiteral("holder:web-3") },
         m_cli->environment());
@@ -200,7 +201,7 @@ void CliWatchTest::aClosedOutputEndsItQuietly()
     shell.setProcessEnvironment(m_cli->environment());
     shell.start(QStringLiteral("sh"),
         { QStringLiteral("-c"), QStringLiteral("{ \"$0\" watch --json; echo status $? >&2; } | head -n 1"),
-            QStringLiteral(LOCKSCOPE_CLI) });
+            cliPath() });
     // It notices with the first line that nobody takes.
     int token = 0;
     const auto hasEnded = [&] {
@@ -274,7 +275,7 @@ void CliWatchTest::eventsThatMayNotBeHeardAreNotOff()
 
 void CliWatchTest::aRestartedServerIsNotSaidToBeSilent()
 {
-    CliFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture fixture(cliPath());
     const QStringList command { QStringLiteral("watch"), QStringLiteral("--json"), QStringLiteral("--match"),
         QStringLiteral("lock:*") };
     fixture.ask({ "SET", "lock:old", "t", "PX", "60000" });
@@ -349,8 +350,7 @@ void CliWatchTest::theScreenShowsLocksAndGoesAway()
     m_cli->ask({ "SET", "lock:on-screen", "4f1c2b0e9d8a7b6c5d4e3f2a1b0c9d8e", "PX", "60000" });
     PseudoTerminal terminal(100, 30);
     const termios before = terminal.settings();
-    const auto process
-        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, m_cli->environment());
+    const auto process = terminal.start(cliPath(), { QStringLiteral("watch") }, m_cli->environment());
     QVERIFY2(terminal.waitForScreen(QStringLiteral("lock:on-screen")), terminal.output().constData());
     QVERIFY(terminal.picture().isAlternate());
     QVERIFY(terminal.output().contains("REMAINING"));
@@ -382,7 +382,7 @@ void CliWatchTest::forceReleaseAsksOnATerminal()
     QFETCH(QByteArray, left);
     m_cli->ask({ "SET", "lock:asked", "t", "PX", "60000" });
     PseudoTerminal terminal(100, 30);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         { QStringLiteral("force-release"), QStringLiteral("lock:asked"), QStringLiteral("--any-token"),
             QStringLiteral("--reason"), QStringLiteral("test") },
         m_cli->environment());
@@ -398,8 +398,7 @@ void CliWatchTest::passwordsAreAskedWithoutEcho()
 {
     m_cli->ask({ "CONFIG", "SET", "requirepass", "s3cret" });
     PseudoTerminal terminal(100, 30);
-    const auto process
-        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("list") }, m_cli->environment());
+    const auto process = terminal.start(cliPath(), { QStringLiteral("list") }, m_cli->environment());
     const bool asked = terminal.waitFor("Password for");
     terminal.type("s3cret\n");
     const int status = CliFixture::finish(*process).status;
@@ -423,7 +422,7 @@ void CliWatchTest::mastersOfAQuorumShareThePasswordThatWasTyped()
         masters.push_back(std::move(*server));
     }
     PseudoTerminal terminal(200, 30);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), arguments, m_cli->environment());
+    const auto process = terminal.start(cliPath(), arguments, m_cli->environment());
     QVERIFY2(terminal.waitFor("Password for"), terminal.output().constData());
     terminal.type("s3cret\n");
     const CliResult result = CliFixture::finish(*process);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
 #include "connections/savedconnections.h"
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 
@@ -15,7 +16,7 @@ using namespace lockscope;
 class ReleaseInvariantsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
+    void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void keysWithTheSameTokenStay_data();
     void keysWithTheSameTokenStay();
     void multiKeyLockCountsTowardTheLimit();
@@ -209,7 +210,7 @@ void ReleaseInvariantsTest::newHoldWithTheSameTokenStays()
         makeOld(key);
     }
     PseudoTerminal terminal(200, 50);
-    const auto process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const auto process = terminal.start(cliPath(),
         words("force-release --reason test --watch-after 0 --any-token --filter held>1h"), m_cli->environment());
     QVERIFY2(terminal.waitFor("Type yes"), terminal.output().constData());
     take("lock:b", "7800");
@@ -234,8 +235,8 @@ void ReleaseInvariantsTest::sharedTokenIsGuardedAndNamed()
     const QByteArray selection = "lock:a --expect-token " + first.split(' ').at(2);
     QCOMPARE(release(selection + " --dry-run").json()[u"targets"][0][u"warnings"].toArray().size(), 1);
     PseudoTerminal terminal(200, 50);
-    const auto process = terminal.start(
-        QStringLiteral(LOCKSCOPE_CLI), words("force-release --reason test " + selection), m_cli->environment());
+    const auto process
+        = terminal.start(cliPath(), words("force-release --reason test " + selection), m_cli->environment());
     QVERIFY(terminal.waitFor("Type yes") && terminal.output().contains("same token"));
     ask("DEL lock:a");
     ask(second);

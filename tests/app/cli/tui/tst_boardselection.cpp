@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 
@@ -37,7 +38,7 @@ private:
 
 void BoardSelectionTest::init()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
     m_terminal = std::make_unique<PseudoTerminal>(140, 40);
 }
@@ -56,7 +57,7 @@ bool BoardSelectionTest::open(int locks, const QStringList& options)
 {
     for (int i = 10; i < 10 + locks; ++i)
         m_cli->ask({ "SET", "lock:job:" + QByteArray::number(i), "web-3:2231:" + QByteArray::number(i), "EX", "3600" });
-    m_board = m_terminal->start(QStringLiteral(LOCKSCOPE_CLI),
+    m_board = m_terminal->start(cliPath(),
         QStringList { QStringLiteral("watch"), QStringLiteral("--sort"), QStringLiteral("key") } + options,
         m_cli->environment());
     return m_terminal->waitForScreen(QStringLiteral(", complete"))

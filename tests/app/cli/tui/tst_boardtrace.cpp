@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/pseudoterminal.h"
 
@@ -11,12 +12,12 @@ namespace {
 /// The terminal UI on a server with one contended lock.
 struct TracedBoard {
     TracedBoard()
-        : fixture(QStringLiteral(LOCKSCOPE_CLI))
+        : fixture(cliPath())
         , lock(fixture.server->port(), "lock:invoices", "billing")
         , terminal(100, 30)
     {
         fixture.cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
-        process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, fixture.cli.environment());
+        process = terminal.start(cliPath(), { QStringLiteral("watch") }, fixture.cli.environment());
     }
     [[nodiscard]] bool shows(const char* text) { return terminal.waitForScreen(QString::fromLatin1(text)); }
     [[nodiscard]] bool press(const QByteArray& keys, const char* expected)
@@ -109,14 +110,14 @@ void BoardTraceTest::diagnosesAndListsProblems()
 
 void BoardTraceTest::aDiagnosisShowsItsLeads()
 {
-    TraceFixture fixture(QStringLiteral(LOCKSCOPE_CLI));
+    TraceFixture fixture(cliPath());
     fixture.client.run({ "SET", "lock:export", ContendedLock::token });
     const QByteArray dump = fixture.client.run({ "DUMP", "lock:export" }).text;
     fixture.client.run({ "RESTORE", "lock:export", "64800000", dump, "REPLACE", "IDLETIME", "7200" });
     fixture.cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
     PseudoTerminal terminal(100, 30);
     const std::unique_ptr<QProcess> process
-        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, fixture.cli.environment());
+        = terminal.start(cliPath(), { QStringLiteral("watch") }, fixture.cli.environment());
     QVERIFY(terminal.waitForScreen(QStringLiteral("lock:export")));
     terminal.type("d");
     QVERIFY(terminal.waitForScreen(QStringLiteral("y start")));
@@ -130,10 +131,10 @@ void BoardTraceTest::aDiagnosisShowsItsLeads()
 
 void BoardTraceTest::diagnosesTheDemoLikeTheWindow()
 {
-    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture cli(cliPath());
     cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
     PseudoTerminal terminal(100, 30);
-    const std::unique_ptr<QProcess> process = terminal.start(QStringLiteral(LOCKSCOPE_CLI),
+    const std::unique_ptr<QProcess> process = terminal.start(cliPath(),
         { QStringLiteral("watch"), QStringLiteral("--uri"), QStringLiteral("sandbox:?workload=demo") },
         cli.environment());
     QVERIFY(terminal.waitForScreen(QStringLiteral("d diagnose"))

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testsupport.h"
@@ -59,7 +60,7 @@ private:
 
 void WatchBoardTest::initTestCase()
 {
-    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_cli = std::make_unique<CliFixture>(cliPath());
     m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
 }
 
@@ -78,8 +79,8 @@ void WatchBoardTest::init()
 std::unique_ptr<WatchBoardTest::Board> WatchBoardTest::open(const QStringList& options, QSize size)
 {
     auto board = std::make_unique<Board>(size);
-    board->process = board->terminal.start(
-        QStringLiteral(LOCKSCOPE_CLI), QStringList { QStringLiteral("watch") } + options, m_cli->environment());
+    board->process
+        = board->terminal.start(cliPath(), QStringList { QStringLiteral("watch") } + options, m_cli->environment());
     return board;
 }
 
@@ -229,8 +230,8 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
 
 void WatchBoardTest::tooFewMastersAreNoHolder()
 {
-    CliFixture second(QStringLiteral(LOCKSCOPE_CLI));
-    CliFixture third(QStringLiteral(LOCKSCOPE_CLI));
+    CliFixture second(cliPath());
+    CliFixture third(cliPath());
     const auto board = open({ QStringLiteral("--uri"), m_cli->uri(), QStringLiteral("--uri"), second.uri(),
         QStringLiteral("--uri"), third.uri(), QStringLiteral("--filter"), QStringLiteral("orders:42") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("no quorum 1/3")));

@@ -4,6 +4,7 @@
 #include "families/declared/declaredfamily.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
+#include "support/buildpaths.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
@@ -57,7 +58,7 @@ private:
 
 namespace {
 
-const QString corpusFolder = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/fuzz/corpus/familyfile/");
+const QString corpusFolder = sourceDir("/tests/fuzz/corpus/familyfile/");
 
 QString faultsOf(const QByteArray& text)
 {

@@ -6,6 +6,7 @@
 #include "redis/sandboxserver.h"
 #include "redis/topology/topologymap.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/familyfixture.h"
 #include "support/testsupport.h"
 
@@ -19,7 +20,7 @@ using Answer = BlockingClient::Answer;
 
 namespace {
 
-const QString fixtureFolder = QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/fixtures/");
+const QString fixtureFolder = sourceDir("/tests/core/families/fixtures/");
 constexpr qint64 tenYears = 10LL * 365 * 24 * 3600 * 1000;
 
 QByteArrayList texts(const Answer& answer)

@@ -5,6 +5,7 @@
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 #include "operations/release/releasereview.h"
+#include "support/buildpaths.h"
 #include "support/deploymentfixture.h"
 #include "support/familyfixture.h"
 #include "support/testseed.h"
@@ -180,7 +181,7 @@ void ReleasePropertiesTest::initTestCase()
     families.load();
     QVERIFY2(families.isGood(), qPrintable(families.faultTexts().join(QLatin1Char('\n'))));
 
-    const QDir folder(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/fixtures"));
+    const QDir folder(sourceDir("/tests/core/families/fixtures"));
     const QStringList names = folder.entryList({ QStringLiteral("*.txt") }, QDir::Files, QDir::Name);
     for (const QString& name : names) {
         QFile file(folder.filePath(name));

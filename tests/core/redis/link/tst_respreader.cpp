@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/respreader.h"
+#include "support/buildpaths.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
@@ -347,7 +348,7 @@ void RespReaderTest::viewsGiveTheirValues()
 void RespReaderTest::corpusReadsTheSameHoweverItIsSplit_data()
 {
     QTest::addColumn<QString>("file");
-    const QDir folder(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/fuzz/corpus/resp"));
+    const QDir folder(sourceDir("/tests/fuzz/corpus/resp"));
     const QStringList files = folder.entryList(QDir::Files, QDir::Name);
     QVERIFY(!files.isEmpty());
     for (const QString& file : files)

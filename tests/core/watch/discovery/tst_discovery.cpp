@@ -7,6 +7,7 @@
 #include "redis/sandboxserver.h"
 #include "support/await.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/familyfixture.h"
 #include "support/testsupport.h"
 
@@ -116,7 +117,7 @@ void DiscoveryTest::writeMany(const QByteArray& prefix, int count)
 
 std::vector<ExpectedLock> DiscoveryTest::writeFixture(const QString& name)
 {
-    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/fixtures/") + name);
+    QFile file(sourceDir("/tests/core/families/fixtures/") + name);
     if (!file.open(QIODevice::ReadOnly))
         return {};
     const FixtureFile fixture = parseFixture(name, file.readAll());

@@ -3,6 +3,7 @@
 
 #include "common/style/icons.h"
 #include "locktable/recentchangepaint.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 #include "ui/common/style/colorcontrast.h"
 
@@ -130,8 +131,7 @@ void ThemeTest::iconsFollowTheTheme()
 
 void ThemeTest::everyIconLoads()
 {
-    const QStringList files
-        = QDir(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/resources/icons")).entryList({ QStringLiteral("*.svg") });
+    const QStringList files = QDir(sourceDir("/resources/icons")).entryList({ QStringLiteral("*.svg") });
     QVERIFY(files.size() > 10);
     for (const QString& file : files) {
         if (file == QStringLiteral("lockscope.svg") || file == QStringLiteral("recording-file.svg"))
