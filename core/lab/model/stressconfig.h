@@ -57,6 +57,7 @@ struct StressConfig {
     bool renew = false; ///< extend the lease at each third of the TTL
     int readers = 80; ///< read-write: percent of the sections that only read
     int permits = 3; ///< semaphore
+    bool runsChecks = true; ///< check the properties of a lease before the load
     bool stopAtViolation = false; ///< the first one ends the load
     QList<FaultSpec> faults;
     /// A proxy before each server, and a replica of each sandbox, even if no fault of `faults` needs them: for those

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "lab/model/histogram.h"
+#include "lab/model/lockcheck.h"
 #include "lab/model/stressconfig.h"
 
 #include <QDateTime>
@@ -183,6 +184,9 @@ struct OracleCounts {
 struct StressProgress {
     enum class Stage : quint8 { Preparing, Running, Stopping, Checking, Done };
     Stage stage = Stage::Preparing;
+    /// The checks run during Stage::Preparing, as long as `checks` is shorter than `checksPlanned`.
+    int checksPlanned = 0;
+    QList<LockCheck> checks; ///< those that have finished, in the order of the report; kept during the load
     qint64 elapsed = 0;
     StressCounters counters;
     OracleCounts oracle;
@@ -261,6 +265,8 @@ struct StressReport {
     QStringList notes; ///< what the reader of the figures has to know
     QString adapterName; ///< the library, as the adapter named it; may be empty
     QList<LockHabit> habits; ///< adapter runs only
+    QList<LockCheck> checks; ///< in a fixed order; empty without StressConfig::runsChecks
+    qint64 checksElapsedMs = 0; ///< checks run concurrently, so this is less than the sum of their times
 
     [[nodiscard]] quint64 violationCount() const
     {

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/model/lockcheck.h"
+
+#include "lab/model/stresstext.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+QLatin1StringView checkResultName(CheckResult result)
+{
+    static constexpr std::array names { "passed", "failed", "remark", "not_tested" };
+    return QLatin1StringView(names.at(size_t(result)));
+}
+
+QString checkClientName(int client)
+{
+    constexpr int letters = 26;
+    if (client < 0)
+        return {};
+    return client < letters ? QString(QChar(u'A' + client)) : QString::number(client + 1);
+}
+
+int countChecks(const QList<LockCheck>& checks, CheckResult result)
+{
+    return int(std::count_if(
+        checks.begin(), checks.end(), [result](const LockCheck& check) { return check.result == result; }));
+}
+
+QString leaseLimitsText()
+{
+    return StressText::tr("No lock with a TTL survives a pause or a late reply that outlasts the TTL, or a server that "
+                          "loses its data. The checks do not count these as mistakes; only fencing tokens protect "
+                          "against them.");
+}
+
+} // namespace lockscope
