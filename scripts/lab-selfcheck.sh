@@ -15,7 +15,7 @@ catch() { # strategy, options
     local strategy=$1 caught=0
     shift
     for ((seed = 1; seed <= runs; ++seed)); do
-        "$cli" stress --uri sandbox: --quiet --strategy "$strategy" --seed "$seed" --duration 30 --stop-at-violation "$@" >/dev/null
+        "$cli" stress --uri sandbox: --quiet --no-checks --strategy "$strategy" --seed "$seed" --duration 30 --stop-at-violation "$@" >/dev/null
         if (($? == 4)); then
             ((++caught))
         fi
@@ -27,7 +27,7 @@ catch() { # strategy, options
 stay_clean() { # strategy, options
     local strategy=$1 result=0
     shift
-    "$cli" stress --json --strategy "$strategy" --seed 1 --sections "$sections" --duration 3600 "$@" >"$report" || result=$?
+    "$cli" stress --json --no-checks --hold 0 --strategy "$strategy" --seed 1 --sections "$sections" --duration 3600 "$@" >"$report" || result=$?
     if ((result == 0)); then
         echo "$strategy: clean over $sections sections"
     else

@@ -67,6 +67,7 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
     m_writer.field("strategy", QByteArrayView(strategy.name));
     m_writer.field(
         "verdict", strategy.runs.empty() ? QLatin1StringView("not_run") : stressVerdictName(strategy.verdict()));
+    writeLockChecks(m_writer, strategy.checks());
     count("violation_count", strategy.violations());
     count("violated_runs", quint64(strategy.violatedRuns()));
     m_writer.beginArray("faults_not_injected");

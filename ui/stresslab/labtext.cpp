@@ -25,15 +25,6 @@ constexpr std::array violationTitles {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Orphan"),
 };
 
-constexpr std::array violationSentences {
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Both clients were inside the critical section at the same time."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client overwrote an update that it had not read."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted a lock held by the first client."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client extended a lock that it no longer held."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A new fencing token was not greater than a previously issued token."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "An orphaned lock did not expire at the end of its lease."),
-};
-
 constexpr std::array causeTitles {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Unknown"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Refusal ignored"),
@@ -63,15 +54,12 @@ constexpr std::array causeSentences {
 };
 
 static_assert(violationTitles.size() == size_t(ViolationKind::Orphan) + 1);
-static_assert(violationSentences.size() == violationTitles.size());
 static_assert(causeTitles.size() == size_t(ViolationCause::GrantedTwice) + 1);
 static_assert(causeSentences.size() == causeTitles.size());
 
 } // namespace
 
 QString violationTitle(ViolationKind kind) { return LabText::tr(violationTitles[size_t(kind)]); }
-
-QString violationSentence(ViolationKind kind) { return LabText::tr(violationSentences[size_t(kind)]); }
 
 QString causeTitle(ViolationCause cause) { return LabText::tr(causeTitles[size_t(cause)]); }
 

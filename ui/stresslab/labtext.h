@@ -11,8 +11,6 @@ namespace lockscope {
 
 /// `Overlap`, `Lost update`…
 [[nodiscard]] QString violationTitle(ViolationKind kind);
-/// What happened, one sentence.
-[[nodiscard]] QString violationSentence(ViolationKind kind);
 /// `Client paused`, `Refusal ignored`…
 [[nodiscard]] QString causeTitle(ViolationCause cause);
 /// Why it could happen, one sentence.

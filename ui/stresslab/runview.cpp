@@ -8,12 +8,12 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
+#include "lab/report/stresswording.h"
 #include "lab/stressrun.h"
 #include "stresslab/faultbuttons.h"
 #include "stresslab/labfigures.h"
 #include "stresslab/labplot.h"
 #include "stresslab/labtext.h"
-#include "stresslab/labverdict.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/violationdetails.h"
 #include "stresslab/violationmodel.h"
@@ -350,7 +350,7 @@ void RunView::showVerdict(const StressReport& report)
         ? Tone::Positive
         : verdict == StressVerdict::Violated ? Tone::Danger
                                              : Tone::Warning;
-    m_verdict->showMessage(tone, verdictSentence(report), details.join(QLatin1Char(' ')));
+    m_verdict->showMessage(tone, stressHeadline(report), details.join(QLatin1Char(' ')));
     QStringList tip { tr("Seed %1.").arg(report.config.seed) };
     // The operations have long tokens, which would bury the verdict.
     if (report.linearizability.kind == LinearizabilityVerdict::Kind::Violated)

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/widgets/boxlayouts.h"
+#include "lab/report/stresswording.h"
 #include "stresslab/labtext.h"
 
 #include <QFontDatabase>

@@ -6,6 +6,7 @@
 #include "common/style/icons.h"
 #include "common/style/theme.h"
 #include "common/widgets/plaintip.h"
+#include "lab/report/stresswording.h"
 #include "stresslab/labtext.h"
 
 namespace lockscope {

@@ -3,8 +3,8 @@
 
 #include "base/text/jsonwriter.h"
 #include "cli/output/clitext.h"
-#include "cli/output/stressverdict.h"
 #include "lab/model/stressadaptercheck.h"
+#include "lab/report/stressoutcome.h"
 
 #include <QEventLoop>
 
@@ -19,7 +19,7 @@ int adapterCheckStatus(const AdapterCheckReport& report)
         if (step.outcome != AdapterCheckStep::Outcome::Failed)
             continue;
         if (step.kind == AdapterCheckStep::Kind::Exclusion)
-            return stressExitStatus(StressVerdict::Violated, StressVerdict::Held);
+            return stressExitCode({ StressVerdict::Violated }, {});
         status = exitStatus(ErrorKind::Adapter);
     }
     return status;

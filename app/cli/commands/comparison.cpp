@@ -2,9 +2,11 @@
 #include "cli/commands/comparison.h"
 #include "base/text/plural.h"
 #include "cli/output/clitext.h"
-#include "cli/output/stressverdict.h"
+#include "cli/output/stressreporttext.h"
 
 #include "base/files/savefile.h"
+#include "lab/report/stressjunit.h"
+#include "lab/report/stresswording.h"
 #include "lab/stresscomparison.h"
 
 #include <QEventLoop>
@@ -76,18 +78,34 @@ QString comparisonTable(const ComparisonReport& report)
               .arg(report.plan.load.seed);
 }
 
-Status writeFile(const QString& name, const ComparisonReport& report)
+/// Precedes the table, so that the first line does not read as a pass.
+QString failedComparisonChecks(const ComparisonReport& report)
 {
-    if (name.isEmpty())
-        return {};
-    const QByteArray bytes = comparisonToJson(report) + '\n';
-    return saveFile(name, bytes);
+    QString text;
+    for (const ComparedStrategy& strategy : report.strategies) {
+        QList<LockCheck> checks = strategy.checks();
+        const QString sentence = failedChecksSentence(checks);
+        if (sentence.isEmpty())
+            continue;
+        checks.removeIf([](const LockCheck& check) { return check.result != CheckResult::Failed; });
+        text += Cli::tr("FAILED: %1").arg(QLatin1StringView(strategy.name) + QStringLiteral(": ") + sentence) + u'\n'
+            + lockChecksText(checks) + u'\n';
+    }
+    return text;
+}
+
+Status saveComparisonFiles(const ComparisonReport& report, const StressOutputs& outputs)
+{
+    if (!outputs.junitFile.isEmpty()) {
+        if (const Status saved = saveFile(outputs.junitFile, comparisonToJUnit(report, outputs.expectation)); !saved)
+            return saved;
+    }
+    return outputs.reportFile.isEmpty() ? Status() : saveFile(outputs.reportFile, comparisonToJson(report) + '\n');
 }
 
 } // namespace
 
-Result<int> runComparison(
-    Session& session, const ComparisonPlan& plan, const QString& outFile, std::optional<StressVerdict> expected)
+Result<int> runComparison(Session& session, const ComparisonPlan& plan, const StressOutputs& outputs)
 {
     const Invocation& invocation = session.invocation();
     const auto made = StressComparison::create(plan);
@@ -117,12 +135,11 @@ Result<int> runComparison(
     if (comparison.error())
         return fail(*comparison.error());
     const ComparisonReport& report = comparison.report();
-    if (const Status written = writeFile(outFile, report); !written)
+    if (const Status written = saveComparisonFiles(report, outputs); !written)
         return fail(written.error());
-    session.write(invocation.json ? comparisonToJson(report) + '\n' : comparisonTable(report).toUtf8());
-    const bool missedFaults = std::any_of(report.strategies.begin(), report.strategies.end(),
-        [](const ComparedStrategy& strategy) { return !strategy.faultsNotInjected().isEmpty(); });
-    return session.exitStatus(stressExitStatus(report.verdict(), expected, missedFaults));
+    session.write(invocation.json ? comparisonToJson(report) + '\n'
+                                  : QString(failedComparisonChecks(report) + comparisonTable(report)).toUtf8());
+    return session.exitStatus(stressExitCode(StressOutcome::of(report), outputs.expectation));
 }
 
 } // namespace lockscope::cli

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cli/session/session.h"
+#include "cli/commands/stressjob.h"
 #include "lab/stresscomparison.h"
 
 namespace lockscope::cli {
 
-/// `stress --compare`. The report goes to `outFile`, too; empty: to none.
-[[nodiscard]] Result<int> runComparison(
-    Session& session, const ComparisonPlan& plan, const QString& outFile, std::optional<StressVerdict> expected);
+/// `stress --compare`. Returns the exit code.
+[[nodiscard]] Result<int> runComparison(Session& session, const ComparisonPlan& plan, const StressOutputs& outputs);
 
 } // namespace lockscope::cli

@@ -247,6 +247,8 @@ void VirtualClient::leave(bool writes)
     const qint64 now = m_host.plan().now();
     ++m_mainSequence; // the end of the work, if it comes early
     m_meter.noteLeave(m_leaseEnd, now);
+    if (m_host.isStopping() && now < m_meter.enteredAt() + m_choice.holdNs)
+        m_host.stats().bump(WorkerStats::CutHolds);
     if (m_host.plan().config.recording)
         m_host.referee().leave(m_choice.key, m_index, m_section, now, writes);
     span(LaneSpan::Kind::Holding, m_meter.enteredAt(), now);

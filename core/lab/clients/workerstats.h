@@ -31,6 +31,7 @@ public:
         FailedAttempts,
         UnfinishedWaits,
         LongestUnfinishedWait, ///< µs
+        CutHolds,
         CounterCount
     };
 
@@ -102,6 +103,7 @@ inline StressCounters WorkerStats::counters() const
     counters.failedAttempts = read(FailedAttempts);
     counters.unfinishedWaits = read(UnfinishedWaits);
     counters.longestUnfinishedWait = qint64(read(LongestUnfinishedWait));
+    counters.cutHolds = read(CutHolds);
     return counters;
 }
 

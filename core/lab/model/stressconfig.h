@@ -37,7 +37,14 @@ struct FaultSpec {
 
 inline constexpr char adapterStrategyName[] = "adapter";
 
-/// Everything that a stress run is told. A value; the same config and seed make the same schedule.
+/// The length of a load for which the user gave none. With a number of sections, the time is only a safeguard.
+[[nodiscard]] constexpr Milliseconds defaultStressDuration(qint64 sections)
+{
+    return Milliseconds(sections > 0 ? 600'000 : 10'000);
+}
+
+/// Everything that a stress run is told. A value; the same config and seed make the same schedule. The initial
+/// values are the defaults of both the CLI and the window.
 struct StressConfig {
     QList<ConnectionSpec>
         servers; ///< one of any kind, or the independent masters of a quorum; `sandbox:` starts its own
@@ -46,8 +53,9 @@ struct StressConfig {
     int clients = 16; ///< virtual ones, 1 to 100 000
     int keys = 4; ///< 1 to 1 000 000
     Milliseconds ttl { 10'000 };
-    DurationRange hold; ///< how long the work under the lock takes
-    Milliseconds duration { 10'000 }; ///< the end of the load, if `sections` does not come first
+    /// How long the work under the lock takes. With 0, sections cannot overlap, however broken the lock is.
+    DurationRange hold { Milliseconds(1), Milliseconds(5) };
+    Milliseconds duration = defaultStressDuration(0); ///< the end of the load, if `sections` does not come first
     qint64 sections = 0; ///< 0: no limit
     double rate = 0; ///< sections planned a second, open loop; 0: closed loop
     Milliseconds wait { 10'000 }; ///< how long a client tries for a lock; 0: one attempt

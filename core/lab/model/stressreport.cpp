@@ -78,6 +78,7 @@ void StressCounters::add(const StressCounters& other)
     overrunWorst = std::max(overrunWorst, other.overrunWorst);
     failedAttempts += other.failedAttempts;
     unfinishedWaits += other.unfinishedWaits;
+    cutHolds += other.cutHolds;
     longestUnfinishedWait = std::max(longestUnfinishedWait, other.longestUnfinishedWait);
 }
 
@@ -100,7 +101,7 @@ StressVerdict StressReport::verdict() const
 {
     if (violationCount() > 0)
         return StressVerdict::Violated;
-    if (counters.sections <= oracle.lateGrants)
+    if (counters.sections <= oracle.lateGrants + counters.cutHolds)
         return StressVerdict::NotTested;
     return stalledKeys > 0 ? StressVerdict::Stalled : StressVerdict::Held;
 }

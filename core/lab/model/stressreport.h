@@ -151,6 +151,7 @@ struct StressCounters {
     quint64 failedAttempts = 0; ///< attempts that ended with an error or an unknown outcome
     quint64 unfinishedWaits = 0; ///< clients that were still waiting when the run ended
     qint64 longestUnfinishedWait = 0; ///< µs
+    quint64 cutHolds = 0; ///< of `sections`, those that the end of the run cut short
     void add(const StressCounters& other);
     /// Attempts that a crash or the end of the run cut off. With sections, refused and failed, they add up to attempts.
     [[nodiscard]] quint64 interruptedAttempts() const
@@ -221,7 +222,7 @@ struct LinearizabilityVerdict {
 enum class StressVerdict : quint8 {
     Held,
     Violated,
-    NotTested, ///< no critical section was checked; never a pass
+    NotTested, ///< no critical section was checked to its end; never a pass
     Stalled, ///< no violation, but clients waited for a lock that nobody acquired again; never a pass
 };
 /// Stable snake_case name for JSON.

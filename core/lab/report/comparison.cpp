@@ -74,6 +74,8 @@ RunFigures RunFigures::of(const StressReport& report)
         figures.attemptsPerSection = double(report.counters.attempts) / double(report.counters.sections);
     figures.fairness = report.fairness;
     figures.faultsNotInjected = report.faultsNotInjected;
+    figures.checks = report.checks;
+    figures.hasHabits = !report.habits.isEmpty();
     return figures;
 }
 
@@ -81,6 +83,7 @@ StressConfig ComparisonPlan::config(const QByteArray& strategy, int round) const
 {
     StressConfig config = load;
     config.strategy = strategy;
+    config.runsChecks = load.runsChecks && round == 0;
     if (load.seed != 0)
         config.seed = load.seed + quint64(round);
     const Strategy* const known = findStrategy(strategy);

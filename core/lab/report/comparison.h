@@ -31,6 +31,8 @@ struct RunFigures {
     double attemptsPerSection = 0; ///< 0 without sections
     double fairness = 0;
     QStringList faultsNotInjected {};
+    QList<LockCheck> checks {};
+    bool hasHabits = false;
 
     [[nodiscard]] static RunFigures of(const StressReport& report);
 };
@@ -42,7 +44,7 @@ struct ComparisonPlan {
     int repeats = 5; ///< 1 to 100
 
     /// The run of a strategy: where it locks on one server, it gets the first one, or a sandbox with one master. All
-    /// strategies have the same seed in one round, and each round its own.
+    /// strategies have the same seed in one round, and each round its own. Only the first round runs the checks.
     [[nodiscard]] StressConfig config(const QByteArray& strategy, int round) const;
 };
 /// Errors: Usage, and those of checkConfig() for any of the strategies.
@@ -74,6 +76,7 @@ struct ComparedStrategy {
     [[nodiscard]] StressVerdict verdict() const;
     /// The requested faults that at least one run did not inject.
     [[nodiscard]] QStringList faultsNotInjected() const;
+    [[nodiscard]] QList<LockCheck> checks() const { return runs.empty() ? QList<LockCheck>() : runs.front().checks; }
     void add(const RunFigures& figures);
 };
 

@@ -7,6 +7,7 @@
 #include "lab/model/stresstext.h"
 #include "lab/report/stressplots.h"
 #include "lab/report/stresstoken.h"
+#include "lab/report/stresswording.h"
 
 namespace lockscope {
 
@@ -26,6 +27,7 @@ svg{width:100%;height:auto}svg text{font:11px system-ui,sans-serif;fill:#57606a}
 .grid{stroke:#d8dee4;stroke-width:1}.line{fill:none;stroke:#0550ae;stroke-width:1.8}.dashed{stroke-dasharray:6 3}.dotted{stroke-dasharray:2 3}
 .fault{fill:#9a6700;fill-opacity:.16}.waiting{fill:#b6c6dc}.holding{fill:#0550ae}.crashed{fill:#57606a}
 .paused{fill:#e3b341;stroke:#9a6700;stroke-dasharray:3 2}.overlap{fill:none;stroke:#b42318;stroke-width:2}
+.checks th{white-space:nowrap}.checks p,.checks ol{margin:4px 0}.passed{color:#1a7f37}.failed{color:#b42318;font-weight:600}.remark{color:#9a6700}
 code,pre{font:12px ui-monospace,monospace}pre{white-space:pre-wrap}
 @media print{body{margin:0}*{-webkit-print-color-adjust:exact;print-color-adjust:exact}})";
 
@@ -44,26 +46,53 @@ QString pair(const QString& name, const QString& value)
     return QStringLiteral("<tr><th>%1</th>%2</tr>\n").arg(name.toHtmlEscaped(), cell(value));
 }
 
+QString htmlVerdictBox(const QString& sentence, bool isGood)
+{
+    return QStringLiteral("<p class=\"verdict %1\">%2</p>\n")
+        .arg(isGood ? QStringLiteral("good") : QStringLiteral("bad"), sentence.toHtmlEscaped());
+}
+
+QString htmlParagraph(const QString& text) { return QStringLiteral("<p>%1</p>\n").arg(text.toHtmlEscaped()); }
+
 QString verdict(const StressReport& report)
 {
-    if (report.verdict() == StressVerdict::NotTested)
-        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
-            .arg(StressText::tr("Not tested: no critical sections were checked.").toHtmlEscaped());
-    if (report.verdict() == StressVerdict::Stalled)
-        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n").arg(report.stallText().toHtmlEscaped());
-    const quint64 count = report.violationCount();
-    if (count == 0 && !report.faultsNotInjected.isEmpty())
-        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
-            .arg(StressText::tr("No violations occurred, but some of the requested faults were not injected.")
-                     .toHtmlEscaped());
-    const QString text = count == 0
-        ? StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(report.counters.sections))
-              .arg(report.counters.sections)
-        : StressText::tr("%1 violations in %2 critical sections.", nullptr, pluralCount(count))
-              .arg(count)
-              .arg(report.counters.sections);
-    return QStringLiteral("<p class=\"verdict %1\">%2</p>\n")
-        .arg(count == 0 ? QStringLiteral("good") : QStringLiteral("bad"), text.toHtmlEscaped());
+    const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
+        && countChecks(report.checks, CheckResult::Failed) == 0;
+    return htmlVerdictBox(stressHeadline(report), isPass);
+}
+
+QString htmlCheckRow(const LockCheck& check)
+{
+    QString steps;
+    for (const CheckStep& step : check.steps) {
+        steps += QStringLiteral("<li%1>%2 <code>%3</code></li>")
+                     .arg(step.isWrong ? QStringLiteral(" class=\"failed\"") : QString(), step.text.toHtmlEscaped(),
+                         step.command.toHtmlEscaped());
+    }
+
+    QString details = steps.isEmpty() ? QString() : QStringLiteral("<ol>%1</ol>").arg(steps);
+    const QStringList explanation = checkExplanationLines(check);
+    for (const QString& line : explanation)
+        details += htmlParagraph(line);
+    return QStringLiteral("<tr><th class=\"%1\">%2</th><td>%3%4</td></tr>\n")
+        .arg(checkResultName(check.result), checkResultText(check.result).toHtmlEscaped(), check.title.toHtmlEscaped(),
+            details);
+}
+
+/// The checks, and the heading that sets the load apart from them.
+QString htmlChecks(const StressReport& report)
+{
+    if (report.checks.isEmpty())
+        return {};
+
+    QString html = heading(StressText::tr("Checks: %1").arg(checkCountsText(report.checks)));
+    html += QStringLiteral("<table class=\"checks\">\n");
+    for (const LockCheck& check : report.checks)
+        html += htmlCheckRow(check);
+    html += QStringLiteral("</table>\n") + htmlParagraph(leaseLimitsText()) + heading(StressText::tr("Load"));
+
+    const bool isInHeadline = countChecks(report.checks, CheckResult::Failed) == 0;
+    return isInHeadline ? html : QString(html + htmlParagraph(loadSentence(report)));
 }
 
 QString figures(const StressReport& report)
@@ -81,6 +110,7 @@ QString figures(const StressReport& report)
             .arg(c.overruns)
             .arg(milliseconds(c.overrunWorst))
             .arg(c.renewals));
+    html += pair(StressText::tr("Violations"), QString::number(report.violationCount()));
     html += pair(StressText::tr("Outcomes"),
         StressText::tr("%1 errors, %2 writes with an unknown outcome").arg(c.errors).arg(c.indeterminate));
     html += pair(StressText::tr("Stale writes"),
@@ -235,7 +265,7 @@ QByteArray stressReportToHtml(const StressReport& report)
     html
         += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
                .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1), productVersion());
-    html += verdict(report) + figures(report) + habitTable(report);
+    html += verdict(report) + htmlChecks(report) + figures(report) + habitTable(report);
     html += heading(StressText::tr("Over time")) + plots::throughput(report) + plots::waitOverTime(report);
     html += heading(StressText::tr("Latency")) + latencyTable(report) + plots::percentiles(report);
     html += heading(StressText::tr("Clients")) + plots::lanes(report);

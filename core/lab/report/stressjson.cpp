@@ -8,6 +8,8 @@
 #include <QSysInfo>
 #include <QThread>
 
+#include <array>
+
 namespace lockscope {
 
 namespace {
@@ -132,6 +134,7 @@ void ReportWriter::counters()
     count("interrupted_attempts", counters.interruptedAttempts());
     count("timeouts", counters.timeouts);
     count("unfinished_waits", counters.unfinishedWaits);
+    count("unfinished_holds", counters.cutHolds);
     count("stalled_keys", m_report.stalledKeys);
     count("lost", counters.lost);
     count("errors", counters.errors);
@@ -265,6 +268,8 @@ QByteArray ReportWriter::write(bool withHistory)
     m_writer.beginObject();
     counters();
     violations();
+    writeLockChecks(m_writer, m_report.checks);
+    count("checks_elapsed_ms", quint64(m_report.checksElapsedMs));
     oracles();
     linearizability();
     if (m_report.config.usesAdapter())
@@ -299,7 +304,39 @@ QByteArray ReportWriter::write(bool withHistory)
     return m_writer.take();
 }
 
+void writeCheckStep(JsonWriter& writer, const CheckStep& step)
+{
+    static constexpr std::array kinds { "operation", "fault", "wait" };
+
+    writer.beginObject();
+    writer.field("kind", QLatin1StringView(kinds.at(size_t(step.kind))));
+    writer.fieldOrNull("client", checkClientName(step.client));
+    writer.field("text", step.text);
+    writer.fieldOrNull("command", step.command);
+    writer.field("wrong", step.isWrong);
+    writer.endObject();
+}
+
 } // namespace
+
+void writeLockChecks(JsonWriter& writer, const QList<LockCheck>& checks)
+{
+    writer.beginArray("checks");
+    for (const LockCheck& check : checks) {
+        writer.beginObject();
+        writer.field("name", QByteArrayView(check.name));
+        writer.field("title", check.title);
+        writer.field("result", checkResultName(check.result));
+        writer.fieldOrNull("cause", check.cause);
+        writer.fieldOrNull("fix", check.fix);
+        writer.beginArray("steps");
+        for (const CheckStep& step : check.steps)
+            writeCheckStep(writer, step);
+        writer.endArray();
+        writer.endObject();
+    }
+    writer.endArray();
+}
 
 void writeStressConfig(JsonWriter& writer, const StressConfig& config)
 {
@@ -330,6 +367,9 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
     count("connections", quint64(config.connections));
     count("threads", quint64(config.threads));
     writer.field("renew", config.renew);
+    writer.field("checks", config.runsChecks);
+    writer.field("stop_at_violation", config.stopAtViolation);
+    count("timeout_ms", quint64(config.timeout.count()));
     count("readers", quint64(config.readers));
     count("permits", quint64(config.permits));
     writer.beginArray("faults");

@@ -220,8 +220,8 @@ void CliCredentialsTest::stressSurvivesRotation()
     GroupFixture servers(1);
     RotatingPassword password(servers);
     const auto stress = m_cli->start(login(servers.specs(), password)
-        + words(
-            QStringLiteral("stress --strategy set-nx --clients 4 --keys 4 --ttl 500 --hold 20 --duration 120 --json")));
+        + words(QStringLiteral(
+            "stress --no-checks --strategy set-nx --clients 4 --keys 4 --ttl 500 --hold 20 --duration 120 --json")));
     const auto acquires = [&servers] {
         return servers.run(0, { "INFO", "commandstats" }).text.contains("cmdstat_set:");
     };

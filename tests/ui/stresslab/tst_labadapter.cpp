@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
+#include "lab/report/stresswording.h"
 #include "stresslab/comparemodel.h"
-#include "stresslab/labverdict.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/buildpaths.h"
 #include "support/testprograms.h"
@@ -89,9 +89,9 @@ void LabAdapterTest::aRunThatMissedAFaultIsNotShownAsPassed()
 {
     StressReport report;
     report.counters.sections = 10;
-    const QString passed = verdictSentence(report);
+    const QString passed = stressHeadline(report);
     report.faultsNotInjected = { QStringLiteral("cut:at=5s") };
-    QVERIFY(verdictSentence(report) != passed);
+    QVERIFY(stressHeadline(report) != passed);
     CompareModel model;
     model.addRun(report);
     QVERIFY(model.index(0, int(CompareColumn::Verdict)).data().toString().contains(u"cut:at=5s"));

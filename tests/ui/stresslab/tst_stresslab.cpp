@@ -4,6 +4,7 @@
 
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
+#include "lab/report/stresswording.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "redis/sandboxserver.h"
 #include "stresslab/comparepage.h"
@@ -12,7 +13,6 @@
 #include "stresslab/faulteditor.h"
 #include "stresslab/labfigures.h"
 #include "stresslab/labplot.h"
-#include "stresslab/labverdict.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/runview.h"
 #include "stresslab/violationdetails.h"
@@ -162,7 +162,7 @@ void StressLabTest::aBrokenStrategyIsShown()
     QVERIFY(lab.end());
     QVERIFY(lab.window.report());
     QCOMPARE(view->verdict()->tone(), Tone::Danger);
-    QCOMPARE(view->verdict()->text(), verdictSentence(*lab.window.report()));
+    QCOMPARE(view->verdict()->text(), stressHeadline(*lab.window.report()));
     QCOMPARE(lab.window.report()->keysLeft, qint64(0));
 
     // Enter on a row opens it on the lanes, at that instant, with both clients on top.
@@ -277,19 +277,19 @@ void StressLabTest::theVerdictGivesCauseAndFix()
     QVERIFY(lab.end());
     QVERIFY(!lab.window.setup()->findChild<Badge*>()->isVisible()); // it would be a second verdict
     StressReport report = *lab.window.report();
-    QCOMPARE(lab.window.view()->verdict()->text(), verdictSentence(report));
+    QCOMPARE(lab.window.view()->verdict()->text(), stressHeadline(report));
     // On a loaded machine, a client may outlive its lease before the first pause.
     report.violations.resize(1);
     report.violations.front().cause = ViolationCause::ClientPaused;
     report.violations.front().from = 1;
     report.faults = { { "pause-client", report.config.faults.first().text() } };
-    const QString paused = verdictSentence(report);
+    const QString paused = stressHeadline(report);
     QVERIFY2(
         paused.contains(u"800 ms") && paused.contains(u"300 ms") && paused.contains(u"fencing"), qPrintable(paused));
-    QSet<QString> sentences { verdictSentence(StressReport()) };
+    QSet<QString> sentences { stressHeadline(StressReport()) };
     for (int cause = 0; cause <= int(ViolationCause::GrantedTwice); ++cause) {
         report.violations.front().cause = ViolationCause(cause);
-        sentences.insert(verdictSentence(report));
+        sentences.insert(stressHeadline(report));
     }
     QCOMPARE(sentences.size(), int(ViolationCause::GrantedTwice) + 2);
     lab.window.view()->show(StressReport());

@@ -77,7 +77,7 @@ void CliOutputGuardTest::filesInUseAreRefused_data()
         QTest::newRow(file) << QStringLiteral("history --out") << m_cli.path(QString::fromLatin1(file));
     for (const char* command : { "record --duration 1 --out", "audit --export", "watch --duration 1 --snapshot-at-end",
              "force-release --match lock:* --reason test --yes --report", "stress --duration 1 --out",
-             "stress --duration 1 --history", "stress --duration 1 --record" })
+             "stress --duration 1 --history", "stress --duration 1 --record", "stress --duration 1 --junit" })
         QTest::newRow(command) << QString::fromLatin1(command) << m_cli.path(QStringLiteral("link.json"));
 }
 

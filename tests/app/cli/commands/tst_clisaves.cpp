@@ -25,9 +25,10 @@ void CliSavesTest::theOldFileStays_data()
     row("report of a release", "force-release lock:a --any-token --reason test --yes --report");
     row("export of the audit log", "audit --export");
     row("locks at the end", "watch --json --duration 0.1 --snapshot-at-end");
-    row("report of the lab", "stress --clients 2 --keys 1 --hold 0..1 --sections 5 --out");
-    row("history of the lab", "stress --clients 2 --keys 1 --hold 0..1 --sections 5 --json --history");
-    row("comparison", "stress --compare set-nx,lua --clients 2 --keys 1 --hold 0..1 --sections 5 --repeats 1 --out");
+    row("report of the lab", "stress --no-checks --clients 2 --keys 1 --hold 0..1 --sections 5 --out");
+    row("history of the lab", "stress --no-checks --clients 2 --keys 1 --hold 0..1 --sections 5 --json --history");
+    row("comparison",
+        "stress --no-checks --compare set-nx,lua --clients 2 --keys 1 --hold 0..1 --sections 5 --repeats 1 --out");
 }
 
 void CliSavesTest::theOldFileStays()

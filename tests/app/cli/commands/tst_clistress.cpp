@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/jsonwriter.h"
+#include "lab/report/stresscommandline.h"
+#include "lab/report/stressjson.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
+#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -11,6 +15,7 @@
 #include <csignal>
 
 using namespace lockscope;
+using namespace Qt::StringLiterals;
 
 /// `stress`: exit statuses, reports, refusals.
 class CliStressTest : public QObject {
@@ -20,6 +25,11 @@ private Q_SLOTS:
     void aCleanRunIsStatusZero();
     void aViolationIsStatusFour();
     void aCleanupWithoutReplyIsInTheHistory();
+    void aHoldLongerThanTheRunIsNoPass();
+    void aCopiedCommandRunsTheSameConfiguration_data();
+    void aCopiedCommandRunsTheSameConfiguration();
+    void aCopiedCommandKeepsItsMeaningAndHasNoPassword();
+    void junitIsWrittenForARunAndForAnError();
     void strategiesAreCompared();
     void aFaultThatWasNotInjectedIsNamed_data();
     void aFaultThatWasNotInjectedIsNamed();
@@ -31,7 +41,11 @@ private Q_SLOTS:
     void helpNamesStrategiesAndFaults();
 
 private:
-    CliResult run(const QString& arguments) { return m_cli->run(arguments.split(QLatin1Char(' '))); }
+    /// Runs only the load; tst_clistresschecks covers the checks.
+    CliResult run(const QString& arguments)
+    {
+        return m_cli->run(arguments.split(u' ') << QStringLiteral("--no-checks"));
+    }
     std::unique_ptr<CliFixture> m_cli;
 };
 
@@ -56,6 +70,7 @@ void CliStressTest::aViolationIsStatusFour()
         + file);
     QVERIFY2(result.status == 4, result.err.constData());
     QVERIFY2(result.out.contains("overlap (refusal_ignored)"), result.out.constData());
+    QVERIFY2(result.out.contains("Check the reply to the acquire command."), result.out.constData());
     static const QRegularExpression bothEnds(QStringLiteral("\\([0-9a-f]{8}…[0-9a-f]{12}\\)"));
     QVERIFY2(QString::fromUtf8(result.out).contains(bothEnds), result.out.constData());
     QFile html(file);
@@ -82,6 +97,86 @@ void CliStressTest::aCleanupWithoutReplyIsInTheHistory()
                 .insert({ operation[u"client"].toInt(), operation[u"section"].toInt() });
     }
     QVERIFY(acquires.intersects(releases));
+}
+
+void CliStressTest::aHoldLongerThanTheRunIsNoPass()
+{
+    const CliResult result = run(u"stress --clients 4 --keys 1 --ttl 30s --hold 45s --duration 2 --expect held"_s);
+    QCOMPARE(result.status, 1);
+    QVERIFY2(result.out.startsWith("NOT TESTED") && result.out.contains("45 s"), result.out.constData());
+}
+
+void CliStressTest::aCopiedCommandRunsTheSameConfiguration_data()
+{
+    QTest::addColumn<bool>("isChanged");
+    QTest::newRow("defaults") << false;
+    QTest::newRow("every option") << true;
+}
+
+void CliStressTest::aCopiedCommandRunsTheSameConfiguration()
+{
+    QFETCH(const bool, isChanged);
+    StressConfig config;
+    config.servers = { parseConnectionUri(isChanged ? u"sandbox:?masters=3"_s : u"sandbox:"_s).value() };
+    config.runsChecks = false;
+    config.sections = 5;
+    config.duration = isChanged ? Milliseconds(61'500) : defaultStressDuration(config.sections);
+    config.seed = 18'446'744'073'709'551'615U;
+    config.connections = config.threads = 1; // the report has the numbers that the run chose
+    if (isChanged) {
+        config.strategy = "redlock";
+        config.clients = config.keys = config.readers = config.permits = 7;
+        config.ttl = config.timeout = Milliseconds(60'000);
+        config.hold = { Milliseconds(0), Milliseconds(2) };
+        config.retry = { Milliseconds(3), Milliseconds(3) };
+        config.wait = Milliseconds(0);
+        config.rate = 100.5;
+        config.renew = config.stopAtViolation = true;
+        config.faults = { parseFault("latency:at=0,add=1ms").value(), parseFault("cut:at=5m,every=2s").value() };
+    }
+
+    QProcess shell;
+    shell.setProcessEnvironment(m_cli->environment());
+    const QString command = stressCommandLine(config, {}).replace(u"lockscope-cli"_s, u"\"$0\""_s);
+    shell.start(u"/bin/sh"_s, { u"-c"_s, command + u" --json", cliPath() });
+    const CliResult result = CliFixture::finish(shell);
+
+    JsonWriter writer;
+    writer.beginObject();
+    writeStressConfig(writer, config);
+    writer.endObject();
+    const QJsonDocument wanted = QJsonDocument::fromJson(writer.take());
+    QVERIFY2(result.json().value(u"config") == wanted[u"config"], QByteArray(result.err + result.out).constData());
+    QCOMPARE(result.json().value(u"seed"), wanted[u"seed"]);
+}
+
+void CliStressTest::aCopiedCommandKeepsItsMeaningAndHasNoPassword()
+{
+    StressConfig config;
+    config.servers = { parseConnectionUri(u"sandbox:"_s).value() };
+    QCOMPARE(stressCommandLine(config, {}), u"lockscope-cli stress --uri sandbox:");
+
+    config.servers = { parseConnectionUri(u"redis://:hunter2@127.0.0.1:1/2"_s).value() };
+    config.hold.most = Milliseconds(20);
+    config.strategy = adapterStrategyName;
+    config.adapter = { u"node"_s, u"my $lock.js"_s, u"redis://u:hunter2@h"_s };
+    const QString command = stressCommandLine(config, CommandTarget::of(config.servers));
+    QVERIFY2(!command.contains(u"hunter2") && command.contains(u"127.0.0.1:1/2"), qPrintable(command));
+    QVERIFY2(command.contains(u" --hold 1ms..20ms --fail-on-findings "), qPrintable(command));
+    QVERIFY2(command.contains(u" --adapter -- node 'my $lock.js' "), qPrintable(command));
+}
+
+void CliStressTest::junitIsWrittenForARunAndForAnError()
+{
+    const QString file = m_cli->path(u"junit.xml"_s);
+    QCOMPARE(run(u"stress --sections 5 --junit "_s + file).status, 0);
+    QVERIFY(fileContents(file).contains(R"(tests="1" failures="0" errors="0")"));
+
+    QCOMPARE(run(u"stress --sections 5 --compare set-nx,lua --repeats 1 --junit "_s + file).status, 0);
+    QCOMPARE(fileContents(file).count("<testsuite "), 2);
+
+    QCOMPARE(run(u"stress --uri unix:///nonexistent.sock --junit "_s + file).status, 3);
+    QVERIFY(fileContents(file).contains(R"(errors="1")"));
 }
 
 void CliStressTest::strategiesAreCompared()
@@ -147,8 +242,8 @@ void CliStressTest::injectedFaultsPassTheExpectation()
 void CliStressTest::ctrlCStopsAndStillReports()
 {
     m_cli->ask({ "CONFIG", "RESETSTAT" }); // what earlier runs sent
-    const std::unique_ptr<QProcess> process = m_cli->start(
-        { QStringLiteral("stress"), QStringLiteral("--duration"), QStringLiteral("600"), QStringLiteral("--json") });
+    const std::unique_ptr<QProcess> process = m_cli->start({ QStringLiteral("stress"), QStringLiteral("--duration"),
+        QStringLiteral("600"), QStringLiteral("--json"), QStringLiteral("--no-checks") });
     QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_evalsha"), 30'000);
     ::kill(pid_t(process->processId()), SIGINT);
     const CliResult result = CliFixture::finish(*process);
@@ -165,7 +260,8 @@ void CliStressTest::ctrlCOnATerminalLeavesNothingBehind()
     const termios before = terminal.settings();
     const auto process = terminal.start(cliPath(),
         { QStringLiteral("stress"), QStringLiteral("--strategy"), QStringLiteral("fenced"), QStringLiteral("--hold"),
-            QStringLiteral("1..5"), QStringLiteral("--duration"), QStringLiteral("600") },
+            QStringLiteral("1..5"), QStringLiteral("--duration"), QStringLiteral("600"),
+            QStringLiteral("--no-checks") },
         m_cli->environment());
     QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_evalsha"), 30'000);
     terminal.type("\x03");

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/stressjob.h"
+
+#include "base/files/savefile.h"
+#include "cli/output/clitext.h"
+#include "cli/output/stressreporttext.h"
+#include "lab/report/stresshtml.h"
+#include "lab/report/stressjson.h"
+#include "lab/report/stressjunit.h"
+#include "lab/stressrun.h"
+
+#include <QTimer>
+
+namespace lockscope::cli {
+
+namespace {
+
+/// A signal stops the run, and its report still comes.
+Result<std::shared_ptr<const StressReport>> awaitStressRun(Session& session, StressRun& run)
+{
+    constexpr Milliseconds statusInterval { 500 };
+
+    QEventLoop loop;
+    QObject::connect(&run, &StressRun::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &run, &StressRun::stop);
+
+    QTimer status;
+    QObject::connect(&status, &QTimer::timeout, &loop, [&session, &run] {
+        if (const std::shared_ptr<const StressProgress> progress = run.progress())
+            session.showStatus(stressProgressText(*progress));
+    });
+    if (!session.invocation().json)
+        status.start(statusInterval);
+
+    run.start();
+    loop.exec();
+    session.showStatus({});
+    return run.result().value_or(fail(ErrorKind::Internal));
+}
+
+Status saveStressFiles(const StressReport& report, const StressOutputs& outputs)
+{
+    if (!outputs.junitFile.isEmpty()) {
+        if (const Status saved = saveFile(outputs.junitFile, stressReportToJUnit(report, outputs.expectation)); !saved)
+            return saved;
+    }
+    if (outputs.reportFile.isEmpty())
+        return {};
+
+    const bool isHtml = outputs.reportFile.endsWith(QLatin1StringView(".html"));
+    return saveFile(outputs.reportFile, isHtml ? stressReportToHtml(report) : stressReportToJson(report, true) + '\n');
+}
+
+} // namespace
+
+Result<int> runStressJob(Session& session, const StressConfig& config, const StressOutputs& outputs)
+{
+    const Result<std::unique_ptr<StressRun>> run = StressRun::create(config);
+    if (!run)
+        return fail(run.error());
+    const Result<std::shared_ptr<const StressReport>> result = awaitStressRun(session, **run);
+    if (!result)
+        return fail(result.error());
+
+    const StressReport& report = **result;
+    if (const Status saved = saveStressFiles(report, outputs); !saved)
+        return fail(saved.error());
+    session.write(
+        session.invocation().json ? stressReportToJson(report, false) + '\n' : stressReportText(report).toUtf8());
+    for (const QString& note : report.notes)
+        session.note(note);
+
+    const int code = stressExitCode(StressOutcome::of(report), outputs.expectation);
+    if (code == 1 && outputs.expectation.verdict == StressVerdict::Violated && report.verdict() == StressVerdict::Held)
+        session.note(Cli::tr("A violation was expected, but none occurred."));
+    if (code == 0 && countChecks(report.checks, CheckResult::Failed) > 0 && report.verdict() == StressVerdict::Held)
+        session.note(Cli::tr("With these options, a failed check changes the exit code only with --fail-on-findings."));
+    return session.exitStatus(code);
+}
+
+} // namespace lockscope::cli

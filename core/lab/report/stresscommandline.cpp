@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/report/stresscommandline.h"
+
+#include "base/text/shellword.h"
+#include "base/text/urlpasswords.h"
+
+#include <QLocale>
+
+namespace lockscope {
+
+namespace {
+
+QByteArray stressOptionValue(Milliseconds time)
+{
+    const bool isWholeSeconds = time.count() > 0 && time.count() % 1000 == 0;
+    return QByteArray::number(qlonglong(isWholeSeconds ? time.count() / 1000 : time.count()))
+        + (isWholeSeconds ? "s" : "ms");
+}
+
+QByteArray stressOptionValue(const DurationRange& range)
+{
+    if (range.least == range.most)
+        return stressOptionValue(range.least);
+    return stressOptionValue(range.least) + ".." + stressOptionValue(range.most);
+}
+
+QByteArray stressOptionValue(int number) { return QByteArray::number(number); }
+
+void addStressLoadOptions(SuggestedCommand& command, const StressConfig& config)
+{
+    const StressConfig usual;
+    const auto add = [&](const char* name, auto member) {
+        if (config.*member != usual.*member)
+            command.option(name, stressOptionValue(config.*member));
+    };
+
+    add("clients", &StressConfig::clients);
+    add("keys", &StressConfig::keys);
+    add("ttl", &StressConfig::ttl);
+    add("hold", &StressConfig::hold);
+    add("wait", &StressConfig::wait);
+    add("retry", &StressConfig::retry);
+    add("connections", &StressConfig::connections);
+    add("threads", &StressConfig::threads);
+    add("readers", &StressConfig::readers);
+    add("permits", &StressConfig::permits);
+
+    if (config.sections > 0)
+        command.option("sections", QByteArray::number(config.sections));
+    if (config.duration != defaultStressDuration(config.sections))
+        command.option("duration", stressOptionValue(config.duration));
+    if (config.rate > 0)
+        command.option("rate", QByteArray::number(config.rate, 'f', QLocale::FloatingPointShortest));
+    if (config.seed != 0)
+        command.option("seed", QByteArray::number(config.seed));
+    for (const FaultSpec& fault : config.faults)
+        command.option("fault", fault.text());
+}
+
+} // namespace
+
+QString stressCommandLine(const StressConfig& config, CommandTarget target)
+{
+    const StressConfig usual;
+    SuggestedCommand command("stress");
+    if (config.isSandbox()) {
+        const int masters = config.masterCount();
+        command.option(
+            "uri", masters == 1 ? "sandbox:" : QByteArray("sandbox:?masters=" + QByteArray::number(masters)));
+        target = {};
+    }
+    target.timeout = config.timeout == usual.timeout ? Milliseconds(0) : config.timeout;
+
+    if (!config.usesAdapter() && config.strategy != usual.strategy)
+        command.option("strategy", config.strategy);
+    addStressLoadOptions(command, config);
+    if (config.renew)
+        command.flag("renew");
+    if (config.stopAtViolation)
+        command.flag("stop-at-violation");
+
+    const bool isOwnExperiment = config.hold != usual.hold || !config.faults.isEmpty() || config.sections > 0
+        || config.duration != usual.duration;
+    if (!config.runsChecks)
+        command.flag("no-checks");
+    else if (isOwnExperiment)
+        command.flag("fail-on-findings");
+
+    QString line = command.text(target);
+    if (config.usesAdapter()) {
+        line += QStringLiteral(" --adapter --");
+        for (const QString& word : config.adapter)
+            line += u' ' + shellWord(withMaskedUrls(word.toUtf8()));
+    }
+    return line;
+}
+
+} // namespace lockscope

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/report/stressoutcome.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int inconclusiveRunCode = 1;
+constexpr int violatedRunCode = 4;
+constexpr int remarkedRunCode = 5;
+
+/// A script that chose its own experiment keeps its answer, unless the lock does not even exclude a second client.
+bool countsAsViolation(const LockCheck& check, const StressExpectation& expectation)
+{
+    return check.result == CheckResult::Failed && (!expectation.isOwnExperiment || check.overlapsWithoutFault);
+}
+
+} // namespace
+
+StressOutcome StressOutcome::of(const StressReport& report)
+{
+    return { report.verdict(), report.checks, !report.faultsNotInjected.isEmpty(), !report.habits.isEmpty() };
+}
+
+StressOutcome StressOutcome::of(const ComparedStrategy& strategy)
+{
+    return { strategy.verdict(), strategy.checks(), !strategy.faultsNotInjected().isEmpty(),
+        std::ranges::any_of(strategy.runs, &RunFigures::hasHabits) };
+}
+
+StressOutcome StressOutcome::of(const ComparisonReport& report)
+{
+    StressOutcome all { report.verdict() };
+    for (const ComparedStrategy& strategy : report.strategies) {
+        const StressOutcome one = of(strategy);
+        all.checks += one.checks;
+        all.missedFaults = all.missedFaults || one.missedFaults;
+        all.hasHabits = all.hasHabits || one.hasHabits;
+    }
+    return all;
+}
+
+bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation)
+{
+    const bool isUnearned = expectation.verdict == StressVerdict::Held && outcome.missedFaults;
+    return outcome.load == expectation.verdict.value_or(StressVerdict::Held) && !isUnearned;
+}
+
+int stressExitCode(const StressOutcome& outcome, const StressExpectation& expectation)
+{
+    if (expectation.failsOnFindings && countChecks(outcome.checks, CheckResult::Failed) > 0)
+        return violatedRunCode;
+
+    StressOutcome counted = outcome;
+    const auto counts = [&expectation](const LockCheck& check) { return countsAsViolation(check, expectation); };
+    if (std::ranges::any_of(outcome.checks, counts))
+        counted.load = StressVerdict::Violated;
+    if (!isLoadAsExpected(counted, expectation))
+        return counted.load == StressVerdict::Violated ? violatedRunCode : inconclusiveRunCode;
+
+    const bool hasRemarks = outcome.hasHabits || countChecks(outcome.checks, CheckResult::Remark) > 0;
+    return expectation.failsOnFindings && hasRemarks ? remarkedRunCode : 0;
+}
+
+} // namespace lockscope

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/report/comparison.h"
+
+#include <optional>
+
+namespace lockscope {
+
+/// What the caller of a run has asked for. A value.
+struct StressExpectation {
+    std::optional<StressVerdict> verdict {}; ///< `--expect`
+    bool isOwnExperiment = false; ///< the caller chose the hold time, a fault, the length, a verdict or a comparison
+    bool failsOnFindings = false;
+};
+
+/// What a run, or all runs of a comparison, came to. A value.
+struct StressOutcome {
+    StressVerdict load = StressVerdict::NotTested;
+    QList<LockCheck> checks {};
+    bool missedFaults = false; ///< a requested fault was not injected
+    bool hasHabits = false;
+
+    [[nodiscard]] static StressOutcome of(const StressReport& report);
+    [[nodiscard]] static StressOutcome of(const ComparedStrategy& strategy);
+    [[nodiscard]] static StressOutcome of(const ComparisonReport& report);
+};
+
+/// Whether the load had the expected verdict. An explicit `held` also requires that every fault was injected.
+[[nodiscard]] bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation);
+
+/// The exit code of `stress`: 0 as expected, 4 for a violation or a failed check that counts, 1 for any other
+/// unexpected result, and 5 if there are only remarks or habits and the caller fails on findings.
+[[nodiscard]] int stressExitCode(const StressOutcome& outcome, const StressExpectation& expectation);
+
+} // namespace lockscope

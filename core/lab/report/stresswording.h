@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/model/stressreport.h"
+
+// The sentences about a run that the CLI, the window and the exported reports share. All are translated plain text.
+
+namespace lockscope {
+
+/// The result of the whole run: the first failed check if there is one, and otherwise loadSentence().
+[[nodiscard]] QString stressHeadline(const StressReport& report);
+/// The result of the load. After a violation, it gives the cause with the run's own values, and then the fix.
+[[nodiscard]] QString loadSentence(const StressReport& report);
+/// What happened, in one sentence.
+[[nodiscard]] QString violationSentence(ViolationKind kind);
+
+/// Empty unless a check failed.
+[[nodiscard]] QString failedChecksSentence(const QList<LockCheck>& checks);
+/// The number of checks with each result, such as `1 failed, 12 passed`.
+[[nodiscard]] QString checkCountsText(const QList<LockCheck>& checks);
+/// `passed`, `FAILED`, `remark` or `not tested`.
+[[nodiscard]] QString checkResultText(CheckResult result);
+/// The numbered steps, the cause and the fix, one for each line; empty for a check that passed.
+[[nodiscard]] QStringList checkDetailLines(const LockCheck& check);
+/// The cause and the fix with their labels; either may be missing.
+[[nodiscard]] QStringList checkExplanationLines(const LockCheck& check);
+
+} // namespace lockscope
