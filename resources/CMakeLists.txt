@@ -101,7 +101,7 @@ install(FILES "${manual}/lockscope-cli.fish" DESTINATION "${CMAKE_INSTALL_DATADI
 
 # Adapters for the stress lab: docs/test-your-own-lock.md.
 install(FILES adapters/broken.py adapters/laravel.php adapters/node_redlock.js adapters/redis_py.py
-    adapters/redis_semaphore.js adapters/redsync.go adapters/symfony_lock.php
+    adapters/redis_semaphore.js adapters/RedissonAdapter.java adapters/redsync.go adapters/symfony_lock.php
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/adapters")
 
 # Examples of what alert rules can start.

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # try-adapters.sh LOCKSCOPE_CLI [RUNS]: runs every shipped adapter against its real library and prints the table of
-# docs/test-your-own-lock.md. Without faults, each verdict must be right in all RUNS (20) runs.
+# docs/test-your-own-lock.md. Only broken.py may fail the checks. Without faults, each verdict must be right in all RUNS
+# (20) runs.
 #
 # Needs Debian's python3-redis, php-cli, php-redis, php-symfony-lock, php-illuminate-cache and php-illuminate-redis, and
-# npm and go, which download the other libraries into a temporary folder. $REDSYNC names an adapter that is already
+# npm, go and Maven, which download the other libraries into a temporary folder. $REDSYNC names an adapter that is already
 # built from redsync.go. $ONLY is a regular expression that selects libraries by name.
 set -euo pipefail
 
@@ -16,7 +17,7 @@ trap 'rm -rf "$work"' EXIT
 cd "$work"
 status=0
 
-load=(--clients 4 --keys 1 --ttl 1000 --retry 10..30 --quiet --json)
+load=(--clients 4 --keys 1 --ttl 1000 --retry 10..30 --no-checks --quiet --json)
 scenarios=(
     "--hold 1500"
     "--hold 5..20 --fault pause-client:at=100ms,for=2s"
@@ -31,18 +32,20 @@ verdict() { # options of stress
 }
 
 try() { # name, masters, expected verdict, command
-    local name=$1 uri="sandbox:?masters=$2" expected=$3 right=0 row scenario options result
+    local name=$1 uri="sandbox:?masters=$2" expected=$3 right=0 checks=passed row scenario options result
     shift 3
     [[ $name =~ ${ONLY:-} ]] || return 0
     if [[ $expected == held ]]; then
         "$cli" stress --uri "$uri" --check-adapter -- "$@" >&2 || status=1
     fi
+    "$cli" stress --uri "$uri" --clients 4 --adapter -- "$@" >&2 || checks=failed
+    [[ $checks/$expected == passed/held || $checks/$expected == failed/violated ]] || status=1
     for ((seed = 1; seed <= runs; ++seed)); do
         result=$(verdict --uri "$uri" --seed "$seed" --hold 1..5 --sections 200 --adapter -- "$@")
         [[ $result != "$expected" ]] || right=$((right + 1))
     done
     ((right == runs)) || status=1
-    row="| $name | $expected, $right of $runs |"
+    row="| $name | $checks | $expected, $right of $runs |"
     for scenario in "${scenarios[@]}"; do
         read -ra options <<<"$scenario"
         result=$(verdict --uri "$uri" --seed 1 --duration 4 --stop-at-violation "${options[@]}" --adapter -- "$@")
@@ -58,13 +61,18 @@ if [[ -z ${REDSYNC:-} ]]; then
     { go mod init adapter && go mod tidy && go build -o redsync redsync.go; } >&2
 fi
 
-echo "| Library | No fault | Long hold | Pause | Crash | Lost replies | Empty restart |"
-echo "| --- | --- | --- | --- | --- | --- | --- |"
+mvn -q -B -f "$adapters/../../tests/libraries/java/redisson4.pom.xml" dependency:copy-dependencies \
+    -DoutputDirectory="$work/lib" >&2
+javac -nowarn -cp 'lib/*' -d . "$adapters/RedissonAdapter.java"
+
+echo "| Library | Checks | No fault | Long hold | Pause | Crash | Lost replies | Empty restart |"
+echo "| --- | --- | --- | --- | --- | --- | --- | --- |"
 try redis-py 1 held /usr/bin/python3 "$adapters/redis_py.py"
 try "Symfony Lock" 1 held php "$adapters/symfony_lock.php"
 try Laravel 1 held php "$adapters/laravel.php"
 try redis-semaphore 1 held node "$adapters/redis_semaphore.js"
 try "node-redlock, 3 masters" 3 held node "$adapters/node_redlock.js"
 try "Redsync, 3 masters" 3 held "${REDSYNC:-./redsync}"
+try Redisson 1 held java -XX:TieredStopAtLevel=1 -cp '.:lib/*' RedissonAdapter
 try broken.py 1 violated /usr/bin/python3 "$adapters/broken.py"
 exit "$status"

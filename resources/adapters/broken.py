@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A deliberately broken lock with two common tutorial mistakes. Do not copy it.
-# Run: lockscope-cli stress --uri sandbox: --hold 1..5 --adapter -- python3 broken.py
+# Run: lockscope-cli stress --uri sandbox: --adapter -- python3 broken.py
 # mypy: disable-error-code="import"
 import json
 import sys

@@ -1,7 +1,7 @@
 <?php
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Laravel's Cache::lock() on Redis. Run: lockscope-cli stress --uri sandbox: --adapter -- php laravel.php
-use Illuminate\{Cache\RedisStore, Redis\RedisManager};
+use Illuminate\{Cache\RedisStore, Contracts\Cache\LockTimeoutException, Redis\RedisManager};
 
 ini_set('display_errors', 'stderr');
 $debian = ['Illuminate/Cache/autoload.php', 'Illuminate/Redis/autoload.php'];
@@ -19,12 +19,18 @@ while ($request = json_decode(fgets(STDIN), true)) {
             ]]));
         }
         $seconds = (int) ceil($request['ttl_ms'] / 1000); // Laravel takes whole seconds
+        $wait = (int) ceil(($request['wait_ms'] ?? 0) / 1000);
+        if ($request['op'] === 'acquire') {
+            $lock = $store->lock($request['key'], $seconds);
+        }
         $reply = match ($request['op']) {
-            'init' => ['ok' => true, 'name' => 'Laravel Cache::lock'],
-            'acquire' => ['ok' => ($lock = $store->lock($request['key'], $seconds))->get(), 'token' => $lock->owner()],
+            'init' => ['ok' => true, 'name' => 'Laravel Cache::lock', 'features' => ['wait']],
+            'acquire' => ['ok' => $wait > 0 ? $lock->block($wait) : $lock->get(), 'token' => $lock->owner()],
             'release' => ['ok' => $lock->release()],
             default => ['error' => 'this adapter cannot extend a lock'],
         };
+    } catch (LockTimeoutException) {
+        $reply = ['ok' => false];
     } catch (Exception $error) {
         $reply = ['error' => $error->getMessage()];
     }

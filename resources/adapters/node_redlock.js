@@ -4,29 +4,31 @@
 const load = require('node:module').createRequire(`${process.cwd()}/`);
 const Redis = load('ioredis');
 const Redlock = load('redlock').default ?? load('redlock');
-let redlock, lock;
+const locks = []; // by thread, which is an asynchronous task here
+let clients;
 
 // A master that is down must fail its vote at once, instead of queueing the command.
 const options = { enableOfflineQueue: false, maxRetriesPerRequest: 0, retryStrategy: () => 50, lazyConnect: true };
 const operations = {
   async init({ servers }) {
-    const clients = servers.map(({ url }) => new Redis(url, options).on('error', () => {}));
+    clients = servers.map(({ url }) => new Redis(url, options).on('error', () => {}));
     await Promise.all(clients.map((client) => client.connect()));
-    redlock = new Redlock(clients, { retryCount: 0 });
-    return { name: 'node-redlock' };
+    return { name: 'node-redlock', features: ['wait', 'threads'] };
   },
-  acquire: async ({ key, ttl_ms }) => ({ token: (lock = await redlock.acquire([key], ttl_ms)).value }),
-  extend: async ({ ttl_ms }) => void (lock = await lock.extend(ttl_ms)),
-  release: async () => void (await redlock.release(lock)),
+  async acquire({ key, ttl_ms, wait_ms = 0, thread = 0 }) {
+    const redlock = new Redlock(clients, { retryCount: Math.ceil(wait_ms / 50), retryDelay: 50, retryJitter: 10 });
+    locks[thread] = await redlock.acquire([key], ttl_ms);
+    locks[thread].redlock = new Redlock(clients, { retryCount: 0 }); // only the acquisition is retried
+    return { token: locks[thread].value };
+  },
+  extend: async ({ ttl_ms, thread = 0 }) => void (locks[thread] = await locks[thread].extend(ttl_ms)),
+  release: async ({ thread = 0 }) => void (await locks[thread].redlock.release(locks[thread])),
 };
 
-(async () => {
-  for await (const line of require('node:readline').createInterface({ input: process.stdin })) {
-    const request = JSON.parse(line);
-    // The library throws the same error whether the lock is held or too few masters replied.
-    const reply = await operations[request.op](request).then((fields) => ({ ok: true, ...fields }),
-      (error) => (/^(Lock|Execution)Error$/.test(error.name) ? { ok: false } : { error: String(error) }));
-    console.log(JSON.stringify({ id: request.id, ...reply }));
-  }
-  process.exit();
-})();
+require('node:readline').createInterface({ input: process.stdin }).on('line', async (line) => {
+  const request = JSON.parse(line);
+  // The library throws the same error whether the lock is held or too few masters replied.
+  const reply = await operations[request.op](request).then((fields) => ({ ok: true, ...fields }),
+    (error) => (/^(Lock|Execution)Error$/.test(error.name) ? { ok: false } : { error: String(error) }));
+  console.log(JSON.stringify({ id: request.id, ...reply }));
+}).on('close', () => process.exit());

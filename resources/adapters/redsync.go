@@ -15,16 +15,20 @@ import (
 	"github.com/gomodule/redigo/redis"
 )
 
-func main() {
-	var masters []pools.Pool
+type request struct {
+	ID, Thread int64
+	Op, Key    string
+	TTL        time.Duration `json:"ttl_ms"`
+	Wait       int           `json:"wait_ms"`
+	Servers    []struct{ URL string }
+}
+
+var masters []pools.Pool
+
+// Each of the lab's threads is a goroutine with its own mutex.
+func serve(requests <-chan request) {
 	var mutex *redsync.Mutex
-	var request struct {
-		ID      int64
-		Op, Key string
-		TTL     time.Duration `json:"ttl_ms"`
-		Servers []struct{ URL string }
-	}
-	for input := json.NewDecoder(os.Stdin); input.Decode(&request) == nil; {
+	for request := range requests {
 		var err error
 		reply := map[string]any{"id": request.ID}
 		switch request.Op {
@@ -34,10 +38,11 @@ func main() {
 				dial := func() (redis.Conn, error) { return redis.DialURL(url) }
 				masters = append(masters, redigo.NewPool(&redis.Pool{MaxIdle: 1, Dial: dial}))
 			}
-			reply["ok"], reply["name"] = true, "Redsync"
+			reply["ok"], reply["name"], reply["features"] = true, "Redsync", []string{"wait", "threads"}
 		case "acquire":
-			mutex = redsync.New(masters...).NewMutex(request.Key, redsync.WithExpiry(request.TTL*time.Millisecond))
-			err = mutex.TryLock()
+			mutex = redsync.New(masters...).NewMutex(request.Key, redsync.WithExpiry(request.TTL*time.Millisecond),
+				redsync.WithTries(1+request.Wait/50), redsync.WithRetryDelay(50*time.Millisecond))
+			err = mutex.Lock()
 			reply["ok"], reply["token"] = err == nil, mutex.Value()
 		case "extend":
 			reply["ok"], err = mutex.Extend()
@@ -47,6 +52,21 @@ func main() {
 		if failure := new(redsync.RedisError); errors.As(err, &failure) {
 			reply["error"] = err.Error()
 		}
-		json.NewEncoder(os.Stdout).Encode(reply)
+		json.NewEncoder(os.Stdout).Encode(reply) // one write, so that replies do not mix
+	}
+}
+
+func main() {
+	threads := map[int64]chan request{}
+	for input := json.NewDecoder(os.Stdin); ; {
+		var next request
+		if input.Decode(&next) != nil {
+			return
+		}
+		if threads[next.Thread] == nil {
+			threads[next.Thread] = make(chan request, 16)
+			go serve(threads[next.Thread])
+		}
+		threads[next.Thread] <- next
 	}
 }

@@ -22,8 +22,9 @@ while ($request = json_decode(fgets(STDIN), true)) {
             $factory = new LockFactory(new RedisStore($redis, $ttl));
         }
         match ($request['op']) {
-            'init' => $reply['name'] = 'Symfony Lock',
-            'acquire' => $reply['ok'] = ($lock = $factory->createLock($request['key'], $ttl, false))->acquire(),
+            'init' => $reply += ['name' => 'Symfony Lock', 'features' => ['wait']],
+            'acquire' => $reply['ok'] = ($lock = $factory->createLock($request['key'], $ttl, false))
+                ->acquire(($request['wait_ms'] ?? 0) > 0), // the blocking call has no time limit
             'extend' => $lock->refresh(),
             'release' => $lock->release(),
         };
