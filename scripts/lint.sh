@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # lint.sh [--changed | FILE…]: runs the linters. Every finding is an error.
 # clang-format and shellcheck check all files. clang-tidy, clazy, flake8 and mypy check the files that were added after the baseline commit:
-# all of them, those that differ from main (--changed), or the named ones.
+# all of them, those that differ from main (--changed), or the named ones. Checks that have passed are cached: see lint_cache.py.
 set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 
@@ -15,6 +15,16 @@ new_files() {
         <(git ls-tree -r --name-only "$baseline") <(git diff --name-only --diff-filter=A --find-renames "$baseline")
     git ls-files --others --exclude-standard
 }
+
+# cached INPUTS COMMAND… -- FILE…: INPUTS is a git pathspec for the other files that the result depends on.
+cached() {
+    local inputs=() input
+    while IFS= read -r -d '' input; do
+        inputs+=(--input "$input")
+    done < <(git ls-files -z --cached --others --exclude-standard -- "$1")
+    python3 -B scripts/lint_cache.py "${inputs[@]}" "${@:2}"
+}
+
 mapfile -t files < <(new_files)
 status=0
 case ${1:-} in
@@ -32,9 +42,9 @@ esac
 if [[ ${1:-} == "" || $1 == --changed ]]; then
     mapfile -t sources < <(git ls-files -- '*.h' '*.cpp')
     echo "lint.sh: clang-format on ${#sources[@]} files"
-    clang-format --dry-run --Werror "${sources[@]}" || status=1
+    cached '*clang-format' clang-format --dry-run --Werror -- "${sources[@]}" || status=1
     echo "lint.sh: shellcheck"
-    shellcheck -x run.sh test.sh .ci/run scripts/*.sh tests/libraries/run.sh || status=1
+    cached 'scripts/*.sh' shellcheck --norc -x -- run.sh test.sh .ci/run {cmake,scripts}/*.sh tests/libraries/run.sh || status=1
     if git grep -nE 'random_device|QRandomGenerator::(global|system|securelySeeded)' -- 'tests/*tst_*.cpp'; then
         echo "lint.sh: a test must take its seed from testSeed()"
         status=1
@@ -54,16 +64,17 @@ for file in "${files[@]}"; do
 done
 
 echo "lint.sh: flake8 on ${#python[@]} files, mypy on ${#typed[@]}"
-((${#python[@]} == 0)) || flake8 --max-line-length 120 "${python[@]}" || status=1
+((${#python[@]} == 0)) || cached scripts/lint.sh flake8 --isolated --max-line-length 120 -- "${python[@]}" || status=1
 # One at a time: scripts in different folders can have the same module name.
 for file in "${typed[@]}"; do
-    mypy --strict --ignore-missing-imports --no-error-summary --cache-dir build/lint/mypy "$file" || status=1
+    cached "$(dirname "$file")/*.py" mypy --config-file= --strict --ignore-missing-imports --no-error-summary \
+        --cache-dir build/lint/mypy -- "$file" || status=1
 done
 
 if ((${#cpp[@]})); then
     cmake -S . -B build/lint -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DLOCKSCOPE_BENCHMARKS=ON \
         -DLOCKSCOPE_QUICK_BUILD=ON --log-level=ERROR >/dev/null
     cmake --build build/lint --target moc -- --quiet
-    python3 scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
+    python3 -B scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
 fi
 exit "$status"

@@ -2,7 +2,8 @@
 """lint_cpp.py BUILD FILE...: runs clang-tidy and clazy on exactly these C++ files. Called by lint.sh.
 
 Parsing Qt's headers takes most of the time, so several files are checked as one translation unit.
-Findings in other files are not reported.
+Findings in other files are not reported. A unit that has passed is skipped until one of its inputs changes. The
+cache holds whole units, because a file can affect the findings in another: a warm run then equals a cold one.
 """
 import json
 import os
@@ -13,8 +14,9 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from lint_cache import ROOT, PassedChecks, digest, file_digest, tool_digest
+
 BATCH_SIZE = 64
-ROOT = Path.cwd()
 
 
 def compile_flags(build: Path) -> list[str]:
@@ -37,6 +39,22 @@ def is_test(file: str) -> bool:
     return file.startswith("tests/")
 
 
+def split_stems(stems: list[str]) -> list[list[str]]:
+    """Ends a batch at the end of a module where possible, so that a new file leaves most batches in the cache."""
+    parts: list[list[str]] = [[]]
+    for stem in stems:
+        last = parts[-1]
+        starts_module = bool(last) and stem.split("/")[:2] != last[-1].split("/")[:2]
+        if len(last) == BATCH_SIZE or (starts_module and len(last) >= BATCH_SIZE // 2):
+            parts.append([])
+        parts[-1].append(stem)
+    return parts
+
+
+def tidy_config(files: list[str]) -> str:
+    return "tests/.clang-tidy" if is_test(files[0]) else ".clang-tidy"
+
+
 def batches(files: list[str]) -> list[list[str]]:
     """Groups the files by top folder, with the headers first. Test support code stays apart from the tests."""
     groups: dict[tuple[str, bool], list[str]] = {}
@@ -44,9 +62,7 @@ def batches(files: list[str]) -> list[list[str]]:
         groups.setdefault((file.partition("/")[0], is_program(file)), []).append(file)
     result = []
     for group in groups.values():
-        stems = list(dict.fromkeys(file.rpartition(".")[0] for file in group))
-        for start in range(0, len(stems), BATCH_SIZE):
-            chosen = stems[start:start + BATCH_SIZE]
+        for chosen in split_stems(list(dict.fromkeys(file.rpartition(".")[0] for file in group))):
             members = [file for file in group if file.rpartition(".")[0] in chosen]
             result.append(sorted(members, key=lambda file: not file.endswith(".h")))
     return sorted(result, key=len, reverse=True)  # the small batches fill the cores at the end
@@ -89,10 +105,39 @@ def check(build: Path, flags: list[str], files: list[str]) -> list[str]:
         return check(build, flags, files[:half]) + check(build, flags, files[half:])
     if errors:
         return errors
-    config = "tests/.clang-tidy" if is_test(files[0]) else ".clang-tidy"
+    config = tidy_config(files)
     tidy, errors = findings(["clang-tidy", "--quiet", f"--config-file={config}", f"--header-filter={wanted}", unit,
                              "--", *flags], files, r": warning: ")
     return found + tidy + errors
+
+
+def unit_digest(build: Path, flags: list[str], files: list[str]) -> str | None:
+    """Returns a digest of everything that the findings of a unit depend on, or None if its headers are unknown."""
+    unit = str(write_unit(build, files))
+    listed = subprocess.run(["clang++", "-M", "-MT", "unit", *flags, unit], capture_output=True, text=True)
+    if listed.returncode != 0:
+        return None
+
+    words = re.split(r"(?<!\\)\s+", listed.stdout.replace("\\\n", " ").strip())[1:]
+    included = [re.sub(r"\\([ #])|\$(\$)", r"\1\2", word) for word in words]
+    if not all(map(os.path.isfile, included)):
+        return None
+
+    inputs = [*included, tidy_config(files), os.path.abspath(__file__)]
+    return digest([tool_digest("clang-tidy"), tool_digest("clazy-standalone"), *flags, *map(file_digest, inputs)])
+
+
+def check_unless_passed(build: Path, flags: list[str], files: list[str]) -> list[str] | None:
+    """Returns the findings of a unit, or None if the unit has passed before."""
+    passed = PassedChecks()
+    key = unit_digest(build, flags, files)
+    if key and passed.contains(key):
+        return None
+
+    lines = check(build, flags, files)
+    if key and not lines:
+        passed.add(key)
+    return lines
 
 
 def main() -> int:
@@ -102,7 +147,11 @@ def main() -> int:
     units = batches(files)
     print(f"lint.sh: clang-tidy and clazy on {len(files)} files in {len(units)} batches", flush=True)
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        lines = [line for result in pool.map(lambda unit: check(build, flags, unit), units) for line in result]
+        results = list(pool.map(lambda unit: check_unless_passed(build, flags, unit), units))
+    PassedChecks().remove_unused()
+
+    print(f"lint.sh: {results.count(None)} of {len(units)} batches were unchanged")
+    lines = [line for result in results for line in result or []]
     for line in dict.fromkeys(lines):
         print(line)
     return 1 if lines else 0

@@ -35,7 +35,7 @@ packages_portable=(libqt6sql6-sqlite qt6-translations-l10n)
 packages_portable_window=("${packages_portable[@]}" qt6-qpa-plugins qt6-wayland libsecret-1-0 fonts-dejavu-core xkb-data xz-utils)
 # Debian 12 has these in the package of the library.
 grep -qs '^VERSION_ID="12"' /etc/os-release || packages_portable_window+=(qt6-svg-plugins)
-packages_lint=(clang-format clang-tidy clazy shellcheck python3 flake8 mypy)
+packages_lint=(clang clang-format clang-tidy clazy shellcheck python3 flake8 mypy)
 packages_sanitize=(clang libclang-rt-dev llvm) # llvm-symbolizer names the functions in a report
 
 say() { printf '%s: %s\n' "${0##*/}" "$*"; }
