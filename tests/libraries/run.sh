@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # run.sh CLI [PATTERN…]: installs the pinned lock libraries, and tests this lockscope-cli against them. See README.md.
+# run.sh --install only installs them.
 set -euo pipefail
 here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/packages.sh
 source "$here/../../scripts/packages.sh"
-[[ -x ${1:-} ]] || { complain "the first argument must be the path of lockscope-cli" && exit 2; }
+[[ -x ${1:-} || ${1:-} == --install ]] || { complain "the first argument must be the path of lockscope-cli" && exit 2; }
 
 installed=${LOCKSCOPE_LIBRARIES_DIR:-$here/../../build/libraries}
 mkdir -p "$installed"
@@ -70,7 +71,7 @@ provide go install_go go/{go.mod,go.sum,worker.go} &&
     provide node install_node node/{package.json,package-lock.json,worker.js} &&
     provide python install_python python/{requirements.txt,worker.py} || status=$?
 wait "$maven" || status=$?
-((status == 0)) || exit "$status"
+[[ $status == 0 && $1 != --install ]] || exit "$status"
 exec 9>&-
 
 exec "$installed/python/venv/bin/python" -B "$here/suite.py" "$installed" "$@"
