@@ -82,8 +82,6 @@ done < <(
         build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
 ((tested == 3)) || exit 1 # the compiler has said why
-say "running the tests that need an idle machine"
-"${tests[@]}" --parallel 12 --label-regex alone --label-exclude timing "${options[@]}" || status=$?
-say "running the timing tests, with one retry"
-"${tests[@]}" --parallel 12 --label-regex timing --repeat until-pass:2 "${options[@]}" || status=$?
+say "running the tests that load the machine most"
+"${tests[@]}" --parallel 12 --label-regex alone "${options[@]}" || status=$?
 exit "$status"

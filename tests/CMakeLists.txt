@@ -202,15 +202,11 @@ add_dependencies(tests_of_core tst_platformposix)
 add_test(NAME tst_platformposix COMMAND tst_platformposix)
 set_tests_properties(tst_platformposix PROPERTIES LABELS core TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8)
 
-# What many others at the same time would falsify: each counts as four. test.sh runs them with each other only.
-set_tests_properties(tst_watchload tst_overload tst_truth tst_corpus PROPERTIES PROCESSORS 4)
-foreach(name tst_watchload tst_overload tst_truth tst_corpus)
+# These load the machine enough to disturb other tests. Each counts as four, and test.sh runs them only with each other.
+foreach(name tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies)
+    set_property(TEST ${name} PROPERTY PROCESSORS 4)
     set_property(TEST ${name} APPEND PROPERTY LABELS alone)
 endforeach()
-# The only tests that test.sh retries. The first two assert rates that a stalled machine cannot reach. The others race
-# against real failovers and slot migrations, whose order of events the test cannot control.
-set_property(TEST tst_watchload tst_overload APPEND PROPERTY LABELS timing)
-set_property(TEST tst_historytruth tst_stresstopologies APPEND PROPERTY LABELS timing alone)
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults

@@ -24,11 +24,11 @@ def hold_once(client, chance):
     key = chance.choice(KEYS)
     abandons = chance.randrange(8) == 0
     lock = client.lock(key, timeout=SHORT_TTL if abandons else 5, sleep=0.003, blocking_timeout=0.02)
+    began = time.time()  # a stalled worker learns of its acquisition late, so the logged times enclose the true ones
     if not lock.acquire():
         return
-    began = time.time()
     fingerprint = hashlib.sha256(lock.local.token).hexdigest()[:8]
-    ended, until = "expired", began + SHORT_TTL
+    ended, until = "expired", time.time() + SHORT_TTL
     if not abandons:
         time.sleep(chance.uniform(0.02, 0.06))
         try:

@@ -7,7 +7,9 @@
 
 using namespace lockscope;
 
-static constexpr int patience = 60'000;
+static constexpr int patience = 200'000;
+/// For every limit that only a stalled machine would reach, so that load can delay a test but not change its result.
+static constexpr Milliseconds neverReached(2 * patience);
 static constexpr int lockCount = 12;
 
 static StressConfig configFor(const ConnectionSpec& spec, const char* strategy)
@@ -17,10 +19,13 @@ static StressConfig configFor(const ConnectionSpec& spec, const char* strategy)
     config.strategy = strategy;
     config.clients = 16;
     config.keys = lockCount;
-    config.ttl = Milliseconds(20'000);
+    config.runsChecks = false;
+    config.ttl = neverReached;
+    config.wait = neverReached;
+    config.timeout = Milliseconds(60'000);
     config.hold = { Milliseconds(0), Milliseconds(2) };
     config.retry = { Milliseconds(2), Milliseconds(10) };
-    config.duration = Milliseconds(60'000);
+    config.duration = neverReached;
     config.seed = 7;
     return config;
 }
@@ -65,6 +70,7 @@ static bool hasHeld(const StressReport& report)
 class StressTopologiesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase();
     void inAClusterWhileSlotsMove_data();
     void inAClusterWhileSlotsMove();
     void inAClusterTheBrokenIsCaught();
@@ -77,6 +83,19 @@ static ClusterFixture& cluster()
 {
     static ClusterFixture fixture(3, false);
     return fixture;
+}
+
+static void configureAll(ClusterFixture& fixture, const QByteArray& setting, const QByteArray& value)
+{
+    for (int node = 0; node < fixture.servers().serverCount(); ++node)
+        QCOMPARE(fixture.servers().run(node, { "CONFIG", "SET", setting, value }).text, QByteArray("OK"));
+}
+
+static void setDownAfter(SentinelFixture& fixture, Milliseconds time)
+{
+    const QByteArray command = "SENTINEL SET mymaster down-after-milliseconds " + QByteArray::number(time.count());
+    for (int sentinel = 0; sentinel < 3; ++sentinel)
+        QVERIFY(fixture.ask(sentinel, command).contains("OK"));
 }
 
 /// Gives the slots of the lab's locks to the next master, one after the other.
@@ -139,6 +158,27 @@ private:
     bool m_hasLostSlot = false;
 };
 
+/// Stops the run once it has completed `sections`, and every lock's slot has moved.
+static std::shared_ptr<const StressReport> runWhileSlotsMove(
+    const StressConfig& config, SlotMover& mover, quint64 sections)
+{
+    bool isStopped = false;
+    return runWith(config, [&](StressRun& run) {
+        if (isStopped)
+            return;
+        mover.moveNext();
+        isStopped = run.progress()->counters.sections >= sections && mover.moves() >= lockCount;
+        if (isStopped)
+            run.stop();
+    });
+}
+
+void StressTopologiesTest::initTestCase()
+{
+    QVERIFY(cluster().waitUntilOk());
+    configureAll(cluster(), "cluster-node-timeout", QByteArray::number(neverReached.count()));
+}
+
 void StressTopologiesTest::inAClusterWhileSlotsMove_data()
 {
     QTest::addColumn<QByteArray>("strategy");
@@ -151,19 +191,15 @@ void StressTopologiesTest::inAClusterWhileSlotsMove()
     QFETCH(QByteArray, strategy);
     QVERIFY(cluster().waitUntilOk());
     StressConfig config = configFor(cluster().spec(), strategy.constData());
-    config.sections = 4000;
     SlotMover mover;
-    const auto report = runWith(config, [&](const StressRun&) { mover.moveNext(); });
+    const auto report = runWhileSlotsMove(config, mover, 4000);
     QVERIFY(report);
     QVERIFY(mover.bringHome());
-    QVERIFY(mover.moves() > 3);
     // Decided by the cluster's state alone, whatever the report says.
     if (mover.hasLostSlot())
         QSKIP("the cluster itself lost a slot and its locks");
     QVERIFY(hasHeld(*report));
-    // On a slow machine some wait for too long.
-    QCOMPARE(report->counters.sections + report->counters.timeouts, quint64(config.sections));
-    QVERIFY(report->counters.sections > quint64(config.sections) * 9 / 10);
+    QCOMPARE(report->counters.timeouts, quint64(0));
     QCOMPARE(report->counters.errors, quint64(0));
     QCOMPARE(report->keysLeft, qint64(0));
     QCOMPARE(report->servers.size(), 3);
@@ -194,13 +230,15 @@ void StressTopologiesTest::inAClusterLinksAreHarmed()
     StressConfig config = configFor(cluster().spec(), "set-nx");
     config.sections = 1000;
     config.ttl = Milliseconds(3000); // a lock whose answers are all lost stays as long
-    config.wait = Milliseconds(50'000);
+    config.timeout = StressConfig().timeout;
     for (const char* fault : { "cut:at=100ms,for=200ms,node=1", "kill-connection:at=50ms,every=100ms" })
         config.faults.append(parseFault(fault).value());
     SlotMover mover;
     const auto report = runWith(config, [&](const StressRun&) { mover.moveNext(); });
     QVERIFY(report);
     QVERIFY(mover.bringHome());
+    if (mover.hasLostSlot())
+        QSKIP("the cluster itself lost a slot and its locks");
     QVERIFY(hasHeld(*report));
     QCOMPARE(report->counters.sections, quint64(config.sections));
     QCOMPARE(report->keysLeft, qint64(0));
@@ -212,7 +250,13 @@ void StressTopologiesTest::inAClusterAReplicaTakesOver()
 {
     ClusterFixture fixture(3, true);
     QVERIFY(fixture.waitUntilOk());
+    // Only the killed master is replaced, however late the nodes hear from each other.
+    configureAll(fixture, "cluster-replica-validity-factor", "0");
+    configureAll(fixture, "cluster-replica-no-failover", "yes");
+    fixture.servers().run(5, { "CONFIG", "SET", "cluster-replica-no-failover", "no" });
+
     StressConfig config = configFor(fixture.spec(), "set-nx");
+    config.ttl = Milliseconds(20'000); // the replica may inherit locks whose release failed
     bool isKilled = false;
     const auto report = runWith(config, [&](StressRun& run) {
         const auto& faults = run.progress()->faults;
@@ -233,6 +277,7 @@ void StressTopologiesTest::behindSentinel()
 {
     SentinelFixture fixture;
     QVERIFY(fixture.waitUntilSettled());
+    setDownAfter(fixture, neverReached);
     StressConfig config = configFor(fixture.spec(), "redisson");
     config.sections = 3000;
     const auto sound = runWith(config);
@@ -245,17 +290,17 @@ void StressTopologiesTest::behindSentinel()
     // The replica has not got the locks when it takes over: they are given away again while their holders work.
     config.strategy = "set-nx";
     config.sections = 0;
-    config.ttl = Milliseconds(2 * patience);
     config.hold = { Milliseconds(patience), Milliseconds(patience) }; // however long the Sentinels take
     bool isKilled = false;
     const auto report = runWith(config, [&](StressRun& run) {
         const auto progress = run.progress();
         const qint64 replicated = isKilled ? 0 : fixture.servers().run(1, { "DBSIZE" }).number;
-        if (!isKilled && progress->waiting > 0 && replicated == progress->holding) {
+        if (!isKilled && progress->waiting > 0 && progress->holding > 0 && replicated == progress->holding) {
             isKilled = true;
             fixture.servers().run(1, { "CONFIG", "SET", "replica-read-only", "no" });
             fixture.servers().run(1, { "FLUSHALL" });
             fixture.servers().server(0).kill();
+            setDownAfter(fixture, Milliseconds(600));
         } else if (progress->oracle.overlaps > 0) {
             run.stop();
         }

@@ -12,7 +12,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int patience = 20000;
+// Where a test must distinguish a fast path from a slow one, the slow path takes many times as long as this.
+constexpr int patience = 120'000;
 
 int callsOf(WatchFixture& fixture, const QByteArray& command)
 {
@@ -67,42 +68,17 @@ void TestWatchLoad::aPassKeepsWithinTheBudget()
     constexpr int rate = 5000;
     WatchFixture fixture;
     fill(fixture, 20'000);
-    fixture.run({ "CONFIG", "RESETSTAT" });
     WatchOptions options = WatchFixture::allKeys();
     options.verifyRate = rate;
+
     QElapsedTimer clock;
     clock.start();
     fixture.watch(options);
-    struct Sample {
-        qint64 before; ///< ms
-        qint64 after;
-        int reads; ///< so far
-    };
-    QList<Sample> samples;
-    const auto sample = [&] {
-        const qint64 before = clock.elapsed();
-        const int reads = callsOf(fixture, "getrange");
-        samples.append({ before, clock.elapsed(), reads });
-    };
-    while (!fixture.isWhole() && clock.elapsed() < 20'000) {
-        sample();
-        QTest::qWait(40);
-    }
-    QVERIFY(fixture.isWhole());
-    sample();
-    QCOMPARE(fixture.mirror().size(), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+
+    // Load can only make the scan longer. bench_watchrates measures the peak rate.
     QVERIFY2(clock.elapsed() >= 3500, QByteArray::number(clock.elapsed()).constData());
-    // A server that a loaded machine did not let run for a moment counts at once what was sent meanwhile. How much may
-    // be sent at once is tst_loadbudget's.
-    constexpr int stall = rate / 5;
-    for (qsizetype from = 0; from < samples.size(); ++from) {
-        for (qsizetype to = from + 1; to < samples.size(); ++to) {
-            const int reads = samples[to].reads - samples[from].reads;
-            const qint64 time = samples[to].after - samples[from].before;
-            QVERIFY2(
-                reads <= time * rate / 1000 + stall, qPrintable(QStringLiteral("%1 in %2 ms").arg(reads).arg(time)));
-        }
-    }
+    QCOMPARE(fixture.mirror().size(), 20'000);
     QVERIFY(fixture.engine().status().budgetKeysPerSecond > 0);
     QVERIFY(fixture.engine().status().budgetKeysPerSecond <= rate);
     QVERIFY(fixture.engine().status().budgetBytesPerSecond > 0);
@@ -113,14 +89,14 @@ void TestWatchLoad::theBudgetChangesLive()
     WatchFixture fixture;
     fill(fixture, 20'000);
     WatchOptions options = WatchFixture::allKeys();
-    options.verifyRate = 100; // 200 s for a pass
+    options.verifyRate = 20; // 1,000 s for a pass
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.passRunning, patience);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().budgetKeysPerSecond > 0, patience);
-    QVERIFY(fixture.engine().status().budgetKeysPerSecond <= 100);
+    QVERIFY(fixture.engine().status().budgetKeysPerSecond <= 20);
     fixture.engine().setVerifyRate(20'000);
-    QVERIFY(fixture.engine().status().budgetKeysPerSecond > 100);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().size() == 20'000, 30'000);
+    QVERIFY(fixture.engine().status().budgetKeysPerSecond > 20);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().size() == 20'000, patience);
     fixture.engine().setVerifyRate(50);
     QVERIFY(fixture.engine().status().budgetKeysPerSecond <= 50);
 }
@@ -131,7 +107,7 @@ void TestWatchLoad::fullPaceHasNone()
     fill(fixture, 20'000);
     WatchOptions options = WatchFixture::allKeys();
     options.pace = Pace::Full;
-    options.verifyRate = 100;
+    options.verifyRate = 20;
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
     QCOMPARE(fixture.engine().status().budgetKeysPerSecond, 0.0);
@@ -143,11 +119,11 @@ void TestWatchLoad::smallKeySpacesAreThereAtOnce()
     WatchFixture fixture;
     fill(fixture, 5000);
     WatchOptions options = WatchFixture::allKeys();
-    options.verifyRate = 100;
+    options.verifyRate = 5;
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
     const double budget = fixture.engine().status().budgetKeysPerSecond;
-    QVERIFY(budget > 0 && budget <= 100); // from now on
+    QVERIFY(budget > 0 && budget <= 5); // from now on
 }
 
 void TestWatchLoad::visibleLocksComeFirst()
@@ -157,14 +133,22 @@ void TestWatchLoad::visibleLocksComeFirst()
     WatchFixture fixture(serverOptions);
     fill(fixture, 5000);
     WatchOptions options = WatchFixture::allKeys();
-    options.verifyRate = 200; // a round takes 25 s
+    options.verifyRate = 5; // a round takes 1,000 s
     options.listen = ListenChoice::Poll;
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k77"), patience);
-    fixture.engine().setVisibleLocks({ fixture.lock("k77")->id });
-    QTest::qWait(200); // the next pass is under way and has the budget in its hands
-    fixture.run({ "SET", "k77", "other", "PX", "600000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k77")->token, QByteArray("other"), 3000);
+    // The running scan could reach one key by chance, but hardly all of these.
+    const QByteArrayList keys { "k77", "k177", "k1077", "k2077", "k3077", "k4077" };
+    std::vector<LockId> visible;
+    for (const QByteArray& key : keys)
+        visible.push_back(fixture.lock(key)->id);
+    fixture.engine().setVisibleLocks(visible);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.passRunning, patience);
+
+    for (const QByteArray& key : keys)
+        fixture.run({ "SET", key, "other", "PX", "600000" });
+    for (const QByteArray& key : keys)
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.lock(key)->token, QByteArray("other"), patience);
 }
 
 void TestWatchLoad::waitersOfVisibleLocks()
@@ -275,17 +259,21 @@ void TestWatchLoad::atRestItIsLeftInPeace()
     fixture.engine().setVisibleLocks(visible);
     const quint32 first = fixture.engine().status().completeness.pass;
     const auto passesBy = [&](quint32 passes) { return fixture.engine().status().completeness.pass >= first + passes; };
-    QTRY_VERIFY_WITH_TIMEOUT(passesBy(2), 20'000); // what had to be settled is
-    QElapsedTimer clock;
-    clock.start();
-    fixture.run({ "CONFIG", "RESETSTAT" });
-    QTRY_VERIFY_WITH_TIMEOUT(passesBy(6), 60'000);
-    const QByteArray stats = fixture.run({ "INFO", "stats" }).text;
-    const QByteArray mark = "total_commands_processed:";
-    const int commands = stats.mid(stats.indexOf(mark) + mark.size(), 12).split('\r').first().toInt();
-    const double perSecond = commands * 1000.0 / double(clock.elapsed());
-    qInfo("%.1f commands a second", perSecond);
-    QVERIFY2(perSecond <= 20, fixture.run({ "INFO", "commandstats" }).text.constData());
+    QTRY_VERIFY_WITH_TIMEOUT(passesBy(2), patience); // what had to be settled is
+
+    fixture.run({ "CONFIG", "SET", "slowlog-max-len", "100000" });
+    fixture.run({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
+    QTRY_VERIFY_WITH_TIMEOUT(passesBy(4), patience);
+
+    // The scans go on, but read no unchanged key that is not a lock. bench_watchrates measures the command rate.
+    QByteArrayList words;
+    for (const BlockingClient::Answer& entry : fixture.run({ "SLOWLOG", "GET", "100000" }).items) {
+        for (const BlockingClient::Answer& word : entry.items.at(3).items)
+            words += word.text;
+    }
+    QVERIFY(words.contains("SCAN"));
+    for (const QByteArray& word : std::as_const(words))
+        QVERIFY2(!word.startsWith("page:") && !word.startsWith("user:"), word.constData());
     QCOMPARE(fixture.mirror().size(), 12);
 }
 
@@ -297,7 +285,7 @@ void TestWatchLoad::whatIsNoLockIsReadWhenItChanges()
     fixture.watch(WatchOptions());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().size() == 12, patience);
     const quint32 first = fixture.engine().status().completeness.pass;
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 2, 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 2, patience);
     fixture.run({ "SET", "res:1", "7d0c3e5a-5b8f-4c83-9f0e-2f6d1f1b7a10", "PX", "240000" });
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("res:1"), patience);
     // The same names with other values, of which no event tells.
@@ -336,7 +324,7 @@ void TestWatchLoad::whatMayBeALockStaysCounted()
     const quint64 possible = fixture.engine().status().possible;
     QVERIFY(possible > 0);
     const quint32 first = fixture.engine().status().completeness.pass;
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 4, 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 4, patience);
     QCOMPARE(fixture.engine().status().possible, possible);
     fixture.run({ "DEL", "lock:page" });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().possible, possible - 1, patience);
@@ -353,7 +341,7 @@ void TestWatchLoad::aQueueThatIsLeftIsFound()
     fixture.watch(WatchOptions());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("job"), patience);
     const quint32 first = fixture.engine().status().completeness.pass;
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 2, 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.pass >= first + 2, patience);
     QVERIFY(!fixture.lock(queue));
     fixture.run({ "DEL", "job" });
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock(queue), patience);
