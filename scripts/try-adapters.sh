@@ -35,7 +35,8 @@ try() { # name, masters, expected verdict, command
     local name=$1 uri="sandbox:?masters=$2" expected=$3 right=0 checks=passed row scenario options result
     shift 3
     [[ $name =~ ${ONLY:-} ]] || return 0
-    if [[ $expected == held ]]; then
+    # Redisson always writes a key outside the prefix, so it can run only on a sandbox.
+    if [[ $expected == held && $name != Redisson ]]; then
         "$cli" stress --uri "$uri" --check-adapter -- "$@" >&2 || status=1
     fi
     "$cli" stress --uri "$uri" --clients 4 --adapter -- "$@" >&2 || checks=failed

@@ -51,6 +51,7 @@ public class RedissonAdapter {
         }
     }
 
+    @SuppressWarnings("deprecation") // the replacements are missing in older versions
     static void connect(Map<?, ?> server, Number ttl) {
         Config config = new Config().setNettyThreads(2).setLockWatchdogTimeout(ttl.longValue());
         config.useSingleServer()

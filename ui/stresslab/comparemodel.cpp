@@ -121,6 +121,8 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
     case CompareColumn::Verdict:
         if (runs == 0)
             return tr("not run yet");
+        if (const int failed = countChecks(row.figures.checks(), CheckResult::Failed); failed > 0 && violated == 0)
+            return tr("failed checks: %1").arg(failed);
         if (row.figures.verdict() == StressVerdict::NotTested)
             return tr("not tested");
         if (row.figures.verdict() == StressVerdict::Stalled)
@@ -147,6 +149,8 @@ QVariant CompareModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column != CompareColumn::Verdict || row.figures.runs.empty())
             return {};
+        if (countChecks(row.figures.checks(), CheckResult::Failed) > 0)
+            return verdictIcon(QStringLiteral("danger"), currentColors().danger);
         if (row.figures.verdict() == StressVerdict::NotTested || row.figures.verdict() == StressVerdict::Stalled
             || (row.figures.violatedRuns() == 0 && !row.figures.faultsNotInjected().isEmpty()))
             return verdictIcon(QStringLiteral("warning"), currentColors().warning);

@@ -7,6 +7,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/viewsetup.h"
+#include "lab/report/stressoutcome.h"
 #include "stresslab/compareplot.h"
 #include "stresslab/labsetupparts.h"
 
@@ -45,7 +46,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     , m_load(std::move(load))
     , m_model(new CompareModel(this))
     , m_strategies(new QListWidget(this))
-    , m_repeats(labparts::number(tr("Runs per strategy"), 1, 100, usualRepeats))
+    , m_repeats(labparts::number(tr("Runs per strategy"), 1, 100))
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Compare"), this))
     , m_stop(new QPushButton(tr("Stop comp&aring"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("Export comparison…"), this))
@@ -55,6 +56,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     , m_figure(new QComboBox(this))
     , m_plot(new ComparePlot(this))
 {
+    m_repeats->setValue(usualRepeats);
     auto* body = new QHBoxLayout;
     body->setSpacing(18);
     addParts(body, { buildChoice(), { buildResult(), 1 } });
@@ -241,6 +243,11 @@ void ComparePage::onFinished()
     else if (m_last->isViolated())
         m_message->showMessage(
             Tone::Danger, tr("Comparison finished. Strategies with violations: %1.").arg(violatedNames(*m_last)));
+    else if (countChecks(StressOutcome::of(*m_last).checks, CheckResult::Failed) > 0)
+        m_message->showMessage(
+            Tone::Danger, tr("Comparison finished. A strategy failed its checks; run it alone for details."));
+    else if (m_last->verdict() != StressVerdict::Held)
+        m_message->showMessage(Tone::Warning, tr("Comparison finished. A strategy stalled or was not tested."));
     else
         m_message->showMessage(Tone::Positive, tr("Comparison finished. No strategy had violations."));
     updateState();

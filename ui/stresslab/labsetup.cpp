@@ -6,6 +6,7 @@
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/viewsetup.h"
+#include "lab/report/stresscommandline.h"
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
 
@@ -30,7 +31,6 @@ namespace lockscope {
 namespace {
 
 constexpr int currentConnection = 0; // instead of a number of masters
-constexpr Milliseconds longestCounted { 3'600'000 }; // with a number of sections the time is a safeguard
 
 /// Any field but a combo box has its value in its user property.
 QJsonValue valueOf(const QWidget* field)
@@ -69,21 +69,23 @@ LabSetup::LabSetup(QWidget* parent)
     , m_demonstration(new QPushButton(tr("Load exam&ple"), this))
     , m_server(new QComboBox(this))
     , m_serverNote(labparts::note())
-    , m_clients(labparts::number(tr("Clients"), 1, 1'000'000, 16))
-    , m_keys(labparts::number(tr("Keys"), 1, 10'000'000, 4))
-    , m_ttl(labparts::milliseconds(tr("TTL"), 1, 10'000))
-    , m_holdLeast(labparts::milliseconds(tr("Minimum hold time"), 0, 1))
-    , m_holdMost(labparts::milliseconds(tr("Maximum hold time"), 0, 5))
-    , m_amount(labparts::number(tr("Stop after"), 1, 1'000'000'000, 10))
+    , m_clients(labparts::number(tr("Clients"), 1, 1'000'000))
+    , m_keys(labparts::number(tr("Keys"), 1, 10'000'000))
+    , m_ttl(labparts::milliseconds(tr("TTL"), 1))
+    , m_holdLeast(labparts::milliseconds(tr("Minimum hold time"), 0))
+    , m_holdMost(labparts::milliseconds(tr("Maximum hold time"), 0))
+    , m_amount(labparts::number(tr("Stop after"), 1, 1'000'000'000))
     , m_ending(new QComboBox(this))
-    , m_wait(labparts::milliseconds(tr("Maximum wait for a lock"), 0, 10'000))
-    , m_retryLeast(labparts::milliseconds(tr("Minimum retry delay"), 0, 50))
-    , m_retryMost(labparts::milliseconds(tr("Maximum retry delay"), 0, 250))
+    , m_wait(labparts::milliseconds(tr("Maximum wait for a lock"), 0))
+    , m_retryLeast(labparts::milliseconds(tr("Minimum retry delay"), 0))
+    , m_retryMost(labparts::milliseconds(tr("Maximum retry delay"), 0))
     , m_rate(new QDoubleSpinBox(this))
-    , m_connections(labparts::number(tr("Connections"), 0, 100'000, 0))
-    , m_readers(labparts::number(tr("Readers"), 0, 100, 80))
-    , m_permits(labparts::number(tr("Permits"), 1, 1000, 3))
+    , m_connections(labparts::number(tr("Connections"), 0, 100'000))
+    , m_readers(labparts::number(tr("Readers"), 0, 100))
+    , m_permits(labparts::number(tr("Permits"), 1, 1000))
     , m_seed(new QLineEdit(this))
+    , m_timeout(labparts::milliseconds(tr("Timeout"), 1))
+    , m_checks(new QCheckBox(tr("Run the chec&ks before the load"), this))
     , m_renew(new QCheckBox(tr("Rene&w leases after one third of the TTL"), this))
     , m_stopAtViolation(new QCheckBox(tr("Stop at the f&irst violation"), this))
     , m_proxied(new QCheckBox(tr("Allow manual &network faults"), this))
@@ -97,7 +99,7 @@ LabSetup::LabSetup(QWidget* parent)
     wire();
     showStrategy();
     setConnection({});
-    m_defaultLoad = m_proposedLoad = savedLoad();
+    setConfig({});
 }
 
 QWidget* LabSetup::buildStrategy()
@@ -157,9 +159,12 @@ QWidget* LabSetup::buildLoad()
     m_ending->addItem(tr("sections"), int(Ending::Sections));
     auto* section = new QWidget;
     QFormLayout* form = makeForm();
+    labparts::addRow(form, tr("TTL:"), { m_ttl });
+    labparts::addRow(form, tr("Hold:"), { m_holdLeast, m_holdMost });
     labparts::addRow(form, tr("Clients:"), { m_clients });
+    labparts::addRow(form, tr("Keys:"), { m_keys });
     labparts::addRow(form, tr("Stop after:"), { m_amount, m_ending });
-    labparts::section(section, tr("Load"))->addLayout(form);
+    addParts(labparts::section(section, tr("Load")), { form, m_renew, m_checks });
     return section;
 }
 
@@ -169,7 +174,7 @@ QWidget* LabSetup::buildRest()
     addParts(flushLayout<QVBoxLayout>(rest, 14), { buildDetails(), buildFaults() });
     auto* more = new QToolButton;
     more->setObjectName(QStringLiteral("moreSettings"));
-    setUpFold(more, tr("Leases, rate and faults"), rest);
+    setUpFold(more, tr("Retries, rate and faults"), rest);
     auto* box = new QWidget;
     addParts(flushLayout<QVBoxLayout>(box), { { more, 0, Qt::AlignLeading }, rest });
     return box;
@@ -186,6 +191,7 @@ QWidget* LabSetup::buildDetails()
     m_rate->setToolTip(tr("The number of critical sections scheduled to start per second, regardless of latency. In "
                           "closed-loop mode, each client runs its critical sections back to back."));
     m_connections->setSpecialValueText(tr("automatic"));
+    m_timeout->setToolTip(tr("How long the server or the adapter may take to reply"));
     m_readers->setSuffix(QStringLiteral(" %"));
     m_seed->setAccessibleName(tr("Seed"));
     m_seed->setPlaceholderText(tr("random"));
@@ -194,26 +200,24 @@ QWidget* LabSetup::buildDetails()
         tr("Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the "
            "run. In a sandbox, this option also adds a replica. Enabling this option slows the run."));
     auto* section = new QWidget;
-    auto* layout = labparts::section(section, tr("Leases and rate"));
+    auto* layout = labparts::section(section, tr("Retries and rate"));
     QFormLayout* form = makeForm();
     fillDetails(form);
     layout->addLayout(form);
-    for (QCheckBox* box : { m_renew, m_stopAtViolation, m_proxied })
+    for (QCheckBox* box : { m_stopAtViolation, m_proxied })
         layout->addWidget(box);
     return section;
 }
 
 void LabSetup::fillDetails(QFormLayout* form)
 {
-    labparts::addRow(form, tr("Keys:"), { m_keys });
-    labparts::addRow(form, tr("TTL:"), { m_ttl });
-    labparts::addRow(form, tr("Hold:"), { m_holdLeast, m_holdMost });
     labparts::addRow(form, tr("Wait up to:"), { m_wait });
     labparts::addRow(form, tr("Retry after:"), { m_retryLeast, m_retryMost });
     labparts::addRow(form, tr("Rate:"), { m_rate });
     labparts::addRow(form, tr("Connections:"), { m_connections });
     labparts::addRow(form, tr("Readers:"), { m_readers });
     labparts::addRow(form, tr("Permits:"), { m_permits });
+    labparts::addRow(form, tr("Timeout:"), { m_timeout });
     labparts::addRow(form, tr("Seed:"), { m_seed });
 }
 
@@ -231,7 +235,6 @@ void LabSetup::wire()
             QMetaMethod::fromSignal(&LabSetup::changed));
     connect(m_faults, &FaultEditor::changed, this, &LabSetup::changed);
     connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::showStrategy);
-    connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::followStrategy);
     connect(m_server, &QComboBox::currentIndexChanged, this, &LabSetup::showServer);
     connect(m_demonstration, &QPushButton::clicked, this, &LabSetup::useDemonstration);
 }
@@ -247,7 +250,8 @@ QList<std::pair<QString, QWidget*>> LabSetup::fields() const
         { QStringLiteral("connections"), m_connections }, { QStringLiteral("readers"), m_readers },
         { QStringLiteral("permits"), m_permits }, { QStringLiteral("seed"), m_seed },
         { QStringLiteral("renew"), m_renew }, { QStringLiteral("stopAtViolation"), m_stopAtViolation },
-        { QStringLiteral("proxied"), m_proxied }, { QStringLiteral("adapter"), m_adapter } };
+        { QStringLiteral("proxied"), m_proxied }, { QStringLiteral("adapter"), m_adapter },
+        { QStringLiteral("timeout"), m_timeout }, { QStringLiteral("checks"), m_checks } };
 }
 
 const StressChoice& LabSetup::strategy() const { return m_strategies.at(std::max(0, m_strategy->currentIndex())); }
@@ -273,25 +277,6 @@ void LabSetup::showStrategy()
     m_connections->setEnabled(!isAdapter);
     m_readers->setEnabled(choice.name == "read-write");
     m_permits->setEnabled(choice.name == "semaphore");
-}
-
-// An unsafe strategy passes a load that never provokes its bug, so its example is its default.
-void LabSetup::followStrategy()
-{
-    if (savedLoad() != m_proposedLoad)
-        return;
-    restore(m_defaultLoad);
-    if (!strategy().isSafe)
-        fillInDemonstration();
-    m_proposedLoad = savedLoad();
-}
-
-QByteArray LabSetup::savedLoad() const
-{
-    QJsonObject load = QJsonDocument::fromJson(saved()).object();
-    for (const char* name : { "strategy", "adapter", "server", "ending", "amount" })
-        load.remove(QLatin1StringView(name));
-    return QJsonDocument(load).toJson(QJsonDocument::Compact);
 }
 
 void LabSetup::setConnection(const LabConnection& connection)
@@ -334,8 +319,8 @@ StressConfig LabSetup::config() const
     config.ttl = Milliseconds(m_ttl->value());
     config.hold = { Milliseconds(m_holdLeast->value()), Milliseconds(m_holdMost->value()) };
     const bool isTimed = m_ending->currentData().toInt() == int(Ending::Time);
-    config.duration = isTimed ? Milliseconds(qint64(m_amount->value()) * 1000) : longestCounted;
     config.sections = isTimed ? 0 : m_amount->value();
+    config.duration = isTimed ? Milliseconds(qint64(m_amount->value()) * 1000) : defaultStressDuration(config.sections);
     config.wait = Milliseconds(m_wait->value());
     config.retry = { Milliseconds(m_retryLeast->value()), Milliseconds(m_retryMost->value()) };
     config.rate = m_rate->value();
@@ -343,12 +328,49 @@ StressConfig LabSetup::config() const
     config.readers = m_readers->value();
     config.permits = m_permits->value();
     config.seed = m_seed->text().trimmed().toULongLong();
+    config.timeout = Milliseconds(m_timeout->value());
+    config.runsChecks = m_checks->isChecked();
     config.renew = m_renew->isChecked();
     config.stopAtViolation = m_stopAtViolation->isChecked();
     config.proxied = m_proxied->isChecked();
     config.faults = m_faults->faults();
     return config;
 }
+
+void LabSetup::setConfig(const StressConfig& config)
+{
+    const auto setTime = [](QSpinBox* field, Milliseconds time) { field->setValue(int(time.count())); };
+
+    setStrategy(config.strategy);
+    m_server->setCurrentIndex(std::max(0, m_server->findData(std::max(config.masterCount(), 1))));
+    m_clients->setValue(config.clients);
+    m_keys->setValue(config.keys);
+    setTime(m_ttl, config.ttl);
+    setTime(m_holdLeast, config.hold.least);
+    setTime(m_holdMost, config.hold.most);
+    m_ending->setCurrentIndex(m_ending->findData(int(config.sections > 0 ? Ending::Sections : Ending::Time)));
+    m_amount->setValue(int(config.sections > 0 ? config.sections : config.duration.count() / 1000));
+
+    setTime(m_wait, config.wait);
+    setTime(m_retryLeast, config.retry.least);
+    setTime(m_retryMost, config.retry.most);
+    setTime(m_timeout, config.timeout);
+    m_rate->setValue(config.rate);
+    m_connections->setValue(config.connections);
+    m_readers->setValue(config.readers);
+    m_permits->setValue(config.permits);
+    m_seed->setText(config.seed == 0 ? QString() : QString::number(config.seed));
+
+    m_checks->setChecked(config.runsChecks);
+    m_renew->setChecked(config.renew);
+    m_stopAtViolation->setChecked(config.stopAtViolation);
+    m_proxied->setChecked(config.proxied);
+    m_faults->setFaults(config.faults);
+}
+
+void LabSetup::setRunsChecks(bool runs) { m_checks->setChecked(runs); }
+
+QString LabSetup::commandLine() const { return stressCommandLine(config(), m_connection.target); }
 
 Status LabSetup::check() const
 {
@@ -365,7 +387,17 @@ Status LabSetup::check() const
         return fail(ErrorKind::Usage,
             tr("the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox "
                "options instead"));
-    return checkConfig(config());
+
+    // The core's message names an option of the CLI.
+    const StressConfig chosen = config();
+    const QList<StressChoice> known = stressFaults();
+    for (const StressChoice& fault : known) {
+        if (isCurrent && fault.needsSandbox && std::ranges::count(chosen.faults, fault.name, &FaultSpec::name) > 0)
+            return fail(ErrorKind::Usage,
+                tr("the fault %1 disrupts the server; select a sandbox as the server")
+                    .arg(QLatin1StringView(fault.name)));
+    }
+    return checkConfig(chosen);
 }
 
 void LabSetup::useDemonstration()
@@ -373,11 +405,7 @@ void LabSetup::useDemonstration()
     findChild<QToolButton*>(QStringLiteral("moreSettings"))->setChecked(true); // what it fills in is to be seen
     if (strategy().name != adapterStrategyName) // only the user knows how many masters an adapter needs
         m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
-    fillInDemonstration();
-}
 
-void LabSetup::fillInDemonstration()
-{
     const QStringList words = QString::fromLatin1(strategy().demonstration).split(QLatin1Char(' '), Qt::SkipEmptyParts);
     QList<FaultSpec> faults;
     for (qsizetype i = 0; i < words.size(); ++i) {
@@ -423,6 +451,7 @@ QByteArray LabSetup::saved() const
     for (const auto& [name, field] : fields())
         object.insert(name, valueOf(field));
     object.insert(QStringLiteral("adapter"), QString::fromUtf8(withMaskedUrls(m_adapter->text().toUtf8())));
+    object.remove(QLatin1StringView("checks"));
     QJsonArray faults;
     for (const FaultSpec& fault : m_faults->faults())
         faults.append(QString::fromUtf8(fault.text()));

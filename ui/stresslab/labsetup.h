@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "connections/suggestedcommand.h"
 #include "lab/stressrun.h"
 
 #include <QWidget>
@@ -25,6 +26,7 @@ struct LabConnection {
     QString title; ///< without secrets
     bool production = false;
     bool readOnly = false;
+    CommandTarget target {}; ///< how the CLI reaches `servers`
 };
 
 /// Everything that a run is told: strategy, server, load, faults. Says what is wrong with it as it is changed.
@@ -34,12 +36,17 @@ public:
     explicit LabSetup(QWidget* parent = nullptr);
 
     [[nodiscard]] StressConfig config() const;
+    /// Fills in the form. `config` runs on a sandbox, or has no servers.
+    void setConfig(const StressConfig& config);
+    void setRunsChecks(bool runs);
+    /// The CLI command for config().
+    [[nodiscard]] QString commandLine() const;
     /// Usable, or the core's own reason why not.
     [[nodiscard]] Status check() const;
     void setConnection(const LabConnection& connection);
     /// Fills in the run that shows the point of the chosen strategy.
     void useDemonstration();
-    /// What is remembered: JSON, without addresses.
+    /// What is remembered: JSON, without addresses. Skipping the checks is not remembered.
     [[nodiscard]] QByteArray saved() const;
     void restore(const QByteArray& saved);
     void setStrategy(const QByteArray& name);
@@ -64,9 +71,6 @@ private:
     void fillDetails(QFormLayout* form);
     void wire();
     void showStrategy();
-    void followStrategy();
-    void fillInDemonstration();
-    [[nodiscard]] QByteArray savedLoad() const; ///< saved(), without the strategy, the server and the length of the run
     void showServer();
     void applyOption(const QString& option, const QString& value, QList<FaultSpec>& faults);
     [[nodiscard]] const StressChoice& strategy() const;
@@ -99,12 +103,12 @@ private:
     QSpinBox* m_readers;
     QSpinBox* m_permits;
     QLineEdit* m_seed;
+    QSpinBox* m_timeout;
+    QCheckBox* m_checks;
     QCheckBox* m_renew;
     QCheckBox* m_stopAtViolation;
     QCheckBox* m_proxied;
     FaultEditor* m_faults;
-    QByteArray m_defaultLoad;
-    QByteArray m_proposedLoad; // differs from savedLoad() once the user has changed a setting
 };
 
 } // namespace lockscope

@@ -35,19 +35,18 @@ QLabel* note()
     return label;
 }
 
-QSpinBox* number(const QString& name, int least, int most, int value)
+QSpinBox* number(const QString& name, int least, int most)
 {
     auto* box = new QSpinBox;
     box->setAccessibleName(name);
     box->setRange(least, most);
     box->setGroupSeparatorShown(true);
-    box->setValue(value);
     return box;
 }
 
-QSpinBox* milliseconds(const QString& name, int least, int value)
+QSpinBox* milliseconds(const QString& name, int least)
 {
-    QSpinBox* box = number(name, least, longestTime, value);
+    QSpinBox* box = number(name, least, longestTime);
     box->setSuffix(QCoreApplication::translate("lockscope::LabSetup", " ms"));
     return box;
 }

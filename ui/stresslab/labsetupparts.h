@@ -17,8 +17,8 @@ namespace lockscope::labparts {
 [[nodiscard]] QVBoxLayout* section(QWidget* section, const QString& title);
 /// Small text that wraps.
 [[nodiscard]] QLabel* note();
-[[nodiscard]] QSpinBox* number(const QString& name, int least, int most, int value);
-[[nodiscard]] QSpinBox* milliseconds(const QString& name, int least, int value);
+[[nodiscard]] QSpinBox* number(const QString& name, int least, int most);
+[[nodiscard]] QSpinBox* milliseconds(const QString& name, int least);
 /// One or two fields beside their name; between two stands "to", where both are numbers.
 void addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/runview.h"
 
+#include "base/errortext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
 #include "common/widgets/boxlayouts.h"
@@ -8,8 +9,10 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
+#include "lab/like/stressliketext.h"
 #include "lab/report/stresswording.h"
 #include "lab/stressrun.h"
+#include "stresslab/checksview.h"
 #include "stresslab/faultbuttons.h"
 #include "stresslab/labfigures.h"
 #include "stresslab/labplot.h"
@@ -60,6 +63,7 @@ QString millisecondsPair(qint64 first, qint64 second)
 RunView::RunView(QWidget* parent)
     : QWidget(parent)
     , m_verdict(new MessageStrip(this))
+    , m_checks(new ChecksView(this))
     , m_figures(new LabFigures(this))
     , m_buttons(new FaultButtons(this))
     , m_throughput(new LabPlot(tr("Throughput"), tr("Critical sections entered per second"), LabPlot::Scale::Linear,
@@ -95,13 +99,14 @@ RunView::RunView(QWidget* parent)
     m_body->addWidget(m_buttons);
     m_body->addWidget(buildPlots());
     m_body->addWidget(below, 1);
-    auto* empty = new QLabel(
-        tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients that compete for the lock, "
-           "injects the selected faults, and checks the safety and performance of every critical section."));
+    auto* empty = new QLabel(tr(
+        "Select a strategy and a load, then click Start.\n\nThe lab first checks the lock for common mistakes. Then it "
+        "runs "
+        "virtual clients that compete for the lock, injects the selected faults, and checks every critical section."));
     makePlaceholder(empty);
     m_pages->addWidget(empty);
     m_pages->addWidget(body);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_verdict, { m_pages, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_verdict, m_checks, { m_pages, 1 } });
     wire();
 }
 
@@ -206,6 +211,7 @@ void RunView::begin(const StressConfig& config)
 {
     m_isOver = false;
     m_pages->setCurrentIndex(1);
+    m_checks->setChecks({});
     m_figures->clear();
     m_lanes->clear();
     setViolations({}, {});
@@ -268,6 +274,7 @@ void RunView::show(const StressProgress& progress)
 {
     if (m_isOver)
         return;
+    m_checks->setChecks(progress.checks);
     showVerdict(progress);
     if (progress.stage == StressProgress::Stage::Preparing)
         return;
@@ -282,6 +289,7 @@ void RunView::show(const StressReport& report)
 {
     m_isOver = true;
     m_pages->setCurrentIndex(1);
+    m_checks->setChecks(report.checks);
     m_figures->show(report);
     drawPlots(report.samples, report.faults, report.elapsed);
     setViolations(report.violations, report.scenes);
@@ -299,21 +307,31 @@ void RunView::showError(const Error& error)
     else if (error.kind == ErrorKind::Adapter) // the detail continues with the adapter's standard error
         m_verdict->showMessage(Tone::Danger, tr("The adapter failed: %1").arg(error.detail.section(u'\n', 0, 0)),
             error.detail.section(u'\n', 1).trimmed());
+    else if (error.kind == ErrorKind::Timeout) // the usual hint names an option of the CLI
+        m_verdict->showMessage(Tone::Danger, capitalized(errorMessage(error)),
+            tr("The server may be blocked or stopped. Try a longer timeout."));
     else
         m_verdict->showError(error);
 }
 
 void RunView::showVerdict(const StressProgress& progress)
 {
+    const QString failed = failedChecksSentence(progress.checks);
+    if (progress.checks.size() < progress.checksPlanned)
+        m_verdict->showMessage(failed.isEmpty() ? Tone::Info : Tone::Danger,
+            tr("Checking the lock: %1 of %2 finished…").arg(progress.checks.size()).arg(progress.checksPlanned));
     if (progress.stage == StressProgress::Stage::Preparing)
         return;
+
     const QString sections = tr("%1 sections", nullptr, pluralCount(progress.counters.sections))
                                  .arg(countText(double(progress.counters.sections)));
     const QString stage = progress.stage == StressProgress::Stage::Checking
         ? tr("Checking linearizability…")
         : tr("Clients waiting: %1 of %2. Clients holding a lock: %3.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
-    if (progress.oracle.violations() == 0)
+    if (!failed.isEmpty())
+        m_verdict->showMessage(Tone::Danger, failed, stage);
+    else if (progress.oracle.violations() == 0)
         m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);
     else
         m_verdict->showMessage(
@@ -336,21 +354,28 @@ void RunView::showVerdict(const StressReport& report)
         details.append(tr("Anti-pattern: %1 %2").arg(habit.evidence, habit.fix));
     details.append(report.notes);
     const StressVerdict verdict = report.verdict();
-    if (verdict == StressVerdict::Held)
+    const bool hasFailedCheck = countChecks(report.checks, CheckResult::Failed) > 0;
+    if (hasFailedCheck)
+        details.prepend(tr("Load: %1").arg(loadSentence(report)));
+    else if (verdict == StressVerdict::Held)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
     if (report.oracle.violations() > 0)
         details.prepend(tr("Safety violation: %1 detected in %2.").arg(oracleText(report.oracle), sections));
-    const bool isUnprovoked = verdict == StressVerdict::Held
+    const bool isUnprovoked = verdict == StressVerdict::Held && !hasFailedCheck
         && std::ranges::any_of(stressStrategies(),
             [&report](const StressChoice& choice) { return choice.name == report.config.strategy && !choice.isSafe; });
     if (isUnprovoked)
         details.prepend(tr("This strategy is unsafe, but this load did not provoke its bug. Click Load example."));
-    const Tone tone = verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked
-        ? Tone::Positive
-        : verdict == StressVerdict::Violated ? Tone::Danger
-                                             : Tone::Warning;
-    m_verdict->showMessage(tone, stressHeadline(report), details.join(QLatin1Char(' ')));
+
+    Tone tone = Tone::Warning;
+    if (hasFailedCheck || verdict == StressVerdict::Violated)
+        tone = Tone::Danger;
+    else if (verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked)
+        tone = Tone::Positive;
+    const QStringList paragraphs = likeResultLines(report) << details.join(u' ');
+    m_verdict->showMessage(tone, stressHeadline(report), paragraphs.join(u'\n'));
+
     QStringList tip { tr("Seed %1.").arg(report.config.seed) };
     // The operations have long tokens, which would bury the verdict.
     if (report.linearizability.kind == LinearizabilityVerdict::Kind::Violated)

@@ -14,6 +14,7 @@ class QToolButton;
 
 namespace lockscope {
 
+class ChecksView;
 class FaultButtons;
 class LabFigures;
 class LabPlot;
@@ -22,7 +23,7 @@ class MessageStrip;
 class ViolationDetails;
 class ViolationModel;
 
-/// One run on screen, while it goes on and after: verdict, figures, plots, lanes, violations.
+/// One run on screen, while it goes on and after: verdict, checks, figures, plots, lanes, violations.
 class RunView final : public QWidget {
     Q_OBJECT
 public:
@@ -36,6 +37,7 @@ public:
     /// Opens a violation on the lanes, and takes the focus there.
     void openViolation(int row);
 
+    [[nodiscard]] ChecksView* checks() const { return m_checks; }
     [[nodiscard]] FaultButtons* faultButtons() const { return m_buttons; }
     [[nodiscard]] LanesView* lanes() const { return m_lanes; }
     [[nodiscard]] ViolationModel* violations() const { return m_model; }
@@ -60,6 +62,7 @@ private:
     void stepViolation(int by);
 
     MessageStrip* m_verdict;
+    ChecksView* m_checks;
     LabFigures* m_figures;
     FaultButtons* m_buttons;
     LabPlot* m_throughput;

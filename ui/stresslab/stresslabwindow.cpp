@@ -3,14 +3,18 @@
 
 #include "base/errortext.h"
 #include "base/files/savefile.h"
+#include "common/clipboard.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/viewsetup.h"
+#include "lab/like/stressliketext.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
+#include "lab/report/stressjunit.h"
+#include "lab/stresstrial.h"
 #include "stresslab/comparepage.h"
 #include "stresslab/faultbuttons.h"
 #include "stresslab/runview.h"
@@ -68,6 +72,7 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_message(new MessageStrip(this))
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
+    , m_copy(new QPushButton(tr("Cop&y as command"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
     , m_timeline(m_view->verdict()->addButton(tr("&Open the history")))
     , m_progress(new QProgressBar(this))
@@ -139,6 +144,8 @@ QWidget* StressLabWindow::buildControls()
     auto* menu = new QMenu(m_export);
     menu->addAction(tr("Readable report (&HTML)…"), this, [this] { chooseExport(QStringLiteral("html")); });
     menu->addAction(tr("Full data (&JSON)…"), this, [this] { chooseExport(QStringLiteral("json")); });
+    menu->addAction(tr("Test results (J&Unit XML)…"), this, [this] { chooseExport(QStringLiteral("xml")); });
+    m_copy->setToolTip(tr("Copy the lockscope-cli command that runs these settings"));
     m_export->setMenu(menu);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
@@ -146,11 +153,11 @@ QWidget* StressLabWindow::buildControls()
     label->setBuddy(m_setup->serverChoice());
     m_setup->serverChoice()->setMaximumWidth(widestServerChoice);
     addParts(buttons, { label, { m_setup->serverChoice(), 1 } });
-    for (QPushButton* button : { m_start, m_stop, m_export }) {
+    for (QPushButton* button : { m_start, m_stop, m_copy, m_export }) {
         button->setAutoDefault(false);
         buttons->addWidget(button);
     }
-    buttons->insertStretch(buttons->indexOf(m_export));
+    buttons->insertStretch(buttons->indexOf(m_copy));
     auto* layout = addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_setup->serverNote() });
     m_setup->serverNote()->hide(); // the first choice is a sandbox
     layout->addWidget(m_progress);
@@ -159,7 +166,8 @@ QWidget* StressLabWindow::buildControls()
 
 void StressLabWindow::wire()
 {
-    connect(m_setup, &LabSetup::changed, this, &StressLabWindow::updateState);
+    connect(m_setup, &LabSetup::changed, this, &StressLabWindow::followSetup);
+    connect(m_copy, &QPushButton::clicked, this, &StressLabWindow::copyCommand);
     connect(m_compare, &ComparePage::runningChanged, this, &StressLabWindow::updateState);
     connect(m_start, &QPushButton::clicked, this, &StressLabWindow::start);
     connect(m_stop, &QPushButton::clicked, this, &StressLabWindow::stop);
@@ -167,11 +175,53 @@ void StressLabWindow::wire()
     connect(m_view->faultButtons(), &FaultButtons::fireRequested, this, &StressLabWindow::fire);
     connect(m_view->faultButtons(), &FaultButtons::endRequested, this, [this](const QByteArray& name) {
         if (m_run)
-            m_run->endFault(name);
+            m_run->mainRun().endFault(name);
     });
 }
 
 void StressLabWindow::setConnection(const LabConnection& connection) { m_setup->setConnection(connection); }
+
+void StressLabWindow::setLike(const LikePlan& plan)
+{
+    if (m_run || m_compare->isRunning())
+        return m_message->showMessage(Tone::Warning, tr("Stop the current run before you test another lock."));
+
+    StressConfig config = plan.load;
+    config.timeout = m_setup->config().timeout;
+    config.runsChecks = !plan.isRunnable;
+    m_like.reset();
+    m_setup->setConfig(config);
+
+    m_like = std::make_unique<const LikePlan>(plan);
+    m_tabs->setCurrentIndex(0);
+    updateState();
+    showLikePlan();
+}
+
+void StressLabWindow::showLikePlan()
+{
+    const QString lines = likePlanLines(*m_like).join(u'\n');
+    if (m_like->isRunnable)
+        m_message->showMessage(Tone::Info, tr("The form has the lock's timings. Click Start to test them."), lines);
+    else
+        m_message->showMessage(Tone::Warning, tr("Enter the lock's TTL and hold time, and click Start."), lines);
+}
+
+void StressLabWindow::followSetup()
+{
+    if (m_like && !m_like->describes(m_setup->config())) {
+        m_like.reset();
+        m_setup->setRunsChecks(true); // only the plan had turned them off
+    }
+    updateState();
+}
+
+void StressLabWindow::copyCommand()
+{
+    const QString command = m_setup->commandLine();
+    copyText(command);
+    m_message->showMessage(Tone::Positive, tr("The command was copied."), command);
+}
 
 void StressLabWindow::updateState()
 {
@@ -186,6 +236,7 @@ void StressLabWindow::updateState()
     const bool isComparing = m_compare->isRunning();
     m_compare->setBusy(m_run != nullptr || !usable);
     m_start->setEnabled(!m_run && !isComparing && usable);
+    m_copy->setEnabled(usable.has_value());
     m_stop->setEnabled(m_run != nullptr);
     m_progress->setVisible(m_run != nullptr);
     m_export->setEnabled(!m_run && m_report);
@@ -200,15 +251,16 @@ void StressLabWindow::start()
         return;
     m_config = m_setup->config();
     m_config.recordingFile = nextRecording();
-    Result<std::unique_ptr<StressRun>> run = StressRun::create(m_config);
+    const LikePlan* const like = m_like && m_like->describes(m_config) ? m_like.get() : nullptr;
+    Result<std::unique_ptr<StressTrial>> run = StressTrial::create(m_config, like);
     if (!m_setup->check() || !run)
         return updateState();
     m_settings.setValue(Setting::StressLab, m_setup->saved());
     m_report.reset();
     m_recording.clear();
     m_run = std::move(*run);
-    connect(m_run.get(), &StressRun::progressed, this, &StressLabWindow::pull);
-    connect(m_run.get(), &StressRun::finished, this, &StressLabWindow::onFinished);
+    connect(&m_run->mainRun(), &StressRun::progressed, this, &StressLabWindow::pull);
+    connect(m_run.get(), &StressTrial::finished, this, &StressLabWindow::onFinished);
     m_tabs->setCurrentIndex(m_tabs->count() - 2); // Run
     m_view->begin(m_config);
     m_progress->setRange(0, 0);
@@ -233,7 +285,7 @@ void StressLabWindow::stop()
 
 void StressLabWindow::pull()
 {
-    const std::shared_ptr<const StressProgress> progress = m_run ? m_run->progress() : nullptr;
+    const std::shared_ptr<const StressProgress> progress = m_run ? m_run->mainRun().progress() : nullptr;
     if (!progress)
         return;
     showProgress(*progress);
@@ -258,15 +310,15 @@ void StressLabWindow::onFinished()
     const auto result = m_run->result();
     m_run.release()->deleteLater(); // this may be its own signal
     m_progress->setRange(0, progressSteps);
-    m_progress->setValue(result && *result ? progressSteps : 0);
-    if (result && *result) {
-        m_report = **result;
+    m_progress->setValue(result ? progressSteps : 0);
+    if (result) {
+        m_report = *result;
         if (QFileInfo::exists(m_config.recordingFile))
             m_recording = m_config.recordingFile;
         m_view->show(*m_report);
         m_compare->addRun(*m_report);
     } else {
-        m_view->showError(result ? result->error() : makeError(ErrorKind::Internal));
+        m_view->showError(result.error());
     }
     updateState();
     Q_EMIT runEnded();
@@ -276,13 +328,15 @@ void StressLabWindow::fire(const FaultSpec& fault)
 {
     if (!m_run)
         return;
-    if (const Status fired = m_run->fireFault(fault); !fired)
+    if (const Status fired = m_run->mainRun().fireFault(fault); !fired)
         m_message->showMessage(Tone::Warning, fired.error().detail);
 }
 
 void StressLabWindow::chooseExport(const QString& suffix)
 {
-    const QString filter = suffix == QLatin1StringView("html") ? tr("HTML (*.html)") : tr("JSON (*.json)");
+    const QString filter = suffix == u"html" ? tr("HTML (*.html)")
+        : suffix == u"xml"                   ? tr("JUnit XML (*.xml)")
+                                             : tr("JSON (*.json)");
     openSaveDialog(this, { tr("Export the report"), filter, suffix, QStringLiteral("stress-report.") + suffix },
         [this](const QString& file) { exportTo(file); });
 }
@@ -291,8 +345,9 @@ void StressLabWindow::exportTo(const QString& file)
 {
     if (!m_report)
         return;
-    const QByteArray bytes = file.endsWith(QLatin1StringView(".html")) ? stressReportToHtml(*m_report)
-                                                                       : stressReportToJson(*m_report, true) + '\n';
+    const QByteArray bytes = file.endsWith(u".html") ? stressReportToHtml(*m_report)
+        : file.endsWith(u".xml")                     ? stressReportToJUnit(*m_report, {})
+                                                     : QByteArray(stressReportToJson(*m_report, true) + '\n');
     if (const Status saved = saveFile(file, bytes); saved)
         m_message->showMessage(Tone::Positive, tr("The report was exported."), file);
     else

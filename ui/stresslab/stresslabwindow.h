@@ -13,10 +13,12 @@ class QTabWidget;
 
 namespace lockscope {
 
+struct LikePlan;
 class ComparePage;
 class MessageStrip;
 class RunView;
 class Settings;
+class StressTrial;
 
 /// The stress lab: virtual clients on a lock strategy, harm by a timeline or by button, and whether the lock held. Runs
 /// on a sandbox of its own or, where that is allowed, on the servers of the current connection.
@@ -28,12 +30,15 @@ public:
     ~StressLabWindow() override; ///< stops what runs, and waits for its clean-up
 
     void setConnection(const LabConnection& connection);
+    /// Fills in the form for "Test this lock". The plan applies until the user changes its timings. During a run, it
+    /// only shows a message.
+    void setLike(const LikePlan& plan);
     void start();
     void stop(); ///< the report follows
     [[nodiscard]] bool isRunning() const { return m_run != nullptr; }
     /// Of the last run; null before its end, or where it failed.
     [[nodiscard]] const std::shared_ptr<const StressReport>& report() const { return m_report; }
-    /// Writes it; the dialog for the file's name ends here. `.html` for people, else JSON.
+    /// Writes it; the dialog for the file's name ends here. `.html` for people, `.xml` for JUnit, else JSON.
     void exportTo(const QString& file);
 
     [[nodiscard]] LabSetup* setup() const { return m_setup; }
@@ -58,7 +63,10 @@ private:
     [[nodiscard]] QWidget* buildSide();
     [[nodiscard]] QWidget* buildControls();
     void wire();
+    void followSetup();
     void updateState();
+    void showLikePlan();
+    void copyCommand();
     void pull();
     void onFinished();
     [[nodiscard]] QString nextRecording();
@@ -76,6 +84,7 @@ private:
     MessageStrip* m_message; // what is wrong with the setup
     QPushButton* m_start;
     QPushButton* m_stop;
+    QPushButton* m_copy;
     QPushButton* m_export;
     QPushButton* m_timeline;
     QProgressBar* m_progress;
@@ -84,7 +93,8 @@ private:
     QString m_recording;
     int m_runs = 0;
     std::shared_ptr<const StressReport> m_report;
-    std::unique_ptr<StressRun> m_run;
+    std::unique_ptr<const LikePlan> m_like; // null unless the form has the timings of a live lock
+    std::unique_ptr<StressTrial> m_run;
 };
 
 } // namespace lockscope

@@ -2,10 +2,14 @@
 #include "tab/serverwindows.h"
 
 #include "audit/auditwindow.h"
+#include "common/lockrequest.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
+#include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "discovery/findlocksdialog.h"
 #include "doctor/doctorpage.h"
+#include "lab/like/stresslike.h"
 #include "server/serverpage.h"
 #include "stresslab/stresslabwindow.h"
 #include "tab/pagelist.h"
@@ -29,6 +33,30 @@ ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
     pages.addPage(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
     connect(&context.session, &Session::deploymentChanged, this, [this] { m_rates = {}; });
     connect(&context.session, &Session::statusChanged, this, &ServerWindows::followStatus);
+}
+
+void ServerWindows::testLock(const LockSubject& subject)
+{
+    const LockSubject::Lock first = subject.locks.value(0);
+    const QByteArray name = subject.pattern.isEmpty() ? first.key : subject.pattern;
+    if (name.isEmpty())
+        return;
+
+    const SessionTrace& trace = m_context.session.trace();
+    const Deployment* const deployment = m_context.session.deployment();
+    TimingSources sources { trace.problems().account(), trace.problems().diagnosis().memory.get() };
+    sources.masters = deployment ? deployment->quorumMasters() : 1;
+    sources.now = steadyNow();
+    for (const LockSubject::Lock& lock : subject.locks) {
+        if (const LockRecord* const current = lock.hold ? trace.latest(lock.hold) : nullptr)
+            sources.current.emplace_back(*current);
+        else if (lock.hold)
+            sources.earlier.push_back(lock.hold);
+    }
+
+    const std::optional<qint32> database = subject.locks.isEmpty() ? std::nullopt : std::optional(first.database);
+    if (auto* lab = qobject_cast<StressLabWindow*>(m_context.pages.open(ActionId::ShowStressLab)))
+        lab->setLike(planLike(lockTimingsOf(name, database, sources)));
 }
 
 void ServerWindows::setPeriod(const SelectedPeriod& period)
@@ -69,6 +97,7 @@ QWidget* ServerWindows::makeStressLab()
         }
         connection.production = choice.environment == Environment::Production;
         connection.readOnly = choice.readOnly;
+        connection.target = commandTarget(choice);
         lab->setConnection(connection);
     };
     connect(&m_context.session, &Session::deploymentChanged, lab, tell);

@@ -10,6 +10,7 @@ class QWidget;
 namespace lockscope {
 
 class Connector;
+struct LockSubject;
 
 /// The pages and dialogs about the server and not about one lock: its figures, the doctor, the search for locks, the
 /// stress lab, and the log of what was done. Each is made when it is wanted. GUI thread.
@@ -20,6 +21,8 @@ public:
     ServerWindows(const WindowContext& context, Connector& connector);
 
     void setPeriod(const SelectedPeriod& period); ///< of the audit log
+    /// Opens the stress lab with the timings of the subject's group. LockRequest::Action::Test leads here.
+    void testLock(const LockSubject& subject);
 
 Q_SIGNALS:
     void recordingRequested(const QString& file); ///< in a new tab

@@ -4,8 +4,10 @@
 #include "cli/commands/adaptercheck.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/comparison.h"
+#include "cli/commands/lockobservation.h"
 #include "cli/commands/stressjob.h"
 #include "cli/session/session.h"
+#include "lab/like/stresslike.h"
 #include "lab/report/stressjunit.h"
 #include "lab/stressrun.h"
 
@@ -49,15 +51,20 @@ private:
     void addLocks();
     void addReports();
     void addAdapter();
+    void addLike();
     [[nodiscard]] Status settleAdapter();
     [[nodiscard]] Status checkComparison() const;
+    [[nodiscard]] Status checkLike() const;
     [[nodiscard]] Result<int> runLab(Session& session);
+    [[nodiscard]] Result<int> runLike(Session& session);
 
     StressConfig m_config; ///< without the servers until check()
     QString m_strategy;
     QList<QByteArray> m_compared; ///< strategies; none: one run
     std::optional<int> m_repeats;
     std::optional<Milliseconds> m_duration;
+    std::optional<QByteArray> m_like;
+    Milliseconds m_observation { 20'000 };
     StressOutputs m_outputs;
     QString m_expected;
     QSet<QByteArray> m_given;
@@ -78,6 +85,7 @@ StressCommand::StressCommand()
     addLocks();
     addReports();
     addAdapter();
+    addLike();
 }
 
 void StressCommand::add(Option option)
@@ -101,6 +109,16 @@ void StressCommand::addAdapter()
         flag(m_usesAdapter) });
     add({ "check-adapter", "", Cli::tr("run the COMMAND given after -- in a sandbox and check it for protocol errors"),
         flag(m_checksAdapter) });
+}
+
+void StressCommand::addLike()
+{
+    add({ "like", "KEY",
+        Cli::tr(
+            "observe this lock's group without writing, test its TTL and hold times on a sandbox, and propose a TTL"),
+        bytes(m_like) });
+    add({ "observe", "TIME", Cli::tr("longest observation time for --like (default: 20s)"),
+        duration(m_observation, { Milliseconds(1000), Milliseconds(1000), Milliseconds(86'400'000) }) });
 }
 
 Status StressCommand::takeRest(const QStringList& rest)
@@ -251,8 +269,22 @@ Status StressCommand::checkComparison() const
     return {};
 }
 
+Status StressCommand::checkLike() const
+{
+    if (!m_like)
+        return m_given.contains("observe") ? usage(Cli::tr("--observe requires --like")) : Status();
+    if (m_like->isEmpty())
+        return usage(Cli::tr("--like requires the key of a lock"));
+
+    const QString other
+        = firstGiven({ "strategy", "ttl", "hold", "renew", "permits", "compare", "adapter", "check-adapter" });
+    return other.isEmpty() ? Status() : usage(Cli::tr("--like and --%1 cannot be used together").arg(other));
+}
+
 Status StressCommand::check()
 {
+    if (const Status like = checkLike(); !like)
+        return like;
     if (const Status adapter = settleAdapter(); !adapter)
         return adapter;
     if (const Status comparison = checkComparison(); !comparison)
@@ -263,9 +295,9 @@ Status StressCommand::check()
     m_config.duration = m_duration.value_or(defaultStressDuration(m_config.sections));
     m_config.runsChecks = !m_skipsChecks;
     m_config.timeout = deployment.timeout;
-    m_config.readOnly = deployment.readOnly;
+    m_config.readOnly = deployment.readOnly && !m_like;
     m_config.servers = deployment.specs;
-    if (m_checksAdapter && !m_config.isSandbox()) {
+    if (m_like || (m_checksAdapter && !m_config.isSandbox())) {
         ConnectionSpec sandbox;
         sandbox.topology = Topology::Sandbox;
         m_config.servers = { sandbox };
@@ -294,8 +326,38 @@ Result<int> StressCommand::run(Session& session)
     return code;
 }
 
+Result<int> StressCommand::runLike(Session& session)
+{
+    const Result<LockTimings> timings = observeLockTimings(session, *m_like, m_observation);
+    if (!timings)
+        return fail(timings.error());
+    const LikePlan plan = planLike(*timings);
+
+    StressConfig config = m_config;
+    config.servers = plan.load.servers;
+    config.strategy = plan.load.strategy;
+    config.ttl = plan.load.ttl;
+    config.hold = plan.load.hold;
+    config.renew = plan.load.renew;
+    config.permits = plan.load.permits;
+    config.runsChecks = plan.load.runsChecks;
+
+    const auto takeUnlessGiven = [&](auto member, std::initializer_list<const char*> options) {
+        if (firstGiven(options).isEmpty())
+            config.*member = plan.load.*member;
+    };
+    takeUnlessGiven(&StressConfig::clients, { "clients" });
+    takeUnlessGiven(&StressConfig::keys, { "keys" });
+    takeUnlessGiven(&StressConfig::retry, { "retry" });
+    takeUnlessGiven(&StressConfig::duration, { "duration", "sections" });
+    return runStressJob(session, config, m_outputs, &plan);
+}
+
 Result<int> StressCommand::runLab(Session& session)
 {
+    if (m_like)
+        return runLike(session);
+
     m_config.servers = invocation().deployment.specs; // with a password that was asked for
     if (!m_compared.isEmpty())
         return runComparison(session, { m_config, m_compared, m_repeats.value_or(5) }, m_outputs);

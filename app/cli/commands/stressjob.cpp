@@ -4,10 +4,11 @@
 #include "base/files/savefile.h"
 #include "cli/output/clitext.h"
 #include "cli/output/stressreporttext.h"
+#include "lab/like/stresslike.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
 #include "lab/report/stressjunit.h"
-#include "lab/stressrun.h"
+#include "lab/stresstrial.h"
 
 #include <QTimer>
 
@@ -16,17 +17,25 @@ namespace lockscope::cli {
 namespace {
 
 /// A signal stops the run, and its report still comes.
-Result<std::shared_ptr<const StressReport>> awaitStressRun(Session& session, StressRun& run)
+Result<std::shared_ptr<const StressReport>> awaitStressRun(
+    Session& session, const StressConfig& config, const LikePlan* like)
 {
     constexpr Milliseconds statusInterval { 500 };
 
+    if (like && !like->isRunnable)
+        return std::make_shared<const StressReport>(untestedLikeReport(*like));
+    const Result<std::unique_ptr<StressTrial>> trial = StressTrial::create(config, like);
+    if (!trial)
+        return fail(trial.error());
+    StressTrial& run = **trial;
+
     QEventLoop loop;
-    QObject::connect(&run, &StressRun::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &run, &StressRun::stop);
+    QObject::connect(&run, &StressTrial::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &run, &StressTrial::stop);
 
     QTimer status;
     QObject::connect(&status, &QTimer::timeout, &loop, [&session, &run] {
-        if (const std::shared_ptr<const StressProgress> progress = run.progress())
+        if (const std::shared_ptr<const StressProgress> progress = run.mainRun().progress())
             session.showStatus(stressProgressText(*progress));
     });
     if (!session.invocation().json)
@@ -35,7 +44,7 @@ Result<std::shared_ptr<const StressReport>> awaitStressRun(Session& session, Str
     run.start();
     loop.exec();
     session.showStatus({});
-    return run.result().value_or(fail(ErrorKind::Internal));
+    return run.result();
 }
 
 Status saveStressFiles(const StressReport& report, const StressOutputs& outputs)
@@ -53,12 +62,10 @@ Status saveStressFiles(const StressReport& report, const StressOutputs& outputs)
 
 } // namespace
 
-Result<int> runStressJob(Session& session, const StressConfig& config, const StressOutputs& outputs)
+Result<int> runStressJob(
+    Session& session, const StressConfig& config, const StressOutputs& outputs, const LikePlan* like)
 {
-    const Result<std::unique_ptr<StressRun>> run = StressRun::create(config);
-    if (!run)
-        return fail(run.error());
-    const Result<std::shared_ptr<const StressReport>> result = awaitStressRun(session, **run);
+    const Result<std::shared_ptr<const StressReport>> result = awaitStressRun(session, config, like);
     if (!result)
         return fail(result.error());
 

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/output/clitext.h"
+#include "lab/like/stressliketext.h"
 #include "lab/report/stresstoken.h"
 #include "lab/report/stresswording.h"
 
@@ -154,7 +155,13 @@ QString lockChecksText(const QList<LockCheck>& checks)
 
 QString stressReportText(const StressReport& report)
 {
+    const QString like = report.like ? QString(likeResultLines(report).join(u'\n') + u'\n') : QString();
+    if (report.like && !report.like->plan.isRunnable)
+        return loadLabelLine(report) + like;
+
     const QString load = loadExplanationLines(report) + loadMetricLines(report);
+    if (report.like)
+        return loadLabelLine(report) + like + u'\n' + Cli::tr("Load:") + u'\n' + load;
     if (report.checks.isEmpty())
         return loadLabelLine(report) + load;
 

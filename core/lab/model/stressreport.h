@@ -12,6 +12,8 @@
 
 namespace lockscope {
 
+struct LikeResult;
+
 // Times inside a run are nanoseconds since the start of its load, on one monotonic clock.
 
 /// What went against the promise of a lock.
@@ -268,6 +270,7 @@ struct StressReport {
     QList<LockHabit> habits; ///< adapter runs only
     QList<LockCheck> checks; ///< in a fixed order; empty without StressConfig::runsChecks
     qint64 checksElapsedMs = 0; ///< checks run concurrently, so this is less than the sum of their times
+    std::shared_ptr<const LikeResult> like; ///< null unless the run tested the timings of a live lock
 
     [[nodiscard]] quint64 violationCount() const
     {

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "base/version.h"
+#include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stressplots.h"
 #include "lab/report/stresstoken.h"
@@ -58,7 +59,12 @@ QString verdict(const StressReport& report)
 {
     const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
         && countChecks(report.checks, CheckResult::Failed) == 0;
-    return htmlVerdictBox(stressHeadline(report), isPass);
+    QString html = htmlVerdictBox(stressHeadline(report), isPass);
+
+    const QStringList like = likeResultLines(report);
+    for (const QString& line : like)
+        html += htmlParagraph(line);
+    return html;
 }
 
 QString htmlCheckRow(const LockCheck& check)

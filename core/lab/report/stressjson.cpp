@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "base/version.h"
+#include "lab/like/stressliketext.h"
 
 #include <QSysInfo>
 #include <QThread>
@@ -38,6 +39,7 @@ private:
     void violation(const Violation& violation);
     void violations();
     void adapter();
+    void like();
     void counters();
     void oracles();
     void linearizability();
@@ -116,6 +118,37 @@ void ReportWriter::adapter()
         m_writer.endObject();
     }
     m_writer.endArray();
+}
+
+void ReportWriter::like()
+{
+    const LikePlan& plan = m_report.like->plan;
+    const LockTimings& timings = plan.timings;
+    const auto observed
+        = [](Milliseconds time) { return time.count() > 0 ? std::optional<qint64>(time.count()) : std::nullopt; };
+
+    m_writer.field("proposed_ttl_ms", observed(plan.proposedTtl.value_or(Milliseconds(0))));
+    m_writer.beginObject("like");
+    m_writer.bytes("group", timings.name);
+    m_writer.field("db", timings.database);
+    m_writer.field("ttl_ms", observed(timings.ttl));
+    m_writer.field("renewed", timings.isRenewed);
+    m_writer.field("released_holds", timings.releasedHolds);
+    m_writer.field("expired_holds", timings.expiredHolds);
+    m_writer.field("longest_hold_ms", observed(timings.longestHold));
+    m_writer.field("lower_bound", plan.isLowerBound());
+    m_writer.field("waiters", timings.waiters);
+    m_writer.field("time_divisor", plan.divisor);
+
+    const StressReport* const proposed = plan.comparedTtl ? m_report.like->compared.get() : &m_report;
+    m_writer.fieldOrNull(
+        "proposed_verdict", plan.proposedTtl && proposed ? QString(stressVerdictName(proposed->verdict())) : QString());
+    m_writer.beginArray("summary");
+    const QStringList lines = likeResultLines(m_report);
+    for (const QString& line : lines)
+        m_writer.string(line);
+    m_writer.endArray();
+    m_writer.endObject();
 }
 
 void ReportWriter::counters()
@@ -274,6 +307,8 @@ QByteArray ReportWriter::write(bool withHistory)
     linearizability();
     if (m_report.config.usesAdapter())
         adapter();
+    if (m_report.like)
+        like();
     faults();
     m_writer.beginArray("faults_not_injected");
     for (const QString& fault : m_report.faultsNotInjected)

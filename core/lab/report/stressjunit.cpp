@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stresswording.h"
 
@@ -132,7 +133,7 @@ QByteArray stressReportToJUnit(const StressReport& report, const StressExpectati
 {
     JUnitCase load = junitLoadCase(StressOutcome::of(report), expectation, loadSentence(report));
     load.elapsedMs = report.elapsed / 1'000'000;
-    load.lines += report.notes;
+    load.lines += likeResultLines(report) + report.notes;
 
     QList<JUnitCase> cases = junitCasesOf(report.checks, expectation) << load;
     for (const LockHabit& habit : report.habits) {

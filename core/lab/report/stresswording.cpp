@@ -105,7 +105,7 @@ QString heldLoadSentence(const StressReport& report)
         return StressText::tr("No violations occurred, but some of the requested faults were not injected.");
 
     const quint64 checked = report.counters.sections - report.oracle.lateGrants;
-    if (countChecks(report.checks, CheckResult::Failed) > 0)
+    if (report.like || countChecks(report.checks, CheckResult::Failed) > 0)
         return StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(checked))
             .arg(QLocale().toString(checked));
     return StressText::tr("%1 passed: no violations in %2 critical sections.", nullptr, pluralCount(checked))

@@ -302,6 +302,7 @@ void LivePagesTest::pagesFitASmallWindow()
     lab.show();
     lab.setup()->setStrategy("set-nx");
     lab.setup()->useDemonstration();
+    lab.setup()->setRunsChecks(false);
     checkFit(lab, u"lab-settings"_s);
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.view()->violations()->rowCount() > 0, patienceMs);

@@ -31,7 +31,7 @@ private:
     {
         window.show();
         window.setup()->restore(R"({"strategy":"adapter","clients":3,"keys":1,"holdLeast":5,"holdMost":10,)"
-                                R"("ending":1,"amount":200})");
+                                R"("ending":1,"amount":200,"checks":false})");
         window.findChild<QLineEdit*>(QStringLiteral("adapterCommand"))->setText(command);
         QSignalSpy ended(&window, &StressLabWindow::runEnded);
         window.startButton()->click();

@@ -27,6 +27,7 @@ void LabConnectionTest::aClusterIsLoaded()
     Settings settings = Settings::inMemory();
     StressLabWindow window(settings);
     window.show();
+    window.setup()->setRunsChecks(false);
     LabConnection connection;
     connection.servers = { cluster.spec() };
     window.setConnection(connection);

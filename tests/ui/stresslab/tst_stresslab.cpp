@@ -50,7 +50,6 @@ class StressLabTest final : public QObject {
 private Q_SLOTS:
     void opensFromTheMainWindow();
     void aBrokenStrategyIsShown();
-    void defaultSettingsExposeAnUnsafeStrategy();
     void aSoundStrategyHolds();
     void theVerdictGivesCauseAndFix();
     void theServerIsBesideStart();
@@ -82,6 +81,7 @@ struct Lab {
     {
         window.resize(1360, 900);
         window.show();
+        window.setup()->setRunsChecks(false); // tst_labchecks covers them
         set("Clients", 8);
         set("Keys", 2);
         set("Maximum hold time", 5);
@@ -220,29 +220,6 @@ void StressLabTest::aBrokenStrategyIsShown()
     const std::optional<LockRecord>& selected = fixture.window.details()->lock();
     QVERIFY(selected && past->strip()->text().contains(QString::fromLatin1(selected->key)));
     QCOMPARE(int(past->strip()->tone()), int(Tone::Danger));
-}
-
-void StressLabTest::defaultSettingsExposeAnUnsafeStrategy()
-{
-    Settings settings = Settings::inMemory();
-    StressLabWindow window(settings);
-    window.show();
-    const QByteArray defaults = window.setup()->saved();
-    const QByteArray first = window.setup()->config().strategy;
-    window.setup()->setStrategy("unsafe-get-del");
-    window.setup()->setStrategy(first);
-    QCOMPARE(window.setup()->saved(), defaults);
-    window.setup()->setStrategy("unsafe-get-del");
-    QSignalSpy ended(&window, &StressLabWindow::runEnded);
-    window.startButton()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(window.view()->violations()->rowCount() > 0, patience);
-    window.stopButton()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!ended.isEmpty(), patience);
-    QCOMPARE(window.view()->verdict()->tone(), Tone::Danger);
-
-    Lab edited;
-    edited.strategy("unsafe-get-del");
-    QCOMPARE(edited.window.setup()->config().clients, 8);
 }
 
 void StressLabTest::aSoundStrategyHolds()

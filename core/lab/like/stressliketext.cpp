@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/like/stressliketext.h"
+
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "lab/model/stresstext.h"
+
+namespace lockscope {
+
+namespace {
+
+QString likeTimeText(Milliseconds time)
+{
+    if (time < std::chrono::seconds(1))
+        return StressText::tr("%1 ms").arg(time.count());
+    return time.count() % 1000 == 0 ? wholeSecondsText(time) : durationText(time);
+}
+
+QString observedTimingsText(const LikePlan& plan)
+{
+    constexpr int longestName = 80;
+    const LockTimings& timings = plan.timings;
+    QStringList sentences { StressText::tr("Observed holds of %1: %2 released, %3 expired.")
+                                .arg(displayText(timings.name, longestName), QString::number(timings.releasedHolds),
+                                    QString::number(timings.expiredHolds)) };
+
+    if (timings.hasNoTtl)
+        sentences += StressText::tr("The lock has no TTL.");
+    else if (timings.ttl.count() == 0)
+        sentences += StressText::tr("The TTL was not observed.");
+    else
+        sentences += StressText::tr("The TTL is about %1.").arg(likeTimeText(timings.ttl));
+
+    if (timings.longestHold.count() > 0)
+        sentences += StressText::tr("The longest released hold took %1.").arg(likeTimeText(timings.longestHold));
+    if (timings.currentHold > timings.longestHold)
+        sentences += StressText::tr("A current hold has lasted %1.").arg(likeTimeText(timings.currentHold));
+    if (plan.isLowerBound())
+        sentences += StressText::tr("An expired hold is only a lower bound: its work may have taken much longer.");
+    return sentences.join(u' ');
+}
+
+QString ttlAdviceText(const LikePlan& plan)
+{
+    const QString proposed = likeTimeText(plan.proposedTtl.value_or(Milliseconds(0)));
+    switch (plan.advice) {
+    case TtlAdvice::TooFewHolds:
+        return StressText::tr(
+            "No TTL is proposed, because too few holds were measured; at least %1 are needed. Observe "
+            "the lock for longer, or record it.")
+            .arg(fewestHoldsForTtl);
+    case TtlAdvice::LeftToExpire:
+        return StressText::tr("No TTL is proposed, because these keys are meant to expire.");
+    case TtlAdvice::Renewed:
+        return StressText::tr("No TTL is proposed, because the holders renew the lock. Its TTL must outlast a pause "
+                              "of the holder, and not the work.");
+    case TtlAdvice::Keep:
+        return StressText::tr("Keep the TTL of %1. It is at least three times as long as any observed hold.")
+            .arg(proposed);
+    case TtlAdvice::Shorten:
+        return StressText::tr("Proposed TTL: %1. Shorten the TTL only if no hold or pause ever takes that long; the "
+                              "observation may have missed rare slow holds.")
+            .arg(proposed);
+    case TtlAdvice::Raise:
+        break;
+    }
+    if (plan.isLowerBound())
+        return StressText::tr(
+            "Proposed TTL: at least %1. This may still be too short, so measure the work or renew the lock.")
+            .arg(proposed);
+    return StressText::tr("Proposed TTL: %1, which is at least three times as long as any observed hold.")
+        .arg(proposed);
+}
+
+/// Empty if no TTL is known or proposed.
+QString ttlPriceText(const LikePlan& plan)
+{
+    const Milliseconds present = plan.timings.ttl;
+    const Milliseconds chosen = plan.proposedTtl.value_or(present);
+    if (chosen.count() == 0 || plan.timings.isLeftToExpire)
+        return {};
+
+    if (plan.timings.hasNoTtl)
+        return StressText::tr(
+            "The price: after a crash, the lock would block other clients for up to %1 instead of forever.")
+            .arg(likeTimeText(chosen));
+    if (present.count() == 0 || present == chosen)
+        return StressText::tr("The price: after a crash, the lock blocks other clients for up to %1.")
+            .arg(likeTimeText(chosen));
+    return StressText::tr("The price: after a crash, the lock would block other clients for up to %1 instead of %2.")
+        .arg(likeTimeText(chosen), likeTimeText(present));
+}
+
+QString likeMethodText(const LikePlan& plan)
+{
+    if (!plan.isRunnable)
+        return StressText::tr("The observation does not give both a TTL and a hold time to test.");
+
+    QStringList sentences { StressText::tr(
+        "This test runs the lock's timings on a sandbox with the built-in strategy %1. It "
+        "does not test the application's code.")
+                                .arg(QString::fromLatin1(plan.load.strategy)) };
+    if (plan.divisor > 1)
+        sentences += StressText::tr("All times are scaled down by a factor of %1.").arg(plan.divisor);
+    if (plan.timings.isRenewed)
+        sentences += StressText::tr("Holds are limited to three times the TTL.");
+    else if (plan.isLowerBound())
+        sentences += StressText::tr("The work of an expired hold is assumed to take 1.5 times the TTL.");
+    if (!plan.timings.waiters)
+        sentences += StressText::tr("Waiters were not counted, so one rival is assumed.");
+    return sentences.join(u' ');
+}
+
+QString likeVerdictText(const StressReport& report)
+{
+    if (report.verdict() == StressVerdict::Held)
+        return StressText::tr("no violation");
+    if (report.verdict() == StressVerdict::Violated)
+        return StressText::tr("violated");
+    return StressText::tr("not tested");
+}
+
+} // namespace
+
+QStringList likePlanLines(const LikePlan& plan)
+{
+    QStringList lines { observedTimingsText(plan), ttlAdviceText(plan), ttlPriceText(plan), likeMethodText(plan) };
+    lines.removeAll(QString());
+    return lines;
+}
+
+QStringList likeResultLines(const StressReport& report)
+{
+    if (!report.like)
+        return {};
+
+    const LikePlan& plan = report.like->plan;
+    const bool hasPresentTtl = plan.timings.ttl.count() > 0;
+    const StressReport* const proposed = hasPresentTtl ? report.like->compared.get() : &report;
+
+    QStringList lines;
+    if (plan.isRunnable && hasPresentTtl)
+        lines += StressText::tr("With the present TTL of %1: %2.")
+                     .arg(likeTimeText(plan.timings.ttl), likeVerdictText(report));
+    if (plan.proposedTtl && proposed)
+        lines += StressText::tr("With the proposed TTL of %1: %2.")
+                     .arg(likeTimeText(*plan.proposedTtl), likeVerdictText(*proposed));
+    return lines + likePlanLines(plan);
+}
+
+} // namespace lockscope

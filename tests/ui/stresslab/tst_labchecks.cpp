@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/lockrequest.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
+#include "lab/like/stressliketext.h"
+#include "lab/report/stresswording.h"
+#include "stresslab/checklanes.h"
+#include "stresslab/checksview.h"
+#include "stresslab/runview.h"
+#include "stresslab/stresslabwindow.h"
+#include "support/buildpaths.h"
+#include "support/testfiles.h"
+#include "tab/serverwindows.h"
+#include "ui/livewindow.h"
+#include "ui/onscreen.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QSignalSpy>
+#include <QSpinBox>
+#include <QTreeWidget>
+#include <QUuid>
+
+#include <algorithm>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// The lab's window: its checks, its defaults, and "Test this lock". With $LOCKSCOPE_SCREENS_DIR, saves pictures.
+class LabChecksTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aFailureIsListedFirstAndDrawnInLanes();
+    void theDefaultsAreThoseOfTheCli();
+    void aLiveLockIsTested();
+
+private:
+    [[nodiscard]] static QSpinBox* field(const QWidget& window, const QString& name)
+    {
+        const QList<QSpinBox*> fields = window.findChildren<QSpinBox*>();
+        const auto found = std::ranges::find(fields, name, &QWidget::accessibleName);
+        return found == fields.end() ? nullptr : *found;
+    }
+    [[nodiscard]] static bool showsTimes(const QWidget& window)
+    {
+        return std::ranges::all_of(QStringList { u"TTL"_s, u"Maximum hold time"_s }, [&window](const QString& name) {
+            const QSpinBox* const box = field(window, name);
+            return box && box->visibleRegion().boundingRect().height() == box->height();
+        });
+    }
+    static void keepPictures(QWidget& window, const QString& name);
+};
+
+void LabChecksTest::keepPictures(QWidget& window, const QString& name)
+{
+    if (!qEnvironmentVariableIsSet("LOCKSCOPE_SCREENS_DIR"))
+        return;
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        for (const QSize size : { QSize(1920, 1080), QSize(1280, 720) }) {
+            window.resize(size);
+            QTest::qWait(200);
+            keepPicture(window, u"%1-%2-%3"_s.arg(name, themeModeName(mode)).arg(size.width()));
+        }
+    }
+}
+
+void LabChecksTest::aFailureIsListedFirstAndDrawnInLanes()
+{
+    using Kind = CheckStep::Kind;
+    using Hold = CheckStep::Hold;
+    const LockCheck failed { "release", u"A late release changes nothing"_s, CheckResult::Failed,
+        u"<b>A</b> deleted it."_s, u"Compare the token."_s,
+        { { Kind::Operation, 0, u"A acquires."_s, u"SET key a NX"_s, Hold::Begins },
+            { Kind::Wait, -1, u"It expires."_s, {} },
+            { Kind::Operation, 1, u"B acquires."_s, u"SET key b NX"_s, Hold::Begins },
+            { Kind::Operation, 0, u"A releases."_s, u"DEL key"_s, Hold::Ends, true } } };
+    StressReport report;
+    report.counters.sections = 10;
+    report.checks = { { "free", u"A free lock can be acquired"_s, CheckResult::Passed, {}, {}, {} }, failed };
+
+    RunView view;
+    view.QWidget::show();
+    view.show(report);
+    QCOMPARE(view.verdict()->tone(), Tone::Danger);
+    QCOMPARE(view.verdict()->text(), stressHeadline(report));
+    QCOMPARE(view.checks()->list()->topLevelItem(0)->text(1), failed.title);
+    QTRY_VERIFY(visibleText(*view.checks()).contains(failed.cause));
+    for (const QString& text : { failed.fix, failed.steps.last().text, failed.steps.last().command })
+        QVERIFY2(visibleText(*view.checks()).contains(text), qPrintable(text));
+
+    const auto* lanes = view.findChild<CheckLanes*>();
+    QCOMPARE(lanes->laneCount(), 2);
+    const QList<CheckLanes::Hold> holds = lanes->holds();
+    QCOMPARE(holds.size(), 2);
+    QVERIFY(holds[0].client == 0 && holds[0].from == 0 && holds[0].until == 3);
+    QVERIFY(holds[1].client == 1 && holds[1].from == 2 && holds[1].until == 4);
+
+    view.checks()->list()->setCurrentItem(view.checks()->list()->topLevelItem(1));
+    QVERIFY(!view.findChild<CheckLanes*>());
+    view.begin({});
+    QVERIFY(!view.checks()->isVisible());
+}
+
+void LabChecksTest::theDefaultsAreThoseOfTheCli()
+{
+    LiveWindow live(cliPath());
+    QWidget& shell = *live.window->window();
+    shell.resize(1280, 720);
+    live.action(ActionId::ShowStressLab)->trigger();
+    auto* lab = live.part<StressLabWindow>();
+    QTRY_VERIFY(showsTimes(*lab));
+    keepPictures(shell, u"lab-form"_s);
+
+    buttonIn(*lab, u"Copy as command"_s)->click();
+    QCOMPARE(QGuiApplication::clipboard()->text(), u"lockscope-cli stress --uri sandbox:");
+    lab->setup()->setStrategy("unsafe-get-del");
+    field(*lab, u"Timeout"_s)->setValue(20'000);
+    buttonIn(*lab, u"Copy as command"_s)->click();
+    QCOMPARE(QGuiApplication::clipboard()->text(),
+        u"lockscope-cli stress --uri sandbox: --strategy unsafe-get-del --timeout 20000ms");
+
+    lab->setup()->setRunsChecks(false);
+    LabSetup next;
+    next.restore(lab->setup()->saved());
+    QVERIFY(next.config().runsChecks);
+}
+
+void LabChecksTest::aLiveLockIsTested()
+{
+    LiveWindow live(cliPath());
+    QWidget& shell = *live.window->window();
+    shell.resize(1280, 720);
+    QVERIFY(live.waitForScan());
+    const LockAccount& account = live.part<Session>()->trace().problems().account();
+    int job = 0;
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            live.cli.ask({ "SET", "lock:job:" + QByteArray::number(++job),
+                QUuid::createUuid().toByteArray(QUuid::WithoutBraces), "PX", "1000" });
+            const LockAccount::Totals* const totals = account.totalsOf(0, "lock:job:1");
+            return totals && totals->lapses.count >= fewestHoldsForTtl && totals->longestExpiredLeaseMs > 0;
+        },
+        LiveWindow::patienceMs));
+
+    live.part<ServerWindows>()->testLock({ .locks = {}, .pattern = "lock:job:*" });
+    auto* lab = live.part<StressLabWindow>();
+    QVERIFY(lab && lab->isVisible());
+    const StressConfig config = lab->setup()->config();
+    QVERIFY(config.isSandbox() && config.hold.most > config.ttl && !config.runsChecks);
+    QVERIFY2(lab->message()->detail().contains(u"Proposed TTL: at least"), qPrintable(lab->message()->detail()));
+    QTRY_VERIFY(showsTimes(*lab));
+    keepPictures(shell, u"lab-like"_s);
+
+    QSignalSpy ended(lab, &StressLabWindow::runEnded);
+    lab->start();
+    QVERIFY(ended.wait(90'000) && lab->report());
+    QVERIFY(lab->report()->like && lab->report()->like->compared);
+    QCOMPARE(lab->report()->verdict(), StressVerdict::Violated);
+    QVERIFY(lab->view()->verdict()->detail().contains(likeResultLines(*lab->report()).join(u'\n')));
+    keepPictures(shell, u"lab-like-result"_s);
+    lab->exportTo(live.cli.path(u"report.xml"_s));
+    QVERIFY(fileContents(live.cli.path(u"report.xml"_s)).contains(R"(failures="1")"));
+
+    // With other timings, the run is no longer about that lock.
+    field(*lab, u"TTL"_s)->setValue(77'000);
+    QVERIFY(lab->setup()->config().runsChecks);
+}
+
+QTEST_MAIN(LabChecksTest)
+#include "tst_labchecks.moc"
