@@ -93,8 +93,10 @@ LabSetup::LabSetup(QWidget* parent)
 {
     keepFromWheel(m_strategy);
     keepFromWheel(m_server);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 10, 0 }, 14),
-        { buildStrategy(), buildLoad(), buildRest(), boxStretch() });
+    auto* essentials = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(essentials, 14), { buildStrategy(), buildLoad(), boxStretch() });
+    m_columns = addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 10, 0 }), { essentials, buildRest() });
+    setTwoColumns(false);
     buildServer();
     wire();
     showStrategy();
@@ -172,12 +174,28 @@ QWidget* LabSetup::buildRest()
 {
     auto* rest = new QWidget;
     addParts(flushLayout<QVBoxLayout>(rest, 14), { buildDetails(), buildFaults() });
-    auto* more = new QToolButton;
-    more->setObjectName(QStringLiteral("moreSettings"));
-    setUpFold(more, tr("Retries, rate and faults"), rest);
+    m_more = new QToolButton;
+    m_more->setObjectName(QStringLiteral("moreSettings"));
+    setUpFold(m_more, tr("Retries, rate and faults"), rest);
     auto* box = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(box), { { more, 0, Qt::AlignLeading }, rest });
+    addParts(flushLayout<QVBoxLayout>(box), { { m_more, 0, Qt::AlignLeading }, rest, boxStretch() });
     return box;
+}
+
+void LabSetup::setTwoColumns(bool hasTwo)
+{
+    constexpr int widestColumn = 480;
+    constexpr int columnGap = 28;
+
+    m_columns->setDirection(hasTwo ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_columns->setSpacing(hasTwo ? columnGap : columnGap / 2);
+    m_columns->setStretch(0, hasTwo ? 1 : 0);
+    m_columns->setStretch(1, 1);
+    setMaximumWidth(hasTwo ? 2 * widestColumn + columnGap : widestColumn);
+
+    m_more->setHidden(hasTwo);
+    if (hasTwo)
+        m_more->setChecked(true);
 }
 
 QWidget* LabSetup::buildDetails()
@@ -402,7 +420,7 @@ Status LabSetup::check() const
 
 void LabSetup::useDemonstration()
 {
-    findChild<QToolButton*>(QStringLiteral("moreSettings"))->setChecked(true); // what it fills in is to be seen
+    m_more->setChecked(true); // what it fills in is to be seen
     if (strategy().name != adapterStrategyName) // only the user knows how many masters an adapter needs
         m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
 

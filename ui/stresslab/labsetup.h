@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
@@ -14,6 +15,7 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSpinBox;
+class QToolButton;
 
 namespace lockscope {
 
@@ -50,6 +52,8 @@ public:
     [[nodiscard]] QByteArray saved() const;
     void restore(const QByteArray& saved);
     void setStrategy(const QByteArray& name);
+    /// Shows the settings that are otherwise folded away in a second column.
+    void setTwoColumns(bool hasTwo);
 
     /// The choice of the target server, and a note on what a run does to it. The window places them beside Start, and
     /// must keep them for as long as this object is used.
@@ -109,6 +113,8 @@ private:
     QCheckBox* m_stopAtViolation;
     QCheckBox* m_proxied;
     FaultEditor* m_faults;
+    QToolButton* m_more = nullptr;
+    QBoxLayout* m_columns = nullptr;
 };
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "common/clipboard.h"
+#include "common/presentation.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
@@ -36,7 +37,7 @@ namespace lockscope {
 namespace {
 
 constexpr int sideWidth = 380;
-constexpr int widestLabSetup = 480; // in a tab of its own
+constexpr int narrowestTwoColumnSetup = 900; // in a tab of its own
 constexpr int narrowestLabWithSide = 1260;
 constexpr int widestServerChoice = 420;
 constexpr int progressSteps = 1000;
@@ -103,7 +104,6 @@ QWidget* StressLabWindow::buildSide()
 {
     auto* area = new QScrollArea(this);
     setUpScrolling(area, tr("Run settings"));
-    m_setup->setMaximumWidth(widestLabSetup);
     area->setWidget(m_setup);
     area->setMaximumWidth(sideWidth);
     return area;
@@ -113,6 +113,7 @@ void StressLabWindow::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     const bool isNarrow = width() < narrowestLabWithSide;
+    m_setup->setTwoColumns(isNarrow && width() >= narrowestTwoColumnSetup);
     if (isNarrow == (m_tabs->indexOf(m_side) >= 0))
         return;
     if (isNarrow) {
@@ -220,7 +221,7 @@ void StressLabWindow::copyCommand()
 {
     const QString command = m_setup->commandLine();
     copyText(command);
-    m_message->showMessage(Tone::Positive, tr("The command was copied."), command);
+    m_message->showMessage(Tone::Positive, tr("The command was copied."), Presentation::isOn() ? QString() : command);
 }
 
 void StressLabWindow::updateState()

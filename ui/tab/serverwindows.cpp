@@ -47,6 +47,7 @@ void ServerWindows::testLock(const LockSubject& subject)
     TimingSources sources { trace.problems().account(), trace.problems().diagnosis().memory.get() };
     sources.masters = deployment ? deployment->quorumMasters() : 1;
     sources.now = steadyNow();
+    sources.isPolling = m_context.session.status().listening == ListenMode::Polling;
     for (const LockSubject::Lock& lock : subject.locks) {
         if (const LockRecord* const current = lock.hold ? trace.latest(lock.hold) : nullptr)
             sources.current.emplace_back(*current);

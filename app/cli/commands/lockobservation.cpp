@@ -28,6 +28,7 @@ public:
 
     [[nodiscard]] const std::optional<Error>& failure() const { return m_failure; }
     [[nodiscard]] bool wasConnected() const { return m_wasConnected; }
+    [[nodiscard]] Coverage coverage() const { return coverageOf(m_locks.status()); }
     [[nodiscard]] LockTimings timingsOf(const QByteArray& name, const Recollection* memory) const;
 
 private:
@@ -70,6 +71,7 @@ LockTimings TimingWatch::timingsOf(const QByteArray& name, const Recollection* m
 {
     TimingSources sources { m_account, memory, {}, { m_busiest.begin(), m_busiest.end() }, m_deployment.quorumMasters(),
         steadyNow() };
+    sources.isPolling = m_locks.status().listening == ListenMode::Polling;
     sources.earlier.insert(sources.earlier.end(), m_longestLease.begin(), m_longestLease.end());
     m_locks.each([&sources](const SharedLock& lock) { sources.current.push_back(lock); });
     return lockTimingsOf(name, std::nullopt, sources);
@@ -112,6 +114,8 @@ Result<LockTimings> observeLockTimings(Session& session, const QByteArray& name,
         return fail(ErrorKind::Cancelled);
     if (watch.failure() || !watch.wasConnected())
         return fail(watch.failure().value_or(makeError(ErrorKind::Timeout)));
+
+    session.noteCoverage(watch.coverage());
     const std::shared_ptr<const Recall> recall = session.recall(earlier, defaultRecallPeriod);
     return watch.timingsOf(name, recall->memory.get());
 }

@@ -33,10 +33,12 @@ QString observedTimingsText(const LikePlan& plan)
 
     if (timings.longestHold.count() > 0)
         sentences += StressText::tr("The longest released hold took %1.").arg(likeTimeText(timings.longestHold));
-    if (timings.currentHold > timings.longestHold)
+    if (timings.currentHold > timings.longestHold && !plan.isLowerBound())
         sentences += StressText::tr("A current hold has lasted %1.").arg(likeTimeText(timings.currentHold));
     if (plan.isLowerBound())
         sentences += StressText::tr("An expired hold is only a lower bound: its work may have taken much longer.");
+    if (timings.wasPolled)
+        sentences += StressText::tr("The server could only be polled, so the hold times are imprecise.");
     return sentences.join(u' ');
 }
 

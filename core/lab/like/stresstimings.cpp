@@ -135,7 +135,9 @@ Milliseconds requestedTtlOf(Milliseconds observed)
 
 LockTimings lockTimingsOf(const QByteArray& name, std::optional<qint32> database, const TimingSources& sources)
 {
-    LockTimings timings { .name = name, .database = database.value_or(0), .masters = sources.masters };
+    LockTimings timings {
+        .name = name, .database = database.value_or(0), .masters = sources.masters, .wasPolled = sources.isPolling
+    };
     const std::optional<TimedGroup> group = timedGroupNamed(name, database, sources);
     if (!group)
         return timings;

@@ -19,6 +19,7 @@ struct LockTimings {
     bool hasNoTtl = false;
     bool isRenewed = false;
     bool isLeftToExpire = false; ///< by its library or a declaration, so an expiry says nothing about the work
+    bool wasPolled = false; ///< the server announced no changes, so holds may have been missed or merged
     qint64 releasedHolds = 0;
     qint64 expiredHolds = 0;
     Milliseconds usualHold { 0 }; ///< the median of the released holds
@@ -38,6 +39,7 @@ struct TimingSources {
     std::vector<SharedLock> earlier {}; ///< holds that have ended; the account lacks the TTL of released holds
     int masters = 1;
     SteadyTime now {};
+    bool isPolling = false; ///< the watch is in ListenMode::Polling
 };
 
 /// The timings of the group that `name` stands for: the group of that key, or else the group with the most ended holds

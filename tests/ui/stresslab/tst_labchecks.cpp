@@ -111,6 +111,7 @@ void LabChecksTest::theDefaultsAreThoseOfTheCli()
     live.action(ActionId::ShowStressLab)->trigger();
     auto* lab = live.part<StressLabWindow>();
     QTRY_VERIFY(showsTimes(*lab));
+    QVERIFY(field(*lab, u"Timeout"_s)->isVisible()); // in the second column
     keepPictures(shell, u"lab-form"_s);
 
     buttonIn(*lab, u"Copy as command"_s)->click();

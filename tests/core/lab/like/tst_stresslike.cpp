@@ -80,6 +80,10 @@ void StressLikeTest::aKeyStandsForItsGroup()
         QCOMPARE(made.proposedTtl.value_or(0ms).count(), 2000);
     }
 
+    QVERIFY(!words(plan()).contains(u"imprecise"));
+    QVERIFY(words(planLike(lockTimingsOf("lock:job:7", 0, { .account = m_account, .isPolling = true })))
+                .contains(u"imprecise"));
+
     const LikePlan other = plan("lock:mail:7");
     QVERIFY(!other.isRunnable && !other.proposedTtl);
     QCOMPARE(untestedLikeReport(other).verdict(), StressVerdict::NotTested);
