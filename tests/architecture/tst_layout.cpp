@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
+
 #include <QDirIterator>
 #include <QMap>
 #include <QRegularExpression>
@@ -19,7 +21,7 @@ constexpr int mostFilesPerFolder = 50;
 Sources projectSources()
 {
     Sources sources;
-    const QDir root(sourceDir());
+    const QDir root(lockscope::sourceDir());
     for (const QString& top : { u"core"_s, u"ui"_s, u"app"_s }) {
         for (QDirIterator files(root.filePath(top), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
             QFile file(files.next());
@@ -221,7 +223,7 @@ void LayoutTest::fileNamesAreValidOnWindows()
 {
     static const QRegularExpression invalid(
         uR"(^(con|prn|aux|nul|com\d|lpt\d)(\.|$)|[<>:"|?*\\]|[ .]$)"_s, QRegularExpression::CaseInsensitiveOption);
-    const QDir root(sourceDir());
+    const QDir root(lockscope::sourceDir());
     QSet<QString> seen; // macOS and Windows ignore case
     for (const char* top : { "app", "cmake", "core", "docs", "resources", "scripts", "tests", "ui" }) {
         QDirIterator entries(root.filePath(QLatin1StringView(top)), QDir::AllEntries | QDir::NoDotAndDotDot,
@@ -236,5 +238,4 @@ void LayoutTest::fileNamesAreValidOnWindows()
 }
 
 QTEST_GUILESS_MAIN(LayoutTest)
-#include "support/buildpaths.h"
 #include "tst_layout.moc"
