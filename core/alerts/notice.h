@@ -93,12 +93,12 @@ struct Notice {
     QString trace; ///< a command that finds holder and waiters, where passive watching cannot; else empty
     /// In the message that announces them: the locks that have joined since the last one, at most mostLocks.
     QList<QByteArray> joined;
-    /// The database and key of all its locks whose holds continue, beginning with those in `locks`. Not part of the
-    /// JSON.
-    QList<std::pair<qint32, QByteArray>> held;
+    /// All its holds that continue, beginning with those in `locks`. Not part of the JSON.
+    QList<SharedLock> held;
     QString diagnose; ///< a command that explains the problem and suggests what to do; may be empty
     bool isDeadlock = false; ///< releasing one lock is enough
     std::optional<Announcement> announcement {}; ///< in the state Action
+    QString commandAdvice; ///< the end of `evidence` that concerns the command in `mend`; not part of the JSON
 };
 
 /// What the alerts of a moment leave open. A value; texts are translated.

@@ -203,7 +203,7 @@ void NoticeWriter::chooseLocks()
     }
     for (const NoticedTrouble& trouble : m_troubles) {
         if (isStillHeld(trouble) && m_notice.held.size() < Notice::mostHeldLocks)
-            m_notice.held.append({ trouble.subject->database, trouble.subject->key });
+            m_notice.held.append(trouble.subject->lock);
     }
 }
 
@@ -392,9 +392,11 @@ void NoticeWriter::writeRelease()
         = suggestedRelease(locks, "TEXT", m_setting.target.orNode(m_status.nodeName(0)), m_moment.now, m_moment.wallMs);
     m_notice.mend = release.command;
     if (!release.command.isEmpty() && !m_isGone && leading().condition != AlertCondition::Deadlock)
-        m_notice.evidence += u' ' + AlertText::tr("Use the release command only if the holder's work has stopped.");
+        m_notice.commandAdvice
+            += u' ' + AlertText::tr("Use the release command only if the holder's work has stopped.");
     if (!release.warning.isEmpty())
-        m_notice.evidence += u' ' + release.warning;
+        m_notice.commandAdvice += u' ' + release.warning;
+    m_notice.evidence += m_notice.commandAdvice;
 }
 
 Notice NoticeWriter::write()

@@ -10,6 +10,7 @@
 #include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
+#include <QRandomGenerator>
 #include <QSysInfo>
 
 #include <sys/stat.h>
@@ -53,6 +54,7 @@ Status prepareFile(const QString& file)
 AuditRow rowOf(const AuditIntent& intent)
 {
     AuditRow row = newRow(QStringLiteral("intent"));
+    row.intentId = intent.batch;
     row.redisUser = intent.redisUser;
     row.server = intent.server;
     row.database = intent.database;
@@ -105,6 +107,8 @@ std::pair<quint64, quint64> identityOf(const QString& file)
 }
 
 } // namespace
+
+qint64 newAuditBatch() { return -1 - qint64(QRandomGenerator::system()->generate64() >> 2U); }
 
 QString auditHeadFile(const QString& file) { return file + QStringLiteral(".head"); }
 

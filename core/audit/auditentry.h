@@ -63,10 +63,15 @@ struct AuditIntent {
     qint64 relatedId = 0; ///< restore, hand_back: the entry that it undoes
     Environment environment = Environment::Unspecified;
     QList<AuditServer> servers {}; ///< those that `server` names, as they were
+    qint64 batch = 0; ///< newAuditBatch(), the same for all locks of one action; 0: the action has one entry
 
     /// Takes type, value, TTL and time over from what was read before the act.
     void setOldValue(const OldValue& old);
 };
+
+/// A new value for AuditIntent::batch. It is stored in the `intent_id` column, which intents do not otherwise use, and
+/// is negative, so that it never equals the ID of an entry. Thread-safe.
+[[nodiscard]] qint64 newAuditBatch();
 
 /// What one server of several said.
 struct AuditNodeResult {
@@ -125,6 +130,9 @@ struct AuditEntry {
     std::optional<AuditAftermath> aftermath;
     qint64 restoredBy = 0; ///< the entry that put it back; 0 none
     bool isAnnounced = false; ///< made from an announcement instead of the log: unverified, and without an id
+    qint64 batch = 0; ///< AuditIntent::batch
+    /// With AuditQuery::foldsBatches: how many entries of the batch have each outcome, most frequent first.
+    QList<std::pair<QString, qint64>> batchOutcomes;
 };
 
 /// Which entries are wanted; everything that is set must hold.
@@ -144,6 +152,8 @@ struct AuditQuery {
     std::optional<qint64> afterId; ///< for pages from the oldest on: `limit` is of those that follow this one
     QStringList nodes; ///< `host:port` or socket paths, of which the entry names at least one; none: all
     std::optional<Environment> orEnvironment; ///< with `nodes`: also the entries of other nodes in this environment
+    qint64 batch = 0; ///< the entries of this batch only
+    bool foldsBatches = false; ///< the first entry of a batch stands for all of them; count() ignores this
 };
 
 /// What a walk along the chain found.

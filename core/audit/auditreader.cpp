@@ -101,6 +101,8 @@ Condition conditionOf(const AuditQuery& query)
     Condition condition;
     if (query.id > 0)
         condition.add(QStringLiteral("i.id = ?"), { query.id });
+    if (query.batch != 0)
+        condition.add(QStringLiteral("i.intent_id = ?"), { query.batch });
     if (query.sinceMs)
         condition.add(QStringLiteral("i.at_ms >= ?"), { *query.sinceMs });
     if (query.untilMs)
@@ -166,7 +168,7 @@ const QString& entryColumns()
         "i.token_fingerprint, i.reason, i.ticket, i.type, i.old_value_state, i.ttl_ms, i.value_read_at, i.related_id, "
         "i.environment, i.nodes, o.outcome, o.at_ms, o.token_fingerprint, o.error, o.nodes, a.token_fingerprint, "
         "a.after_ms, "
-        "a.watched_ms");
+        "a.watched_ms, i.intent_id");
     return text;
 }
 
@@ -204,6 +206,7 @@ AuditEntry entryOf(const QSqlQuery& row)
     const QVariant afterMs = next();
     const qint64 watchedMs = next().toLongLong();
     entry.aftermath = aftermathOf(entry.id, nextFingerprint, afterMs.isNull() ? -1 : afterMs.toLongLong(), watchedMs);
+    entry.batch = next().toLongLong();
     entry.restoredBy = next().toLongLong();
     return entry;
 }
@@ -276,6 +279,11 @@ Result<QList<AuditEntry>> AuditReader::entries(const AuditQuery& query)
         condition.add(QStringLiteral("i.id < ?"), { query.beforeId });
     if (query.afterId)
         condition.add(QStringLiteral("i.id > ?"), { *query.afterId });
+    if (query.foldsBatches) {
+        condition.add(QStringLiteral("(i.intent_id = 0 OR i.id = (SELECT min(id) FROM entries WHERE intent_id = "
+                                     "i.intent_id AND kind = 'intent'))"),
+            {});
+    }
     const QString source = m_database.source();
     // A restore counts only if it says that it did.
     const QString restoredBy = QStringLiteral(
@@ -298,7 +306,28 @@ Result<QList<AuditEntry>> AuditReader::entries(const AuditQuery& query)
         return m_database.failure(rows.lastError());
     if (!query.afterId)
         std::reverse(entries.begin(), entries.end());
+
+    for (AuditEntry& entry : entries) {
+        if (!query.foldsBatches || entry.batch == 0)
+            continue;
+        if (const Status counted = countOutcomes(entry); !counted)
+            return fail(counted.error());
+    }
     return entries;
+}
+
+Status AuditReader::countOutcomes(AuditEntry& first)
+{
+    QSqlQuery rows(m_database.handle());
+    rows.prepare(QStringLiteral("SELECT o.outcome, count(*)%1 WHERE i.intent_id = ? AND i.kind = 'intent' "
+                                "GROUP BY o.outcome ORDER BY count(*) DESC, o.outcome")
+                     .arg(joined(m_database.source())));
+    rows.addBindValue(first.batch);
+    if (!rows.exec())
+        return m_database.failure(rows.lastError());
+    while (rows.next())
+        first.batchOutcomes.append({ rows.value(0).toString(), rows.value(1).toLongLong() });
+    return {};
 }
 
 Result<qint64> AuditReader::count(const AuditQuery& query)

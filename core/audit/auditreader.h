@@ -22,6 +22,8 @@ public:
     [[nodiscard]] Result<QByteArray> hashOf(qint64 row);
 
 private:
+    [[nodiscard]] Status countOutcomes(AuditEntry& first);
+
     AuditDatabase& m_database;
 };
 

@@ -35,24 +35,25 @@ AlertMoment presentAlertMoment()
 /// Links a recorder's alerts to the window's own rows, so that their locks can be shown and released.
 void findAlertedLocks(QList<Notice>& notices, const AlertJudge& judge)
 {
-    QHash<std::pair<qint32, QByteArray>, LockId> ids;
+    QHash<std::pair<qint32, QByteArray>, SharedLock> holds;
     for (const Notice& notice : std::as_const(notices)) {
         for (const NoticedLock& lock : notice.locks) {
             if (notice.state != NoticeState::Resolved)
-                ids.insert({ lock.database, lock.key }, {});
+                holds.insert({ lock.database, lock.key }, {});
         }
     }
-    if (ids.isEmpty())
+    if (holds.isEmpty())
         return;
-    judge.locks().each([&ids](const SharedLock& lock) {
-        if (const auto found = ids.find({ lock->database, lock->key }); found != ids.end())
-            *found = lock->id;
+    judge.locks().each([&holds](const SharedLock& lock) {
+        if (const auto found = holds.find({ lock->database, lock->key }); found != holds.end())
+            *found = lock;
     });
     for (Notice& notice : notices) {
         for (NoticedLock& lock : notice.locks) {
-            lock.id = notice.state == NoticeState::Resolved ? LockId() : ids.value({ lock.database, lock.key });
+            const SharedLock hold = holds.value({ lock.database, lock.key });
+            lock.id = hold && notice.state != NoticeState::Resolved ? hold->id : LockId();
             if (lock.id.isValid())
-                notice.held.append({ lock.database, lock.key });
+                notice.held.append(hold);
         }
     }
 }

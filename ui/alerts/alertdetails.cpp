@@ -83,39 +83,69 @@ AlertDetails::AlertDetails(QWidget* parent)
     });
     m_actions->takeKeysOf(m_locks);
     connect(m_silence, &QPushButton::clicked, this, [this] { Q_EMIT silenceWanted(m_notice.id); });
-    connect(m_locks, &QListWidget::itemSelectionChanged, this, [this] { m_actions->setSubject(subject()); });
+    connect(m_locks, &QListWidget::itemSelectionChanged, this, &AlertDetails::selectRow);
     connect(m_locks, &QListWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::Show); });
 }
 
-LockSubject AlertDetails::subject() const
+LockSubject AlertDetails::latestSubject() const
 {
-    LockSubject subject;
-    const int selected = m_locks->selectedItems().isEmpty() ? -1 : m_locks->currentRow();
-    if (selected >= 0 && selected < m_notice.locks.size()) {
-        subject.locks.append({ m_notice.locks[selected].key, m_notice.locks[selected].database });
-        if (!m_notice.locks[selected].id.isValid())
-            subject.mostReleased = 0;
-    } else if (m_notice.held.isEmpty()) {
-        for (const NoticedLock& lock : m_notice.locks)
-            subject.locks.append({ lock.key, lock.database });
+    LockSubject named;
+    if (m_selected) {
+        named.locks = { *m_selected };
+    } else if (m_scope) {
+        if (m_scope->mostReleased != 0)
+            return *m_scope;
+        named = *m_scope;
     } else {
-        for (const auto& [database, key] : m_notice.held)
-            subject.locks.append({ key, database });
+        for (const NoticedLock& lock : m_notice.locks)
+            named.locks.append({ lock.key, lock.database });
     }
-    if (m_notice.state == NoticeState::Resolved || m_notice.held.isEmpty())
-        subject.mostReleased = 0; // any holder now is another one
-    else if (m_notice.isDeadlock && subject.locks.size() > 1)
-        subject.mostReleased = 1;
+    named.mostReleased = 0; // unless the alert has a hold that continues
+    if (m_notice.state == NoticeState::Resolved)
+        return named;
+
+    QSet<std::pair<qint32, QByteArray>> keys;
+    for (const LockSubject::Lock& lock : std::as_const(named.locks))
+        keys.insert({ lock.database, lock.key });
+    QList<SharedLock> holds = m_notice.held;
+    if (m_selected || m_scope)
+        holds.removeIf([&keys](const SharedLock& hold) { return !keys.contains({ hold->database, hold->key }); });
+    if (holds.isEmpty())
+        return named;
+
+    LockSubject subject = selectionOf(*this, holds);
+    subject.mostReleased = m_notice.isDeadlock ? 1 : -1;
     return subject;
 }
 
-void AlertDetails::showNotice(const Notice& notice)
+void AlertDetails::selectRow()
 {
-    if (std::exchange(m_notice, notice).id != notice.id)
-        m_locks->clearSelection();
-    m_actions->setSubject(subject());
+    const int row = m_locks->selectedItems().isEmpty() ? -1 : m_locks->row(m_locks->selectedItems().constFirst());
+    m_selected.reset();
+    if (row >= 0 && row < m_notice.locks.size())
+        m_selected = { m_notice.locks.at(row).key, m_notice.locks.at(row).database };
+    m_actions->setSubject(latestSubject());
+}
+
+void AlertDetails::clearSelection()
+{
+    m_locks->clearSelection();
+    m_selected.reset();
+    m_actions->setSubject({});
+}
+
+void AlertDetails::showNotice(const Notice& notice, const std::optional<LockSubject>& scope)
+{
+    if (m_notice.id != notice.id)
+        clearSelection();
+    m_notice = notice;
+    m_scope = scope;
+    m_actions->setSubject(withSelectedHolds(latestSubject(), m_actions->subject()));
+
+    const QSignalBlocker quiet(m_locks);
     m_cause->setText(notice.cause);
-    QStringList evidence { notice.evidence, silenceText(notice) };
+    // The window has a button instead of the command that this advice is about.
+    QStringList evidence { QString(notice.evidence).remove(notice.commandAdvice), silenceText(notice) };
     evidence.removeAll(QString());
     m_evidence->setText(evidence.join(QLatin1Char('\n')));
     while (m_locks->count() > notice.locks.size())
@@ -125,6 +155,9 @@ void AlertDetails::showNotice(const Notice& notice)
     for (int row = 0; row < notice.locks.size(); ++row) {
         m_locks->item(row)->setText(lockLine(notice.locks[row]));
         m_locks->item(row)->setToolTip(plainTip(notice.locks[row].evidence));
+        // An alert reorders its locks, and the selection stays with its key.
+        m_locks->item(row)->setSelected(m_selected && m_selected->key == notice.locks[row].key
+            && m_selected->database == notice.locks[row].database);
     }
     m_locks->setVisible(!notice.locks.isEmpty());
     if (m_locks->count() > 0)

@@ -30,8 +30,9 @@ class AlertDetails final : public QWidget {
 public:
     explicit AlertDetails(QWidget* parent);
 
-    void showNotice(const Notice& notice);
-    [[nodiscard]] LockSubject subject() const; ///< the selected lock, or else all locks of the alert
+    /// The buttons act on the lock that the user selects here, else on `scope`, and else on all locks of the alert.
+    void showNotice(const Notice& notice, const std::optional<LockSubject>& scope = {});
+    void clearSelection();
     /// For the page to place outside the area that scrolls.
     [[nodiscard]] LockActionBar* actionBar() const { return m_actions; }
 
@@ -39,7 +40,12 @@ Q_SIGNALS:
     void silenceWanted(const QString& noticeId);
 
 private:
+    [[nodiscard]] LockSubject latestSubject() const;
+    void selectRow();
+
     Notice m_notice;
+    std::optional<LockSubject> m_scope;
+    std::optional<LockSubject::Lock> m_selected;
     QLabel* m_cause;
     QLabel* m_evidence;
     QListWidget* m_locks;

@@ -54,6 +54,10 @@ QToolButton* LockActionBar::addButton(const char* name, const QString& text, con
 void LockActionBar::setSubject(const LockSubject& subject)
 {
     m_subject = subject;
+    if (m_subject.deployment == 0)
+        m_subject.deployment = deploymentTagOf(*this);
+    sendLockRequest(*this, LockRequest::Action::NoteSelection, {});
+
     const qsizetype released
         = subject.mostReleased < 0 ? subject.locks.size() : std::min(subject.locks.size(), subject.mostReleased);
     m_release->setText(released > 1 ? tr("Release %1…").arg(released) : tr("Release…"));
@@ -65,6 +69,28 @@ void LockActionBar::setSubject(const LockSubject& subject)
     m_show->setEnabled(!subject.isEmpty());
     m_history->setEnabled(!subject.isEmpty());
     m_copy->setEnabled(!subject.locks.isEmpty() || m_commands);
+}
+
+const LockActionBar* LockActionBar::selectedIn(const QWidget& page)
+{
+    QList<const QObject*> queue { &page };
+    for (qsizetype next = 0; next < queue.size(); ++next) {
+        const auto* bar = qobject_cast<const LockActionBar*>(queue.at(next));
+        if (bar && bar->m_takesShortcuts && !bar->m_subject.locks.isEmpty())
+            return bar;
+        for (const QObject* child : queue.at(next)->children()) {
+            if (const auto* widget = qobject_cast<const QWidget*>(child); widget && !widget->isHidden())
+                queue.append(widget);
+        }
+    }
+    return nullptr;
+}
+
+bool LockActionBar::event(QEvent* event)
+{
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide)
+        sendLockRequest(*this, LockRequest::Action::NoteSelection, {});
+    return QWidget::event(event);
 }
 
 void LockActionBar::setOffersRelease(bool offersRelease) { m_release->setVisible(offersRelease); }

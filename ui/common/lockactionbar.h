@@ -19,7 +19,13 @@ public:
 
     explicit LockActionBar(QWidget* parent);
 
+    /// While the bar is visible, the window's shortcuts act on `subject`.
     void setSubject(const LockSubject& subject);
+    [[nodiscard]] const LockSubject& subject() const { return m_subject; }
+    /// For a bar that is one of many, such as on a card, and so does not stand for a selection.
+    void ignoreWindowShortcuts() { m_takesShortcuts = false; }
+    /// The outermost visible bar in `page` that has a subject for the window's shortcuts; null if there is none.
+    [[nodiscard]] static const LockActionBar* selectedIn(const QWidget& page);
     /// False removes the Release button, instead of disabling it.
     void setOffersRelease(bool offersRelease);
     /// Copy as calls `commands` when its menu opens. Without this function, the menu offers only the keys.
@@ -29,6 +35,7 @@ public:
     void request(LockRequest::Action action);
 
 protected:
+    bool event(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -42,6 +49,7 @@ private:
     QToolButton* m_release = nullptr;
     QToolButton* m_copy = nullptr;
     QMenu* m_copyMenu;
+    bool m_takesShortcuts = true;
 };
 
 } // namespace lockscope

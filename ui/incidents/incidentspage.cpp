@@ -310,11 +310,19 @@ void IncidentsPage::showStory()
     const bool hasAlert = !entry.alerts.isEmpty() && (!hasStory || entry.alerts.first().state != NoticeState::Resolved);
     if (hasStory)
         m_story->showEntry(entry, m_problems.diagnosis());
+
+    // One alert can cover several incidents, and the buttons act only on the selected one.
+    if (!isSameEntry(std::exchange(m_shown, entry), entry)) {
+        m_alert->clearSelection();
+        m_actions->setSubject({});
+    }
+    const LockSubject own = withSelectedHolds(subjectOfEntry(entry), m_actions->subject());
     if (hasAlert)
-        m_alert->showNotice(entry.alerts.first());
+        m_alert->showNotice(entry.alerts.first(), hasStory ? std::optional(own) : std::nullopt);
+    m_actions->setSubject(hasAlert && !hasStory ? m_alert->actionBar()->subject() : own);
+
     m_story->setVisible(hasStory);
     m_alert->setVisible(hasAlert);
-    m_actions->setSubject(hasAlert && !hasStory ? m_alert->subject() : subjectOfEntry(entry));
     m_actions->setVisible(!hasAlert); // the alert has the same buttons
     m_alert->actionBar()->setVisible(hasAlert);
     for (QWidget* button : std::as_const(m_incidentButtons))

@@ -60,6 +60,7 @@ private:
     SelectedPeriod m_period;
     QList<RecordedIncident> m_incidents;
     QList<ProblemListEntry> m_entries; // in the order of the rows
+    ProblemListEntry m_shown; // whose story and buttons are shown
     MessageStrip* m_message;
     QLabel* m_empty;
     QSplitter* m_splitter;

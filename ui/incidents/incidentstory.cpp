@@ -99,10 +99,12 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
     StoryEvents events { { incident.startedMs, IncidentStory::tr("The problem began at this time or earlier.") } };
     for (const Notice& alert : alerts) {
         if (alert.state == NoticeState::Resolved)
-            events.append({ alert.sinceMs, IncidentStory::tr("The condition of the alert %1 began.").arg(alert.rule) });
-        const QString text = alert.state == NoticeState::Resolved ? IncidentStory::tr("The alert %1 was resolved.")
-            : alert.state == NoticeState::Pending ? IncidentStory::tr("The condition of the alert %1 began.")
-                                                  : IncidentStory::tr("An alert fired. Its latest rule is %1.");
+            events.append(
+                { alert.sinceMs, IncidentStory::tr("The alert rule “%1” started to match.").arg(alert.rule) });
+        const QString text = alert.state == NoticeState::Resolved
+            ? IncidentStory::tr("The alert for rule “%1” was resolved.")
+            : alert.state == NoticeState::Pending ? IncidentStory::tr("The alert rule “%1” started to match.")
+                                                  : IncidentStory::tr("An alert fired. Its latest rule is “%1”.");
         events.append({ alert.changedMs, text.arg(alert.rule) });
     }
     // In a deadlock, the other holder lives on after one lock has been released.

@@ -113,7 +113,11 @@ void AcquireDialog::buildForm(const Start& start)
     m_renew->setToolTip(tr("Renews the lock at intervals of one third of its TTL while this window is open. Without "
                            "renewal, the lock expires after its TTL."));
     m_renew->setChecked(true);
-    for (const qint32 database : start.databases)
+    // A search can select a lock in a database that is not watched.
+    QList<qint32> databases = start.databases;
+    if (!databases.contains(start.database) && start.database >= 0 && (!databases.isEmpty() || start.database != 0))
+        databases.append(start.database);
+    for (const qint32 database : std::as_const(databases))
         m_database->addItem(QString::number(database), database);
     m_database->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_database->setCurrentIndex(std::max(0, m_database->findData(start.database)));
@@ -135,7 +139,7 @@ void AcquireDialog::buildForm(const Start& start)
     form->addRow(QString(), m_fence);
     form->addRow(QString(), m_renew);
     showFormRow(form, m_family, masters <= 1);
-    showFormRow(form, m_database, start.databases.size() > 1 || start.databases.value(0) != 0);
+    showFormRow(form, m_database, databases.size() > 1 || databases.value(0) != 0);
     addParts(new QVBoxLayout(this), { explanation, form });
 }
 

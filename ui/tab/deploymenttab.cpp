@@ -586,7 +586,7 @@ bool DeploymentTab::event(QEvent* event)
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
         && view()->hasFocus() && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
-        m_operations->release(m_table->selectedLocks());
+        m_operations->release(m_operations->selection());
         event->accept();
         return true;
     }

@@ -5,6 +5,7 @@
 #include "audit/undooffer.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "common/lockactionbar.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -18,6 +19,9 @@
 #include "operations/releasetext.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
+
+#include <QStackedWidget>
+#include <QTimer>
 
 namespace lockscope {
 
@@ -61,7 +65,8 @@ void OperationControl::wireHoldings()
 void OperationControl::wireReleases()
 {
     connect(m_context.registry.action(ActionId::ForceRelease), &QAction::triggered, this,
-        [this] { m_forceRelease->open(chosenLocks(), LockFilter::parse(m_table.filterBar()->text())); });
+        [this] { sendLockRequest(*this, LockRequest::Action::Release, selection()); });
+    connect(&m_context.pages, &PageList::currentChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectionCountChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectedLocksChanged, this, &OperationControl::updateActions);
@@ -79,22 +84,54 @@ void OperationControl::wireReleases()
         });
 }
 
-void OperationControl::release(const QList<LockRecord>& locks)
+void OperationControl::release(const LockSubject& subject)
 {
-    if (locks.isEmpty())
+    if (subject.locks.isEmpty())
         return;
+    QList<LockRecord> locks;
+    locks.reserve(subject.locks.size());
+    for (const LockSubject::Lock& lock : subject.locks)
+        locks.append(lock.hold ? *lock.hold : recordWithoutHold(lock.key, lock.database));
+    const LockFilter filter = LockFilter::parse(subject.filter);
+
     const QString refusal = m_forceRelease->refusal();
     if (refusal.isEmpty())
-        return m_forceRelease->open(locks);
+        return m_forceRelease->open(locks, filter);
+
     const bool canArm = m_context.registry.action(ActionId::ArmWrites)->isEnabled() && !m_context.session.past();
     const auto* question = canArm ? qobject_cast<ArmDialog*>(m_context.pages.open(ActionId::ArmWrites)) : nullptr;
     if (!question)
         return m_context.notice.showMessage(Tone::Info, tr("Force-release is not available."), refusal);
     disconnect(m_afterArming);
-    m_afterArming = connect(question, &QDialog::accepted, this, [this, locks, question] {
-        const auto open = [this, locks, reason = question->reason()] { m_forceRelease->open(locks, {}, reason); };
-        QMetaObject::invokeMethod(this, open, Qt::QueuedConnection);
-    });
+    m_afterArming
+        = connect(question, &QDialog::accepted, this, [this, locks, filter, question, tag = deploymentTagOf(*this)] {
+              const auto open = [this, locks, filter, tag, reason = question->reason()] {
+                  if (tag == deploymentTagOf(*this))
+                      m_forceRelease->open(locks, filter, reason);
+              };
+              QMetaObject::invokeMethod(this, open, Qt::QueuedConnection);
+          });
+}
+
+void OperationControl::acquire(const LockSubject& subject)
+{
+    if (const QString refusal = m_forceRelease->refusal(); !refusal.isEmpty())
+        return m_context.notice.showMessage(Tone::Info, tr("Acquire is not available."), refusal);
+    m_toAcquire = subject;
+    m_context.pages.open(ActionId::Acquire);
+    m_toAcquire.reset();
+}
+
+/// In slices, so that a large batch does not block the window.
+void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsizetype first)
+{
+    constexpr qsizetype slice = 50;
+    for (const ForceReleaseResult& result : results.mid(first, slice)) {
+        if (result.outcome == ReleaseOutcome::Released)
+            m_table.model()->noteForced(result.target.place.database, result.target.key);
+    }
+    if (first + slice < results.size())
+        QTimer::singleShot(1, this, [this, results, first] { noteForced(results, first + slice); });
 }
 
 void OperationControl::wireUndo()
@@ -102,10 +139,7 @@ void OperationControl::wireUndo()
     auto* undo = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
     connect(m_forceRelease, &ForceReleaseController::finished, this,
         [this, undo](const QList<ForceReleaseResult>& results, quint64 selection) {
-            for (const ForceReleaseResult& result : results) {
-                if (result.outcome == ReleaseOutcome::Released)
-                    m_table.model()->noteForced(result.target.place.database, result.target.key);
-            }
+            noteForced(results, 0);
             undo->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())
                 audit->reload();
@@ -121,7 +155,7 @@ void OperationControl::updateActions()
     const QString refusal = m_forceRelease->refusal();
     // Why a button is grey must be findable: the reason takes the place of the explanation.
     QAction* release = m_context.registry.action(ActionId::ForceRelease);
-    release->setEnabled(refusal.isEmpty() && (m_table.hasLiveSelection() || m_details.unlisted()));
+    release->setEnabled(refusal.isEmpty() && hasSelection());
     release->setToolTip(!refusal.isEmpty() ? refusal
             : release->isEnabled()         ? tr("Review and force-release the selected locks (%1)")
                                          .arg(release->shortcut().toString(QKeySequence::NativeText))
@@ -133,11 +167,35 @@ void OperationControl::updateActions()
             : refusal);
 }
 
-/// What is selected; else the lock of the details that no list has.
-QList<LockRecord> OperationControl::chosenLocks() const
+bool OperationControl::showsList() const { return m_context.pages.current() == ActionId::FocusTable; }
+
+bool OperationControl::hasSelection() const
 {
-    const std::optional<LockRecord> unlisted = m_details.unlisted();
-    return unlisted && !m_table.hasLiveSelection() ? QList<LockRecord> { *unlisted } : m_table.selectedLocks();
+    if (showsList())
+        return m_table.hasLiveSelection() || m_details.unlisted();
+    const LockSubject subject = selection();
+    return !subject.locks.isEmpty() && subject.mostReleased != 0;
+}
+
+LockSubject OperationControl::selection() const
+{
+    if (!showsList()) {
+        const LockActionBar* bar = LockActionBar::selectedIn(*m_context.pages.stack());
+        return bar ? bar->subject() : LockSubject();
+    }
+
+    if (m_table.hasLiveSelection()) {
+        const QList<LockRecord> rows = m_table.selectedLocks();
+        LockSubject subject = selectionOf(*this, { rows.begin(), rows.end() });
+        subject.filter = m_table.filterBar()->text();
+        return subject;
+    }
+
+    // Details can show a lock that has no row, such as one in another database.
+    if (const std::optional<LockRecord> unlisted = m_details.unlisted())
+        return selectionOf(*this, { *unlisted });
+    const std::optional<LockRecord>& shown = m_details.lock();
+    return shown ? LockSubject { .locks = { { shown->key, shown->database } } } : LockSubject();
 }
 
 void OperationControl::showLoss(quint64 heldLock)
@@ -159,9 +217,8 @@ QWidget* OperationControl::makeAcquireDialog()
     if (!deployment)
         return nullptr;
     const WatchStatus& status = m_context.session.status();
-    const std::optional<LockRecord>& shown = m_details.lock();
-    const AcquireDialog::Start start { shown ? shown->key : QByteArray(), status.databases,
-        shown ? shown->database : status.database };
+    const LockSubject::Lock lock = (m_toAcquire ? *m_toAcquire : selection()).locks.value(0, { {}, status.database });
+    const AcquireDialog::Start start { lock.key, status.databases, lock.database };
     auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);

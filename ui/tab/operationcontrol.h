@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockrecord.h"
+#include "common/lockrequest.h"
 #include "tab/windowcontext.h"
 
 namespace lockscope {
 
 class ForceReleaseController;
+struct ForceReleaseResult;
 class HeldLocks;
 class HoldingsPanel;
 class LockDetailsPanel;
@@ -27,16 +28,22 @@ public:
 
     [[nodiscard]] ForceReleaseController* forceRelease() const { return m_forceRelease; }
     /// Opens the force-release dialog. On production, asks to enable writes first; any other refusal is explained.
-    void release(const QList<LockRecord>& locks);
+    void release(const LockSubject& subject);
+    /// Opens the acquire dialog with the key and the database of the subject's first lock, if it has one.
+    void acquire(const LockSubject& subject);
+    /// What the window's shortcuts act on: the selection of the page that is visible.
+    [[nodiscard]] LockSubject selection() const;
+    void updateActions();
 
 private:
     void wireHoldings();
     void wireReleases();
     void wireUndo();
-    void updateActions();
+    void noteForced(const QList<ForceReleaseResult>& results, qsizetype first);
     void showLoss(quint64 heldLock);
     [[nodiscard]] QWidget* makeAcquireDialog();
-    [[nodiscard]] QList<LockRecord> chosenLocks() const;
+    [[nodiscard]] bool hasSelection() const;
+    [[nodiscard]] bool showsList() const;
 
     const WindowContext m_context;
     HeldLocks& m_held;
@@ -46,6 +53,7 @@ private:
     HoldingsPanel* m_holdings;
     MessageStrip* m_undo;
     QMetaObject::Connection m_afterArming;
+    std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from selection()
 };
 
 } // namespace lockscope

@@ -17,19 +17,16 @@ namespace lockscope {
 
 namespace {
 
-constexpr qsizetype mostRequestedLocks = 10'000; // as many as the user can select in the table
-
-/// Whether the lock has passed to another holder since the trace that `subject` comes from.
-bool hasUntracedHolder(const LockRecord& lock, const LockSubject& subject)
+/// Whether a trace has shown the present holder of `lock`.
+bool hasTracedHolder(const LockRecord& lock, const QList<quint64>& tracedTokens)
 {
-    return std::ranges::any_of(subject.locks, [&lock](const LockSubject::Lock& named) {
-        const auto isTraced
-            = [&named](const LockHolder& holder) { return named.tracedTokens.contains(traceTokenId(holder.token)); };
-        return !named.tracedTokens.isEmpty() && named.key == lock.key && named.database == lock.database
-            && !named.tracedTokens.contains(traceTokenId(lock.token))
-            && !(lock.extras->holders && std::ranges::any_of(*lock.extras->holders, isTraced));
-    });
+    const auto isTraced
+        = [&tracedTokens](const LockHolder& holder) { return tracedTokens.contains(traceTokenId(holder.token)); };
+    return tracedTokens.contains(traceTokenId(lock.token))
+        || (lock.extras->holders && std::ranges::any_of(*lock.extras->holders, isTraced));
 }
+
+constexpr qsizetype mostRequestedLocks = 10'000; // that Show selects for a filter
 
 } // namespace
 
@@ -43,6 +40,8 @@ RequestControl::RequestControl(
     , m_story(story)
 {
     context.window->installEventFilter(this);
+    renewDeploymentTag(*context.window);
+    connect(&context.session, &Session::deploymentChanged, this, [this] { renewDeploymentTag(*m_context.window); });
 }
 
 bool RequestControl::eventFilter(QObject* watched, QEvent* event)
@@ -50,14 +49,39 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
     if (event->type() != LockRequest::eventType)
         return QObject::eventFilter(watched, event);
     const auto* request = static_cast<LockRequest*>(event);
-    if (request->action == LockRequest::Action::Show)
-        show(request->subject);
-    else if (request->action == LockRequest::Action::History)
-        m_story.show(request->subject);
-    else
-        release(request->subject);
     event->accept();
+    if (!isOfThisDeployment(request->subject))
+        return true;
+
+    switch (request->action) {
+    case LockRequest::Action::Show:
+        show(request->subject);
+        break;
+    case LockRequest::Action::History:
+        m_story.show(request->subject);
+        break;
+    case LockRequest::Action::Release:
+        release(request->subject);
+        break;
+    case LockRequest::Action::Acquire:
+        m_operations.acquire(request->subject);
+        break;
+    case LockRequest::Action::NoteSelection:
+        // Queued, because a page also reports this while the tab is being destroyed.
+        QMetaObject::invokeMethod(
+            this, [this] { m_operations.updateActions(); }, Qt::QueuedConnection);
+        break;
+    }
     return true;
+}
+
+bool RequestControl::isOfThisDeployment(const LockSubject& subject) const
+{
+    if (subject.deployment == 0 || subject.deployment == deploymentTagOf(*this))
+        return true;
+    m_context.notice.showMessage(
+        Tone::Info, tr("The connection has changed since you selected the lock."), tr("Select the lock again."));
+    return false;
 }
 
 QList<LockRecord> RequestControl::listedLocks(const LockSubject& subject) const
@@ -109,22 +133,40 @@ void RequestControl::show(const LockSubject& subject)
     m_table.view()->selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
-void RequestControl::release(const LockSubject& subject)
+/// A trace knows its holders only by their token IDs, so their records come from the list. False if one has changed.
+bool RequestControl::findTracedHolds(LockSubject& subject) const
 {
-    QList<LockRecord> locks = listedLocks(subject);
-    const bool isTraced = !subject.locks.isEmpty() && !subject.locks.constFirst().tracedTokens.isEmpty();
-    if (isTraced && std::ranges::any_of(locks, [&subject](const LockRecord& lock) {
-            return hasUntracedHolder(lock, subject);
-        })) {
+    const auto isTraced = [](const LockSubject::Lock& lock) { return !lock.hold && !lock.tracedTokens.isEmpty(); };
+    if (std::ranges::none_of(subject.locks, isTraced))
+        return true;
+
+    const QList<LockRecord> listed = listedLocks(subject);
+    for (LockSubject::Lock& lock : subject.locks) {
+        const auto found = std::ranges::find_if(
+            listed, [&lock](const LockRecord& one) { return one.key == lock.key && one.database == lock.database; });
+        if (!isTraced(lock) || found == listed.end())
+            continue;
+        if (!hasTracedHolder(*found, lock.tracedTokens))
+            return false;
+        lock.hold = *found;
+    }
+    subject.locks.removeIf(isTraced);
+    return true;
+}
+
+void RequestControl::release(LockSubject subject)
+{
+    if (!findTracedHolds(subject)) {
         return m_context.notice.showMessage(Tone::Info, tr("The holder has changed since the trace."),
             tr("Click Show to see the current holder, or run a new trace."));
     }
-    locks = locks.mid(0, subject.mostReleased);
-    if (locks.isEmpty())
+
+    subject.locks = subject.locks.mid(0, subject.mostReleased);
+    if (subject.locks.isEmpty())
         m_context.notice.showMessage(
             Tone::Info, tr("There is nothing to release: no matching lock is currently listed."));
     else
-        m_operations.release(locks);
+        m_operations.release(subject);
 }
 
 } // namespace lockscope

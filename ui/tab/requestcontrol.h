@@ -11,7 +11,7 @@ class OperationControl;
 class StoryControl;
 class TableControl;
 
-/// Carries out the Show, History and Release requests of all pages of a tab. GUI thread.
+/// Carries out the lock requests of all pages of a tab. GUI thread.
 class RequestControl final : public QObject {
     Q_OBJECT
 public:
@@ -24,7 +24,10 @@ protected:
 
 private:
     void show(const LockSubject& subject);
-    void release(const LockSubject& subject);
+    void release(LockSubject subject);
+    [[nodiscard]] bool findTracedHolds(LockSubject& subject) const;
+    /// Tells the user if the selection was made in an earlier deployment of the tab.
+    [[nodiscard]] bool isOfThisDeployment(const LockSubject& subject) const;
     /// The listed locks of the subject in its order, including those that the table's filter hides.
     [[nodiscard]] QList<LockRecord> listedLocks(const LockSubject& subject) const;
 

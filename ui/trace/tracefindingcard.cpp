@@ -48,6 +48,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     }
     auto* texts = new QVBoxLayout;
     texts->setSpacing(8);
+    m_actions->ignoreWindowShortcuts();
     addParts(texts, { { m_heading, 0, Qt::AlignLeading }, m_form, { m_actions, 0, Qt::AlignLeading } });
     m_columns->setContentsMargins(16, 10, 14, 12);
     m_columns->setSpacing(18);

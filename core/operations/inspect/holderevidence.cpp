@@ -65,7 +65,7 @@ HolderEvidence holderEvidence(QByteArrayView clientList, const QByteArray& token
     evidence.connections = std::ssize(clients);
     for (const auto& [tie, client] : found)
         evidence.clients.append({ client->id, client->address, client->name, client->command, client->ageSeconds,
-            client->idleSeconds, clientTieText(tie) });
+            client->idleSeconds, clientTieText(tie), tie == ClientTie::Id || tie == ClientTie::Process });
     evidence.verdict = !found.empty()                   ? HolderEvidence::Verdict::Connected
         : traits.ids.isEmpty() && traits.host.isEmpty() ? HolderEvidence::Verdict::Undecidable
                                                         : HolderEvidence::Verdict::NotSeen;

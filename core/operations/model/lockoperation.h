@@ -136,6 +136,7 @@ struct ForceReleaseRequest {
     /// Also what `restore` could not bring back, because its value cannot be kept: the operator knows. Else that is
     /// Refused.
     bool evenIfLost = false;
+    qint64 batch = 0; ///< AuditIntent::batch
 };
 enum class ReleaseOutcome : quint8 {
     Released,
@@ -305,6 +306,7 @@ struct ClientSeen {
     qint64 ageSeconds = -1;
     qint64 idleSeconds = -1;
     QString why; ///< what ties it to the holder, for people
+    bool isHoldersProcess = false; ///< its name has the holder's ID or process ID, not only its host
 
     friend bool operator==(const ClientSeen&, const ClientSeen&) = default;
 };

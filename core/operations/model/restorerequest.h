@@ -12,6 +12,7 @@ struct RestoreRequest {
     QString reason; ///< empty: one that names the entry
     bool onOtherServer = false; ///< explicit: also where server or database are not those of the entry
     bool planOnly = false; ///< looks, and says what would be done; nothing is written
+    qint64 batch = 0; ///< AuditIntent::batch
 };
 
 enum class RestoreOutcome : quint8 {

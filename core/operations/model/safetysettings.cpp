@@ -67,6 +67,7 @@ SafetySettings SafetySettings::read(const QString& file)
                                  .arg(key.left(40));
     }
     safety.maximumLocksPerAct = safety.faults.isEmpty() ? limit.value_or(safety.maximumLocksPerAct) : 1;
+    safety.isLimitSet = limit || !safety.faults.isEmpty();
     return safety;
 }
 

@@ -89,6 +89,7 @@ AuditIntent intentFor(const ForceReleaseTarget& target, const ForceReleaseReques
     intent.tokenFingerprint = target.anyToken ? QString() : tokenFingerprint(target.expectedToken);
     intent.reason = request.reason;
     intent.ticket = request.ticket;
+    intent.batch = request.batch;
     intent.environment = environment;
     return intent;
 }

@@ -46,6 +46,21 @@ QList<ForceReleaseResult> ReleaseCandidate::results() const
     return all;
 }
 
+LockRecord recordWithoutHold(const QByteArray& key, qint32 database)
+{
+    LockRecord record;
+    record.key = key;
+    record.database = database;
+    record.state = LockState::Stale;
+    record.firstSeen = record.verifiedAt = SystemClock::instance().now();
+    return record;
+}
+
+bool isWithoutHold(const LockRecord& record)
+{
+    return !record.id.isValid() && record.state == LockState::Stale && record.hasToken && record.token.isNull();
+}
+
 bool offersHolderChoice(const ReleaseCandidate& candidate)
 {
     const std::vector<LockHolder>& holders = candidate.found.holders;

@@ -31,7 +31,8 @@ struct ReleaseCandidate {
     std::optional<Error> error; ///< Failed
     std::optional<ReleaseImpact> impact; ///< what else is known, where it was read
     bool adopted = false; ///< the operator took a new holder for the one that was shown first
-    bool excluded = false; ///< the operator took it out
+    bool excluded = false; ///< unchecked, by the operator or by default
+    bool isExclusionChosen = false; ///< the operator has set `excluded`, so no default changes it
     std::optional<KeyMark> mark;
     /// The selected holders. If it is set, only these are affected, whatever the ReleaseAim is.
     std::optional<QByteArrayList> chosen;
@@ -58,6 +59,10 @@ struct ReleaseCandidate {
     /// The results of the lock's targets, with what was added to the summary since.
     [[nodiscard]] QList<ForceReleaseResult> results() const;
 };
+
+/// Stands for a key that was selected without a hold. Whoever holds it counts as a changed holder.
+[[nodiscard]] LockRecord recordWithoutHold(const QByteArray& key, qint32 database);
+[[nodiscard]] bool isWithoutHold(const LockRecord& record);
 
 /// Whether the operator has holders to select from: the lock has several, or its only holder is not selected.
 [[nodiscard]] bool offersHolderChoice(const ReleaseCandidate& candidate);

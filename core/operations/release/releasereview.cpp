@@ -179,7 +179,8 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
         return mayBeHeldWith(found, token)
             && !(m_planner.isGuarded(candidate) && candidate.guards.value(token).isBroken);
     });
-    const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
+    const bool hasHold = !isWithoutHold(candidate.seen);
+    const bool isSame = candidate.seen.hasToken ? hasHold && found.hasToken && (meant.isEmpty() || held != meant.end())
                                                 : !found.hasToken && (!before.exists || isSameValue(before, found));
     candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
     const auto isMatch = [&](const QByteArray& token) { return candidate.condition->isMetBy(found, token); };

@@ -247,6 +247,7 @@ void RestoreTask::record(qint64 ttlMs)
     intent.type = entry.type.toUtf8();
     intent.ttlMs = ttlMs;
     intent.relatedId = entry.id;
+    intent.batch = m_request.batch;
     intent.environment = m_target.servers.gate->environment();
     m_audit.appendIntents({ intent }, [self = QPointer(this)](const Result<QList<qint64>>& ids) {
         if (!self)
