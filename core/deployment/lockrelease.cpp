@@ -3,6 +3,8 @@
 
 #include "deployment/pacedrelease.h"
 
+#include <QElapsedTimer>
+
 #include <algorithm>
 
 using namespace std::chrono_literals;
@@ -14,14 +16,25 @@ namespace {
 /// Not a whole second, so that the reads do not always fall into the windows of a PollWatch.
 constexpr auto turn = 1150ms;
 constexpr qsizetype looksATurn = 10;
+constexpr qsizetype mostLooksInFlight = 256;
+constexpr qsizetype largestBulkPart = 100;
+constexpr qsizetype mostFollowedLocks = 100; // each one is polled
+constexpr auto shortestProgressPause = 100ms;
+constexpr int restAfterProgress = 10; // times as long as the listeners of changed() took
 
-bool areSame(const QList<ForceReleaseTarget>& one, const QList<ForceReleaseTarget>& other)
+bool isSameTarget(const ForceReleaseTarget& a, const ForceReleaseTarget& b)
 {
-    return std::equal(one.begin(), one.end(), other.begin(), other.end(),
-        [](const ForceReleaseTarget& a, const ForceReleaseTarget& b) {
-            return a.key == b.key && a.place == b.place && a.expectedToken == b.expectedToken
-                && a.anyToken == b.anyToken && a.clientId == b.clientId && a.clientAddress == b.clientAddress;
-        });
+    return a.key == b.key && a.place == b.place && a.expectedToken == b.expectedToken && a.anyToken == b.anyToken
+        && a.clientId == b.clientId && a.clientAddress == b.clientAddress;
+}
+
+/// Whether every target was confirmed. Both lists are in the order of the review.
+bool areAmongConfirmed(const QList<ForceReleaseTarget>& targets, const QList<ForceReleaseTarget>& confirmed)
+{
+    qsizetype matched = 0;
+    for (const ForceReleaseTarget& one : confirmed)
+        matched += matched < targets.size() && isSameTarget(one, targets.at(matched)) ? 1 : 0;
+    return matched == targets.size();
 }
 
 bool hasUnknownEnd(const ReleaseCandidate& candidate)
@@ -40,6 +53,11 @@ LockRelease::LockRelease(Deployment& deployment, ReleaseReview review, const Opt
     connect(&m_turn, &QTimer::timeout, this, &LockRelease::lookInTurn);
     if (options.isWatched)
         m_turn.start(turn);
+    m_progress.setSingleShot(true);
+    m_progress.setInterval(shortestProgressPause);
+    connect(&m_progress, &QTimer::timeout, this, &LockRelease::emitProgress);
+    if (isLargeBulk())
+        chooseSamples();
 }
 
 LockRelease::~LockRelease() = default;
@@ -59,7 +77,53 @@ QList<QByteArray> LockRelease::keysUnderWay() const
 void LockRelease::lookAtAll()
 {
     for (qsizetype i = 0; i < m_review.count(); ++i)
-        lookAt(i);
+        m_queued.append(i);
+    lookAtQueued();
+}
+
+void LockRelease::lookAtQueued()
+{
+    while (!m_queued.isEmpty() && m_asked.size() < mostLooksInFlight && !m_isLeft)
+        lookAt(m_queued.takeFirst());
+}
+
+/// A full read lists the server's clients, which is too expensive for every lock. One lock of a library shows what the
+/// server permits, and one lock of a process shows whether that process is connected.
+void LockRelease::chooseSamples()
+{
+    QSet<int> families;
+    for (qsizetype i = 0; i < m_review.count(); ++i) {
+        if (const int family = int(m_review.at(i).seen.family); !families.contains(family)) {
+            families.insert(family);
+            m_samples.insert(i);
+        }
+    }
+
+    qsizetype processes = 0;
+    for (const HolderGroup& group : m_review.holders().groups()) {
+        if (!group.process.isEmpty() && group.state() == HolderState::Unknown && processes++ < mostWeighed)
+            m_samples.insert(group.locks.constFirst());
+    }
+}
+
+/// A listener may go through all locks, so reporting each reply would take quadratic time.
+void LockRelease::reportProgress()
+{
+    if (!isLargeBulk())
+        Q_EMIT changed();
+    else if (m_step == Step::Deciding && m_asked.isEmpty())
+        emitProgress();
+    else if (!m_progress.isActive())
+        m_progress.start();
+}
+
+void LockRelease::emitProgress()
+{
+    m_progress.stop();
+    QElapsedTimer took;
+    took.start();
+    Q_EMIT changed();
+    m_progress.setInterval(std::max(shortestProgressPause, Milliseconds(took.elapsed() * restAfterProgress)));
 }
 
 void LockRelease::lookAt(qsizetype index)
@@ -72,7 +136,8 @@ void LockRelease::lookAt(qsizetype index)
     // What is known beside the lock changes seldom: the first look reads it, and that at a new holder. Whose connection
     // it is may change at any time.
     const bool isKill = m_step == Step::Checking && m_review.act().act == LockAct::KillConnection;
-    const bool isWeighed = (!candidate.impact || isKill) && !candidate.result && m_review.count() <= mostWeighed;
+    const bool isWeighed = (!candidate.impact || isKill) && !candidate.result
+        && (m_review.count() <= mostWeighed || m_samples.contains(index));
     if (!isWeighed) {
         onFinished(m_deployment->inspect(request), this,
             [this, index](const Result<LockInspection>& seen) { take(index, seen); });
@@ -82,6 +147,8 @@ void LockRelease::lookAt(qsizetype index)
         if (m_step == Step::Deciding || m_step == Step::Checking) {
             m_asked.remove(index);
             m_review.setImpact(index, impact);
+            if (m_samples.remove(index) && impact && impact->seen.exists)
+                m_review.setServerFacts(impact->seen.family, *impact);
             return onLooked(index);
         }
         take(index, impact ? Result<LockInspection>(impact->seen) : fail(impact.error()));
@@ -98,7 +165,7 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
     // An answer that comes after the act was sent must not change what was decided.
     if (m_step == Step::Done && seen && hasUnknownEnd(m_review.at(index))) {
         m_review.setAfterwards(index, *seen);
-        Q_EMIT changed();
+        reportProgress();
     }
 }
 
@@ -109,13 +176,19 @@ void LockRelease::onLooked(qsizetype index)
         m_review.setPending(index);
         return lookAt(index);
     }
-    if (m_step == Step::Checking && m_review.allLooked()) {
+    lookAtQueued();
+
+    if (m_step == Step::Checking && m_queued.isEmpty() && m_review.allLooked()) {
         m_step = Step::Deciding;
-        if (areSame(m_confirmed, m_review.targets()))
+        const QList<ForceReleaseTarget> targets = m_review.targets();
+        const bool maySkip = m_options.isBulk && m_review.count() > 1 && !targets.isEmpty();
+        if ((maySkip || targets.size() == m_confirmed.size()) && areAmongConfirmed(targets, m_confirmed)) {
+            m_confirmed = targets;
             return send();
+        }
         m_differs = true;
     }
-    Q_EMIT changed();
+    reportProgress();
 }
 
 void LockRelease::lookInTurn()
@@ -123,6 +196,8 @@ void LockRelease::lookInTurn()
     const SteadyTime now = SystemClock::instance().now();
     const qsizetype count = m_review.count();
     qsizetype looks = 0;
+    if (!m_queued.isEmpty())
+        return;
     for (qsizetype asked = 0; asked < count && looks < looksATurn; ++asked) {
         const qsizetype i = std::exchange(m_next, (m_next + 1) % count);
         const ReleaseCandidate& candidate = m_review.at(i);
@@ -160,12 +235,13 @@ void LockRelease::tryAgain()
 
 bool LockRelease::mayTryAgain() const
 {
+    if (m_step != Step::Done || m_isFollowing || m_isHandingBack)
+        return false;
     const QList<ForceReleaseResult> results = m_review.results();
-    const bool isLeft = std::any_of(results.begin(), results.end(), [](const ForceReleaseResult& result) {
+    return std::any_of(results.begin(), results.end(), [](const ForceReleaseResult& result) {
         const bool isGone = result.afterwards && !result.afterwards->exists;
         return !isAchieved(result.outcome) && !isGone;
     });
-    return isLeft && m_step == Step::Done && !m_isFollowing && !m_isHandingBack;
 }
 
 void LockRelease::confirm(const Order& order)
@@ -182,7 +258,9 @@ void LockRelease::confirm(const Order& order)
         // Where no token can be compared, the look right before is all that protects another holder or connection.
         const bool isBlind = (!candidate.seen.hasToken && m_review.aim() != ReleaseAim::Whoever)
             || m_review.act().act == LockAct::KillConnection;
-        if (m_review.forecast(i).isSent() && (isBlind || (m_options.isWatched && candidate.isStale(now))))
+        // The reads of a large batch are always old. The token check of each release protects those locks.
+        const bool isOutdated = m_options.isWatched && !isLargeBulk() && candidate.isStale(now);
+        if ((isBlind || isOutdated) && m_review.forecast(i).isSent())
             unsure.append(i);
     }
     if (unsure.isEmpty())
@@ -191,17 +269,20 @@ void LockRelease::confirm(const Order& order)
     for (const qsizetype index : std::as_const(unsure))
         m_review.setPending(index);
     Q_EMIT changed();
-    for (const qsizetype index : std::as_const(unsure))
-        lookAt(index);
+    m_queued += unsure;
+    lookAtQueued();
 }
 
 void LockRelease::send()
 {
     ForceReleaseRequest request { m_confirmed, m_order.reason.trimmed(), m_order.ticket.trimmed() };
     request.evenIfLost = m_review.isAccepted(ReleaseCaution::NoWayBack);
+    request.batch = m_confirmed.size() > 1 ? newAuditBatch() : 0;
     m_step = Step::Sending;
     m_sender = new PacedRelease(*m_deployment, request, m_order.perSecond, this);
-    connect(m_sender, &PacedRelease::progressed, this, &LockRelease::changed);
+    if (m_options.isBulk)
+        m_sender->setLargestPart(largestBulkPart);
+    connect(m_sender, &PacedRelease::progressed, this, &LockRelease::reportProgress);
     connect(m_sender, &PacedRelease::finished, this, &LockRelease::onSent);
     Q_EMIT changed();
     m_sender->start();
@@ -261,7 +342,8 @@ void LockRelease::follow()
     FollowRequest request;
     request.window = m_options.followWindow;
     request.since = SystemClock::instance().now();
-    for (const qsizetype index : m_review.releasedIndexes()) {
+    const QList<qsizetype> followed = m_review.releasedIndexes().mid(0, m_options.isBulk ? mostFollowedLocks : -1);
+    for (const qsizetype index : followed) {
         const ReleaseCandidate& candidate = m_review.at(index);
         const ForceReleaseResult& result = *candidate.result;
         FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place,

@@ -26,6 +26,9 @@ public:
         /// is older is looked at once more before anything is sent.
         bool isWatched = false;
         Milliseconds followWindow { 10000 }; ///< how long to look who comes next; 0: not at all
+        /// For any number of locks: they are sent in parts, only the first are followed, changed() is rate-limited, and
+        /// a lock that changes after the confirmation is skipped instead of stopping all others.
+        bool isBulk = false;
     };
     enum class Step : quint8 {
         Deciding, ///< looks come in; nothing is sent
@@ -88,6 +91,11 @@ Q_SIGNALS:
     void over(); ///< after leave(): nothing is under way any more
 
 private:
+    [[nodiscard]] bool isLargeBulk() const { return m_options.isBulk && m_review.count() > mostWeighed; }
+    void chooseSamples();
+    void lookAtQueued();
+    void reportProgress();
+    void emitProgress();
     void take(qsizetype index, const Result<LockInspection>& seen);
     void onLooked(qsizetype index);
     void lookInTurn();
@@ -102,6 +110,8 @@ private:
     Order m_order;
     Step m_step = Step::Deciding;
     QSet<qsizetype> m_asked; // looks that are awaited
+    QList<qsizetype> m_queued; // reads that wait until fewer are in flight
+    QSet<qsizetype> m_samples; // of a large batch: the locks that are read in full
     qsizetype m_next = 0; // whose turn it is to be looked at again
     QList<ForceReleaseTarget> m_confirmed; // what was meant when it was confirmed
     bool m_differs = false;
@@ -112,6 +122,7 @@ private:
     std::optional<Error> m_failure;
     QPointer<PacedRelease> m_sender;
     QTimer m_turn;
+    QTimer m_progress;
 };
 
 } // namespace lockscope

@@ -36,7 +36,7 @@ void PacedRelease::sendPart()
         return finish();
     const qsizetype wanted = m_perSecond <= 0 ? total() : qsizetype(std::ceil(m_perSecond / partsPerSecond));
     ForceReleaseRequest part = m_request;
-    part.targets = m_request.targets.mid(done(), wanted);
+    part.targets = m_request.targets.mid(done(), std::min(wanted, m_largestPart));
     const qsizetype size = part.targets.size();
     onFinished(m_deployment->forceRelease(part), this,
         [this, size](const Result<QList<ForceReleaseResult>>& results) { onPart(size, results); });
@@ -62,6 +62,9 @@ void PacedRelease::onPart(qsizetype size, const Result<QList<ForceReleaseResult>
     Q_EMIT progressed();
     if (m_stopping || done() == total())
         return finish();
+    if (m_perSecond <= 0)
+        return sendPart();
+
     using Seconds = std::chrono::duration<double>;
     const auto due
         = m_startedAt + std::chrono::duration_cast<SteadyTime::duration>(Seconds(double(done()) / m_perSecond));

@@ -6,6 +6,8 @@
 #include <QPointer>
 #include <QTimer>
 
+#include <limits>
+
 namespace lockscope {
 
 /// One act on a frozen set of locks, at a pace, and stoppable: each lock gets its result, those that were stopped
@@ -16,6 +18,8 @@ public:
     /// `perSecond`: locks a second at most; 0: as fast as it goes.
     PacedRelease(Deployment& deployment, ForceReleaseRequest request, double perSecond, QObject* parent = nullptr);
 
+    /// Limits how many locks are sent at once, so that progress and stop() also work without a rate limit.
+    void setLargestPart(qsizetype locks) { m_largestPart = locks; }
     void start();
     /// What was sent goes on to its outcome; nothing more is sent.
     void stop();
@@ -42,6 +46,7 @@ private:
     std::optional<Error> m_failure;
     QTimer m_pause;
     SteadyTime m_startedAt {};
+    qsizetype m_largestPart = std::numeric_limits<qsizetype>::max();
     bool m_running = false;
     bool m_stopping = false;
 };

@@ -124,14 +124,21 @@ void AuditDetails::showEntry(const AuditEntry* entry, const NextHolders& names)
     m_facts->setVisible(entry);
     if (!entry)
         return;
+
+    constexpr int longestBatchKey = 80;
+    // A batch shows only what its entries have in common.
+    const bool isBatch = auditEntryCount(*entry) > 1;
+    const auto own = [isBatch](const QString& text) { return isBatch ? QString() : text; };
     size_t line = 0;
-    for (const QString& text : { QString::number(entry->id), wallTimeText(entry->atMs), auditActionTitle(entry->action),
-             displayText(entry->key), entry->family, fingerprints(*entry), auditOutcomeTitle(entry->outcome),
-             shown(entry->error), nodesText(*entry), aftermathText(*entry, names), shown(entry->reason),
-             shown(entry->ticket), shown(entry->osUser + QLatin1Char('@') + entry->host), shown(entry->redisUser),
-             QStringLiteral("%1, db %2").arg(shown(entry->server)).arg(entry->database),
-             environmentWord(environmentByName(entry->environment).value_or(Environment::Unspecified)),
-             oldValueText(*entry), relatedText(*entry) }) {
+    for (const QString& text :
+        { own(QString::number(entry->id)), wallTimeText(entry->atMs), auditActionTitle(entry->action),
+            isBatch ? auditKeysText(*entry, longestBatchKey) : displayText(entry->key), own(entry->family),
+            own(fingerprints(*entry)), auditOutcomesText(*entry), own(shown(entry->error)), own(nodesText(*entry)),
+            own(aftermathText(*entry, names)), shown(entry->reason), shown(entry->ticket),
+            shown(entry->osUser + QLatin1Char('@') + entry->host), shown(entry->redisUser),
+            QStringLiteral("%1, db %2").arg(shown(entry->server)).arg(entry->database),
+            environmentWord(environmentByName(entry->environment).value_or(Environment::Unspecified)),
+            own(oldValueText(*entry)), own(relatedText(*entry)) }) {
         m_values[line]->setText(text);
         m_values[line]->setHidden(text.isEmpty());
         m_titles[line++]->setHidden(text.isEmpty());

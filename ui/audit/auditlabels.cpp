@@ -2,6 +2,7 @@
 #include "audit/auditlabels.h"
 
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 
 #include <QCoreApplication>
 
@@ -71,6 +72,31 @@ QString restoreOutcomeText(const RestoreResult& result)
 QString undoReason(const QString& reason)
 {
     return reason.isEmpty() ? QString() : AuditLabelWords::tr("undo: %1").arg(reason);
+}
+
+qint64 auditEntryCount(const AuditEntry& entry)
+{
+    qint64 count = 0;
+    for (const auto& [outcome, entries] : entry.batchOutcomes)
+        count += entries;
+    return std::max<qint64>(count, 1);
+}
+
+QString auditKeysText(const AuditEntry& entry, int longestKey)
+{
+    const QString key = displayText(entry.key, longestKey);
+    const qint64 count = auditEntryCount(entry);
+    return count == 1 ? key : AuditLabelWords::tr("Batch of %L1: %2, …").arg(count).arg(key);
+}
+
+QString auditOutcomesText(const AuditEntry& entry)
+{
+    if (auditEntryCount(entry) == 1)
+        return auditOutcomeTitle(entry.outcome);
+    QStringList parts;
+    for (const auto& [outcome, entries] : entry.batchOutcomes)
+        parts += QStringLiteral("%L1 %2").arg(entries).arg(auditOutcomeTitle(outcome));
+    return parts.join(QStringLiteral(", "));
 }
 
 QString whyNoRestore(const AuditEntry& entry)

@@ -30,11 +30,13 @@ QString cellText(const AuditEntry& entry, AuditColumn column)
     case AuditColumn::Action:
         return auditActionTitle(entry.action);
     case AuditColumn::Key:
-        return displayText(entry.key, longestCell);
+        return auditKeysText(entry, longestCell);
     case AuditColumn::Token:
+        if (auditEntryCount(entry) > 1)
+            return {};
         return entry.tokenFingerprint.isEmpty() ? entry.outcomeFingerprint : entry.tokenFingerprint;
     case AuditColumn::Outcome:
-        return auditOutcomeTitle(entry.outcome);
+        return auditOutcomesText(entry);
     case AuditColumn::Reason:
         return displayText(entry.reason.toUtf8(), longestCell);
     case AuditColumn::Server:
@@ -100,7 +102,8 @@ QVariant AuditModel::data(const QModelIndex& index, int role) const
         return cellText(*entry, column);
     case Qt::ForegroundRole:
         if (column == AuditColumn::Outcome)
-            return currentColors().tone(auditOutcomeTone(entry->outcome));
+            return currentColors().tone(
+                entry->batchOutcomes.size() > 1 ? Tone::Warning : auditOutcomeTone(entry->outcome));
         return {};
     default:
         return {};

@@ -4,6 +4,7 @@
 #include "audit/auditdetails.h"
 #include "audit/auditlabels.h"
 #include "audit/auditmodel.h"
+#include "audit/batchrestoredialog.h"
 #include "audit/restoredialog.h"
 #include "base/text/plural.h"
 #include "common/sentacts.h"
@@ -14,6 +15,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
@@ -60,6 +62,7 @@ AuditWindow::AuditWindow(const Session& session, const QString& auditFile, QWidg
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export…"), this))
     , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("&Restore…"), this))
     , m_reload(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Rel&oad"), this))
+    , m_toggleBatch(new QPushButton(this))
 {
     build();
     wire();
@@ -149,8 +152,10 @@ QWidget* AuditWindow::buildButtons()
     auto* box = new QWidget(this);
     auto* layout = flushLayout<QHBoxLayout>(box);
     m_verify->setToolTip(tr("Check whether any entries were changed, removed, reordered or inserted"));
+    m_restore->setObjectName(QStringLiteral("restoreEntry"));
+    m_toggleBatch->setObjectName(QStringLiteral("toggleBatch"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
-    for (QPushButton* button : { m_verify, m_export, m_restore, m_reload }) {
+    for (QPushButton* button : { m_verify, m_export, m_restore, m_reload, m_toggleBatch }) {
         button->setAutoDefault(false);
         layout->addWidget(button);
     }
@@ -196,6 +201,11 @@ void AuditWindow::wire()
     connect(m_verify, &QPushButton::clicked, this, &AuditWindow::verify);
     connect(m_export, &QPushButton::clicked, this, &AuditWindow::chooseExport);
     connect(m_restore, &QPushButton::clicked, this, &AuditWindow::openRestore);
+    connect(m_toggleBatch, &QPushButton::clicked, this, &AuditWindow::toggleBatch);
+    connect(m_view, &QTableView::activated, this, [this] {
+        if (m_batch == 0)
+            toggleBatch();
+    });
     connect(m_reload, &QPushButton::clicked, this, &AuditWindow::reload);
     connect(&m_session, &Session::deploymentChanged, this, &AuditWindow::followDeployment);
     connect(&m_session, &Session::statusChanged, this, &AuditWindow::followNodes);
@@ -255,6 +265,7 @@ void AuditWindow::followNodes()
 void AuditWindow::showEntry(qint64 id)
 {
     m_wantedId = id;
+    m_batch = 0;
     m_text->clear();
     m_typing->stop();
     for (QComboBox* combo : { m_action, m_outcome, m_since }) {
@@ -282,6 +293,7 @@ void AuditWindow::reload()
 AuditQuery AuditWindow::queryNow() const
 {
     AuditQuery query;
+    query.batch = m_batch;
     query.text = m_text->text().trimmed();
     query.action = m_action->currentData().toString();
     query.outcome = m_outcome->currentData().toString();
@@ -302,7 +314,10 @@ AuditQuery AuditWindow::queryNow() const
 
 void AuditWindow::applyFilters()
 {
-    m_model->setQuery(queryNow());
+    AuditQuery query = queryNow();
+    // These filters can match some entries of a batch and not others.
+    query.foldsBatches = m_batch == 0 && query.text.isEmpty() && query.outcome.isEmpty();
+    m_model->setQuery(query);
     updateState();
 }
 
@@ -341,7 +356,15 @@ void AuditWindow::updateSelection()
 {
     const AuditEntry* entry = m_model->entryAt(m_view->currentIndex().row());
     m_details->showEntry(entry, m_session.trace().nextHolders());
-    QString refusal = entry ? whyNoRestore(*entry) : tr("Select an entry first");
+
+    const bool isBatch = entry && auditEntryCount(*entry) > 1;
+    m_toggleBatch->setVisible(isBatch || m_batch != 0);
+    m_toggleBatch->setText(m_batch != 0 ? tr("Show all entries") : tr("Show the batch's entries"));
+    m_restore->setText(isBatch ? tr("&Undo batch…") : tr("&Restore…"));
+
+    QString refusal = !entry ? tr("Select an entry first") : isBatch ? QString() : whyNoRestore(*entry);
+    if (isBatch && entry->action == QLatin1StringView(auditaction::restore))
+        refusal = tr("A restore cannot be undone. Release the locks again instead.");
     if (refusal.isEmpty() && !m_session.deployment())
         refusal = tr("Not connected");
     m_restore->setEnabled(refusal.isEmpty());
@@ -400,11 +423,45 @@ void AuditWindow::exportTo(const QString& file)
     });
 }
 
+void AuditWindow::toggleBatch()
+{
+    const AuditEntry* entry = m_model->entryAt(m_view->currentIndex().row());
+    if (m_batch == 0 && (!entry || auditEntryCount(*entry) == 1))
+        return;
+    m_batch = m_batch == 0 ? entry->batch : 0;
+    m_view->setFocus();
+    applyFilters();
+}
+
+void AuditWindow::undoBatch(qint64 batch)
+{
+    AuditQuery query;
+    query.batch = batch;
+    m_book.entries(query, [this](const Result<QList<AuditEntry>>& entries) {
+        if (!entries)
+            return m_message->showError(entries.error());
+        if (entries->isEmpty() || !m_session.deployment() || findChild<BatchRestoreDialog*>())
+            return;
+
+        QList<RestorableLock> locks;
+        for (const AuditEntry& entry : *entries) {
+            if (whyNoRestore(entry).isEmpty())
+                locks.append({ entry.id, entry.key });
+        }
+        if (locks.isEmpty())
+            return m_message->showMessage(
+                Tone::Info, tr("No lock of this batch can be restored."), whyNoRestore(entries->constFirst()));
+        deletedOnClose(new BatchRestoreDialog(m_session, locks, this))->open();
+    });
+}
+
 void AuditWindow::openRestore()
 {
     const AuditEntry* entry = m_model->entryAt(m_view->currentIndex().row());
     if (!entry || !m_session.deployment())
         return;
+    if (auditEntryCount(*entry) > 1)
+        return undoBatch(entry->batch);
     m_restoreDialog = new RestoreDialog(m_session, *entry, this);
     m_restoreDialog->setAttribute(Qt::WA_DeleteOnClose);
     m_restoreDialog->setModal(true);

@@ -69,6 +69,8 @@ private:
     void showVerdict(const Result<AuditVerdict>& verdict);
     void chooseExport();
     void openRestore();
+    void undoBatch(qint64 batch);
+    void toggleBatch();
     void selectWanted();
 
     AuditBook m_book;
@@ -90,10 +92,12 @@ private:
     QPushButton* m_export;
     QPushButton* m_restore;
     QPushButton* m_reload;
+    QPushButton* m_toggleBatch;
     QPointer<RestoreDialog> m_restoreDialog;
     SelectedPeriod m_period;
     QStringList m_nodes; // every address that the deployment has had in this session
     bool m_hasMovingMasters = false; // Sentinel or Cluster: entries may name a former master
+    qint64 m_batch = 0; // whose entries are listed; 0: all entries, with one row for each batch
     qint64 m_wantedId = 0; // to be selected when it has come
     bool m_restoreWanted = false; // and then to be restored
 };

@@ -66,6 +66,7 @@ void UndoOffer::offer(const QList<ForceReleaseResult>& results, quint64 selectio
     if (std::exchange(m_selection, selection) != selection || selection == 0)
         m_locks.clear();
     m_locks += locks;
+    m_isBatch = results.size() > 1 || m_locks.size() > 1;
     m_check.start(undoCheckInterval);
     show();
 }
@@ -74,7 +75,7 @@ void UndoOffer::take()
 {
     if (m_locks.isEmpty() || !m_session.deployment())
         return;
-    if (m_locks.size() == 1)
+    if (m_locks.size() == 1 && !m_isBatch)
         return Q_EMIT taken(m_locks.constFirst().auditId);
     deletedOnClose(new BatchRestoreDialog(m_session, m_locks, m_window))->open();
 }

@@ -36,6 +36,7 @@ private:
     QWidget* m_window;
     QList<RestorableLock> m_locks;
     quint64 m_selection = 0;
+    bool m_isBatch = false; ///< the audit page has no row for a single lock of it
     QTimer m_check;
     qsizetype m_checked = 0; ///< the locks are checked in turn
 };

@@ -199,7 +199,7 @@ QVariant Settings::value(Setting setting) const
 
 void Settings::setValue(Setting setting, const QVariant& value)
 {
-    Q_ASSERT(value.typeId() == entryOf(setting).type);
+    Q_ASSERT(!value.isValid() || value.typeId() == entryOf(setting).type);
     m_store->setValue(setting, value);
     // Several that are set together are written together.
     QMetaObject::invokeMethod(

@@ -6,13 +6,9 @@
 #include "alerts/alertdetails.h"
 #include "alerts/presentablenotice.h"
 #include "base/async/workerpool.h"
-#include "base/durationtext.h"
-#include "common/figure.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
-#include "common/style/icons.h"
-#include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -21,6 +17,7 @@
 #include "deployment/alertwatch.h"
 #include "deployment/incidenthistory.h"
 #include "families/separatelocks.h"
+#include "incidents/incidentitem.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
 #include "problems/problemsubject.h"
@@ -37,6 +34,7 @@ namespace lockscope {
 namespace {
 
 constexpr Milliseconds incidentReloadPause { 2000 };
+constexpr int measuredIncidentRows = 50;
 constexpr int restAfterIncidentRead = 20; // times as long as the read took
 
 struct IncidentRead {
@@ -46,26 +44,10 @@ struct IncidentRead {
     Result<QList<RecordedIncident>> incidents {};
 };
 
-enum IncidentColumn : quint8 {
-    IncidentStart,
-    IncidentTitle,
-    IncidentLength,
-    IncidentEnding,
-    IncidentAlerts,
-    IncidentActions,
-};
-
 void readIncidentList(IncidentRead& job)
 {
     if (!job.recording.isEmpty())
         job.incidents = recordedIncidents(job.recording, job.query, job.auditFile);
-}
-
-Urgency urgencyOfEntry(const ProblemListEntry& entry)
-{
-    return entry.problem ? urgencyOf(*entry.problem)
-        : entry.incident ? urgencyOf(*entry.incident)
-                         : Urgency::WorthChecking;
 }
 
 /// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
@@ -132,6 +114,7 @@ IncidentsPage::IncidentsPage(QString auditFile, const SessionTrace& trace, Alert
     setUpList(m_list, tr("Incidents"),
         { tr("Started"), tr("Problem"), tr("Duration"), tr("State"), tr("Alerts"), tr("Actions") });
     m_list->header()->setStretchLastSection(false);
+    m_list->header()->setResizeContentsPrecision(measuredIncidentRows);
     m_list->header()->setSectionResizeMode(IncidentTitle, QHeaderView::Stretch);
     m_actions->takeKeysOf(m_list);
     m_splitter->setChildrenCollapsible(false);
@@ -245,7 +228,8 @@ void IncidentsPage::showList()
         delete m_list->topLevelItem(m_list->topLevelItemCount() - 1);
     auto current = int(std::ranges::max_element(m_entries, {}, weightOfEntry) - m_entries.begin());
     for (auto row = 0; row < m_entries.size(); ++row) {
-        showRow(row);
+        QTreeWidgetItem* item = m_list->topLevelItem(row);
+        (item ? static_cast<IncidentItem*>(item) : new IncidentItem(m_list, m_problems))->setEntry(m_entries.at(row));
         current = isSameEntry(before, m_entries.at(row)) ? row : current;
     }
     if (m_list->currentItem() != m_list->topLevelItem(current))
@@ -258,38 +242,10 @@ void IncidentsPage::showList()
     // A short list leaves its room to the story.
     m_list->setMaximumHeight(m_list->header()->sizeHint().height()
         + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
+    m_list->viewport()->update();
     m_empty->setVisible(m_entries.isEmpty());
     m_splitter->setVisible(!m_entries.isEmpty());
     showStory();
-}
-
-void IncidentsPage::showRow(int row)
-{
-    const ProblemListEntry& entry = m_entries.at(row);
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    const Tone worst = urgencyTone(urgencyOfEntry(entry));
-    NoticeLook look { entry.lead ? tr("unverified")
-            : entry.endedMs == 0 ? tr("ongoing")
-                                 : tr("ended"),
-        toneIcon(worst), worst };
-    if (entry.incident && (!entry.problem || entry.endedMs != 0))
-        look.word = incidentEndingText(*entry.incident, nowMs);
-    else if (!entry.problem && !entry.lead)
-        look = noticeLook(entry.alerts.value(0));
-    const qint64 endMs = entry.endedMs != 0 ? entry.endedMs : entry.incident ? entry.incident->lastSeenMs : nowMs;
-    QTreeWidgetItem* item = row < m_list->topLevelItemCount() ? m_list->topLevelItem(row) : new QTreeWidgetItem(m_list);
-    item->setText(IncidentStart, entry.startedMs == 0 ? unknownFigure() : wallSecondText(entry.startedMs));
-    item->setText(IncidentTitle, entryTitle(entry, m_problems.diagnosis()));
-    item->setIcon(IncidentTitle, tintedListIcon(look.icon, currentColors().tone(look.tone)));
-    item->setText(IncidentLength,
-        entry.startedMs == 0 || endMs - entry.startedMs < 1000
-            ? unknownFigure()
-            : tr("at least %1").arg(wholeSecondsText(Milliseconds(endMs - entry.startedMs))));
-    item->setText(IncidentEnding, look.word);
-    item->setForeground(IncidentEnding, currentColors().tone(entry.endedMs != 0 ? Tone::Neutral : look.tone));
-    item->setText(IncidentAlerts, entry.alerts.isEmpty() ? unknownFigure() : noticeLook(entry.alerts.first()).word);
-    const qsizetype actions = entry.incident ? entry.incident->actions.size() : 0;
-    item->setText(IncidentActions, actions > 0 ? QString::number(actions) : unknownFigure());
 }
 
 ProblemListEntry IncidentsPage::selected() const { return m_entries.value(m_list->currentIndex().row()); }

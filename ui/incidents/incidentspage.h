@@ -49,7 +49,6 @@ private:
     [[nodiscard]] QWidget* buildStory();
     void reload();
     void showList();
-    void showRow(int row);
     void showStory();
     [[nodiscard]] ProblemListEntry selected() const; ///< empty if there is none
 

@@ -217,6 +217,7 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
     if (grant) {
         m_grant->setLock(m_locks->add(*grant, m_renew->isChecked()));
         m_grantBox->show();
+        Q_EMIT resultShown();
     } else if (grant.error().kind == ErrorKind::Cancelled) {
         m_message->showMessage(Tone::Info, tr("The wait was canceled. The lock was not acquired."));
     } else {

@@ -39,6 +39,9 @@ public:
     /// once, and then it goes.
     void reject() override;
 
+Q_SIGNALS:
+    void resultShown(); ///< the dialog shows a lock that it has acquired, until it is closed
+
 private:
     void build(const Start& start);
     void buildForm(const Start& start);

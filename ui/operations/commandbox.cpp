@@ -20,10 +20,15 @@ namespace {
 /// One shell command for each lock.
 QString commandsText(const ReleaseReview& review)
 {
+    constexpr qsizetype mostShownCommands = 20;
     QStringList commands;
     for (qsizetype i = 0; i < review.count(); ++i) {
         if (!review.forecast(i).isSent())
             continue;
+        if (commands.size() >= mostShownCommands) {
+            commands += u"# " + CommandBox::tr("The commands for the other locks are not shown.");
+            break;
+        }
         for (const ForceReleaseTarget& target : review.targetsAt(i))
             commands += actShellCommand(target, review.at(i).found.node);
     }

@@ -8,6 +8,7 @@
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
 #include "monitor/decisionfacts.h"
+#include "operations/release/holdcondition.h"
 
 #include <algorithm>
 
@@ -74,24 +75,41 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
         m_dialog->activateWindow();
         return;
     }
-    m_selection = ReleaseSelection::ofRows(locks, m_session.status(), filter, SystemClock::instance().now());
-    ++m_selectionNumber;
+    select(locks, filter);
     ForceReleaseDialog::Entries entries;
     entries.order.reason = reason.isEmpty() && locks.constFirst().key == m_draftKey ? m_draftReason : reason;
     openBatch(entries);
+}
+
+void ForceReleaseController::select(QList<LockRecord> locks, const LockFilter& filter)
+{
+    // The evidence may have grown since the selection. Only a token that identifies its hold proves that a later record
+    // is about the same hold.
+    for (LockRecord& lock : locks) {
+        const LockRecord* latest = m_session.trace().latest(lock);
+        if (latest && hasOwnToken(lock) && !lock.extras->holders && !latest->extras->holders)
+            lock = *latest;
+    }
+
+    m_selection = ReleaseSelection::ofRows(locks, m_session.status(), filter, SystemClock::instance().now());
+    m_selection.liftDefaultLimit();
+    ++m_selectionNumber;
 }
 
 void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry)
 {
     ReleaseReview review = m_selection.nextBatch();
     review.setTakenOver(m_taken);
+    if (review.count() > 1)
+        review.groupByHolder();
     const QList<DeadlockExit> exits = m_selection.count() == 1
         ? deadlockExits(m_session.trace().problems().diagnosis(), review.at(0).seen)
         : QList<DeadlockExit>();
     const QString usualHold = m_selection.count() == 1
         ? usualHoldComparison(review.at(0).seen, m_session.trace().problems().diagnosis())
         : QString();
-    auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
+    auto* release
+        = new LockRelease(*m_session.deployment(), std::move(review), { .isWatched = true, .isBulk = true }, this);
     const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
         m_selection.leftCount(), m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,
         m_session.deployment()->writeAccess().environment,
@@ -131,8 +149,7 @@ void ForceReleaseController::switchTo(const LockRecord& lock)
     ForceReleaseDialog::Entries entered;
     entered.order = m_dialog->entries().order;
     const QRect place = m_dialog->geometry();
-    m_selection = ReleaseSelection::ofRows({ lock }, m_session.status(), {}, SystemClock::instance().now());
-    ++m_selectionNumber;
+    select({ lock }, {});
     m_dialog->reject();
     openBatch(entered, place);
 }

@@ -36,6 +36,7 @@ Q_SIGNALS:
     void failedUnattended(const lockscope::Error& error, const QString& locks);
 
 private:
+    void select(QList<LockRecord> locks, const LockFilter& filter);
     /// `geometry`: of the previous batch's dialog; null for the first batch.
     void openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry = {});
     void switchTo(const LockRecord& lock);

@@ -5,7 +5,6 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
-#include "common/locktext.h"
 #include "common/nextholders.h"
 #include "common/style/themestyle.h"
 #include "common/widgets/boxlayouts.h"
@@ -20,17 +19,19 @@
 #include "operations/commandbox.h"
 #include "operations/release/acttext.h"
 #include "operations/releaseform.h"
+#include "operations/releaseheading.h"
 #include "operations/releaselist.h"
 #include "operations/releasetext.h"
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
+#include "operations/typedconfirmation.h"
 #include "trace/releasetrace.h"
 
 #include <QCheckBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QSignalBlocker>
 #include <QTimer>
 #include <QToolButton>
@@ -45,13 +46,15 @@ namespace {
 QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
 {
     QStringList warnings;
-    for (qsizetype i = 0; i < review.count() && !review.finished(); ++i) {
+    constexpr qsizetype mostWarnings = 2;
+    const qsizetype count = review.finished() ? 0 : review.count();
+    for (qsizetype i = 0; i < count && warnings.size() < mostWarnings; ++i) {
         if (i == shown && review.at(i).impact)
             continue;
         for (const QString& warning : review.warningsAt(i))
             warnings += displayText(review.at(i).seen.key, 60) + QStringLiteral(": ") + warning;
     }
-    return warnings.mid(0, 2);
+    return warnings.mid(0, mostWarnings);
 }
 
 /// Then "any token" has no effect: a selection of holders is never widened.
@@ -69,13 +72,12 @@ bool areAllHoldersChosen(const ReleaseReview& review)
 ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent)
     : EnterSafeDialog(parent)
     , m_release(release)
-    , m_isProduction(options.environment == Environment::Production)
     , m_leftCount(options.leftCount)
     , m_isSelectionComplete(options.coverage.isComplete())
     , m_keepsSize(release.review().count() > 1 || options.selectedCount > 1)
-    , m_form(new ReleaseForm(options.entries.order, release.review().count() > 1, m_isProduction, this))
-    , m_warning(new MessageStrip(this))
-    , m_advice(textLabel({}, this))
+    , m_form(new ReleaseForm(options.entries.order, release.review().count() > 1, options.isProduction(), this))
+    , m_heading(new ReleaseHeading(
+          { options.server, options.isProduction(), options.usualHold, options.deadlockExits }, release.review(), this))
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
     , m_area(new FormArea(this))
@@ -106,33 +108,27 @@ ForceReleaseDialog::~ForceReleaseDialog() = default;
 
 ForceReleaseDialog::Entries ForceReleaseDialog::entries() const { return { m_form->order(), m_act->act() }; }
 
-qsizetype ForceReleaseDialog::currentRow() const { return m_list ? m_list->currentRow() : 0; }
+qsizetype ForceReleaseDialog::currentRow() const { return m_list ? m_list->currentLock().value_or(0) : 0; }
+
+Milliseconds ForceReleaseDialog::validity() const { return readValidity(review().count(), m_isConnected); }
 
 void ForceReleaseDialog::build(const Options& options)
 {
     const qsizetype count = review().count();
     const QString title = count == 1 ? tr("Force-release a lock") : tr("Force-release %1 locks").arg(count);
-    setWindowTitle(m_isProduction ? tr("PRODUCTION \u2013 %1").arg(title) : title);
-    introduce();
+    setWindowTitle(options.isProduction() ? tr("PRODUCTION \u2013 %1").arg(title) : title);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(6);
     m_progress->setAccessibleName(tr("Releasing"));
     m_progress->hide();
-    auto* layout = addParts(new QVBoxLayout(this), { buildServer(options.server), m_warning });
-    m_advice->setObjectName(QStringLiteral("releaseAdvice"));
-    makeBold(m_advice);
-    layout->addWidget(m_advice);
-    if (!options.usualHold.isEmpty())
-        layout->addWidget(new QLabel(capitalized(boundsInWords(options.usualHold)), this));
-    m_exits = buildExits(options.deadlockExits);
-    layout->addWidget(m_exits);
+    m_heading->addOmissions(options.coverage, review());
     buildLimit(options);
-    addParts(layout, { m_limit, buildOmissions(options.coverage) });
+    auto* layout = addParts(new QVBoxLayout(this), { m_heading, m_limit });
     if (options.trace)
         layout->addWidget((new ReleaseTrace(*options.trace, m_release, this))->warning());
     if (count > 1) {
-        m_list = new ReleaseList(review(), this);
+        m_list = new ReleaseList(review(), m_trace ? &m_trace->nextHolders() : nullptr, this);
         layout->addWidget(m_list, 1);
     }
     if (count == 1 && options.ask) {
@@ -148,64 +144,8 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 28 + 2 * int(options.deadlockExits.size()) + (m_isProduction ? 4 : 0);
-    resize(fitToScreen(*this, { 700, m_keepsSize ? 720 : lines * fontMetrics().height() }));
-}
-
-QWidget* ForceReleaseDialog::buildExits(const QList<DeadlockExit>& exits)
-{
-    auto* box = new QWidget(this);
-    auto* layout = flushLayout<QVBoxLayout>(box);
-    for (const DeadlockExit& choice : exits) {
-        auto* button = new QRadioButton(QString(choice.effect).replace(u'&', QStringLiteral("&&")), box);
-        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // long names must not widen the dialog
-        button->setChecked(choice.lock->id == review().at(0).seen.id);
-        if (!button->isChecked())
-            connect(
-                button, &QRadioButton::clicked, this, [this, lock = choice.lock] { Q_EMIT otherLockChosen(*lock); });
-        layout->addWidget(button);
-    }
-    return box;
-}
-
-void ForceReleaseDialog::refreshAdvice()
-{
-    std::vector<AdvisedHold> holds;
-    for (qsizetype i = 0; i < review().count(); ++i) {
-        if (const ReleaseCandidate& lock = review().at(i); lock.look == ReleaseCandidate::Look::Same && lock.impact)
-            holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
-    }
-    const bool isOpen = !review().finished();
-    m_advice->setText(holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds));
-    m_advice->setVisible(isOpen);
-    m_exits->setVisible(isOpen && m_exits->layout()->count() > 0);
-    m_exits->setEnabled(m_release.step() == LockRelease::Step::Deciding && m_refusal.isEmpty());
-}
-
-QWidget* ForceReleaseDialog::buildOmissions(const Coverage& coverage)
-{
-    auto* strip = new MessageStrip(this);
-    strip->setObjectName(QStringLiteral("omissions"));
-    QStringList lines;
-    for (const BlindSpot& spot : coverage.blindSpots()) {
-        if (spot.couldChangeAnswer)
-            lines += spot.message;
-    }
-    // The card of a single skipped lock already says why.
-    if (lines.isEmpty() || (review().count() == 1 && !review().at(0).skipReason.isEmpty()))
-        return strip;
-    if (coverage.has(BlindSpot::Kind::UnknownAges))
-        lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
-    strip->showMessage(Tone::Warning, tr("Some matching locks may not be selected."), lines.join(QLatin1Char('\n')));
-    return strip;
-}
-
-QWidget* ForceReleaseDialog::buildServer(const QString& server)
-{
-    QLabel* label = textLabel(tr("Server: %1").arg(server), this);
-    label->setObjectName(QStringLiteral("server"));
-    makeBold(label);
-    return label;
+    const int lines = 22 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    resize(fitToScreen(*this, m_keepsSize ? QSize(900, 640) : QSize(700, lines * fontMetrics().height())));
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)
@@ -234,27 +174,16 @@ void ForceReleaseDialog::buildLimit(const Options& options)
     connect(m_nextBatch, &QPushButton::clicked, this, &ForceReleaseDialog::nextBatchRequested);
 }
 
-/// What the act means, before it is decided.
-void ForceReleaseDialog::introduce()
-{
-    const qsizetype count = review().count();
-    const QString what = count == 1
-        ? tr("Another client may still be using this lock, and is not notified.")
-        : tr("Other clients may still be using these %1 locks, and are not notified.").arg(count);
-    m_warning->showMessage(
-        m_isProduction ? Tone::Danger : Tone::Warning, m_isProduction ? tr("PRODUCTION. %1").arg(what) : what);
-}
-
 void ForceReleaseDialog::fillArea()
 {
     m_area->setAccessibleName(tr("Lock to release"));
-    m_area->setMinimumHeight(100);
+    m_area->setMinimumHeight(m_list ? 2 * fontMetrics().height() : 100);
     auto* layout = flushLayout<QVBoxLayout>(m_area->widget());
     layout->addWidget(m_card);
     if (m_ask)
         layout->addWidget(m_ask);
     m_more->setObjectName(QStringLiteral("moreOptions"));
-    setUpFold(m_more, tr("Other actions and details"), nullptr);
+    setUpFold(m_more, tr("More options"), nullptr);
     addParts(layout, { m_more, m_act, m_commandBox, m_anyToken, boxStretch(1) });
 }
 
@@ -278,7 +207,7 @@ void ForceReleaseDialog::wire()
     if (m_trace)
         connect(&m_trace->nextHolders(), &NextHolders::changed, this, &ForceReleaseDialog::refresh);
     connect(&m_release, &LockRelease::acted, this, &ForceReleaseDialog::showOutcome);
-    connect(&m_release, &LockRelease::failed, m_warning, &MessageStrip::showError);
+    connect(&m_release, &LockRelease::failed, m_heading->strip(), &MessageStrip::showError);
     connect(m_commandBox, &CommandBox::toggled, this, [this](bool shown) {
         // After the layouts: it opens at the lower end of what is seen.
         if (shown)
@@ -302,7 +231,6 @@ void ForceReleaseDialog::wire()
         m_release.stop();
     });
     connect(m_tryAgain, &QPushButton::clicked, this, [this] {
-        introduce();
         m_form->clearCode();
         m_release.tryAgain();
         m_form->focusReason();
@@ -312,7 +240,8 @@ void ForceReleaseDialog::wire()
         m_handBack->setEnabled(false);
         m_release.handBack();
     });
-    connect(m_report, &ReportButtons::failed, m_warning, &MessageStrip::showError);
+    connect(m_report, &ReportButtons::failed, m_heading->strip(), &MessageStrip::showError);
+    connect(m_heading, &ReleaseHeading::otherLockChosen, this, &ForceReleaseDialog::otherLockChosen);
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_timer, &QTimer::timeout, this, &ForceReleaseDialog::tick);
     m_timer->start(std::chrono::milliseconds(200));
@@ -334,10 +263,18 @@ void ForceReleaseDialog::wireCard()
     });
     if (!m_list)
         return;
-    connect(m_list, &ReleaseList::rowChanged, this, &ForceReleaseDialog::refreshCard);
-    connect(m_list, &ReleaseList::excludedChanged, this, [this](qsizetype index, bool excluded) {
-        m_release.decide([index, excluded](ReleaseReview& review) { review.setExcluded(index, excluded); });
+    connect(m_list, &ReleaseList::currentLockChanged, this, [this] {
+        refreshCard();
+        makeRoom();
     });
+    connect(&m_list->locks(), &ReleaseListModel::exclusionWanted, this,
+        [this](const QList<qsizetype>& locks, bool isExcluded) {
+            m_form->clearCode(); // it confirmed other locks
+            m_release.decide([&locks, isExcluded](ReleaseReview& review) {
+                for (const qsizetype lock : locks)
+                    review.setExcluded(lock, isExcluded);
+            });
+        });
 }
 
 void ForceReleaseDialog::setRefusal(const QString& refusal)
@@ -359,6 +296,24 @@ void ForceReleaseDialog::makeRoom()
     // The details scroll, so that the buttons stay where they are.
     if (!m_keepsSize && !m_more->isChecked())
         m_area->makeRoom();
+    if (!m_list)
+        return;
+
+    // The list gets all the room that the details do not need. Their height is known only after the next layout.
+    QTimer::singleShot(0, this, [this] {
+        const QWidget* details = m_area->widget();
+        const int needed = details->hasHeightForWidth() ? details->heightForWidth(m_area->viewport()->width())
+                                                        : details->sizeHint().height();
+        m_area->setMaximumHeight(std::max(needed, m_area->minimumHeight()));
+    });
+}
+
+void ForceReleaseDialog::keyPressEvent(QKeyEvent* event)
+{
+    if (isConfirmationKey(*event))
+        m_releaseButton->click();
+    else
+        EnterSafeDialog::keyPressEvent(event);
 }
 
 /// Otherwise the focus of a button that is disabled moves to the next button, which a repeated key press would click.
@@ -367,14 +322,17 @@ void ForceReleaseDialog::parkFocus() { setFocus(); }
 void ForceReleaseDialog::confirm()
 {
     parkFocus();
-    if (m_refusal.isEmpty() && m_form->confirms(review()))
+    // The tally may be older than the latest replies.
+    m_form->follow(review(), ReleaseTally::of(review()));
+    if (m_refusal.isEmpty() && m_form->isConfirmed())
         m_release.confirm(m_form->order());
 }
 
 /// The choice follows what is possible, and the decision follows the choice.
 void ForceReleaseDialog::refreshAct()
 {
-    m_act->update(review());
+    if (review().count() <= LockRelease::mostWeighed || m_more->isChecked() || m_act->act().act != LockAct::Release)
+        m_act->update(review());
     const ReleaseAct act = m_act->act();
     if (act != review().act())
         m_release.decide([&act](ReleaseReview& review) { review.setAct(act); });
@@ -383,16 +341,18 @@ void ForceReleaseDialog::refreshAct()
 void ForceReleaseDialog::refresh()
 {
     refreshAct();
-    refreshList();
+    m_tally = ReleaseTally::of(review());
+    if (m_list)
+        m_list->refresh(validity());
     refreshCard();
     const QSignalBlocker quiet(m_anyToken);
     m_anyToken->setChecked(review().anyToken());
     m_commandBox->showCommands(review());
     for (CautionBox* box : std::as_const(m_cautions))
         box->show(review());
-    refreshAdvice();
+    m_heading->refresh(review(), m_tally);
     refreshWarning();
-    m_form->showCodeOf(review());
+    m_form->follow(review(), m_tally);
     refreshOptions();
     refreshButtons();
     refreshProgress();
@@ -411,6 +371,7 @@ void ForceReleaseDialog::refreshOptions()
     const bool isOpen = m_more->isChecked() && !isFinished;
     m_more->setVisible(!isFinished);
     m_card->setBrief(!isOpen);
+    m_heading->setExpanded(isOpen);
     m_act->setVisible(isOpen || (!isRelease && !isFinished));
     m_commandBox->setVisible(isOpen);
     m_anyToken->setVisible(
@@ -421,7 +382,7 @@ void ForceReleaseDialog::refreshOptions()
                 ? !isFinished
                 : isOpen && m_ask->audience() == AskStrip::Audience::Unknown);
     if (m_nextBatch) {
-        m_nextBatch->setVisible(isFinished || (review().allLooked() && review().targetCount() == 0));
+        m_nextBatch->setVisible(isFinished || (m_tally.isAllRead && m_tally.locks == 0));
         m_nextBatch->setEnabled(m_refusal.isEmpty());
         m_nextBatch->setToolTip(m_refusal);
     }
@@ -435,23 +396,18 @@ void ForceReleaseDialog::refreshWarning()
                "lock is released instead."));
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
-            review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());
-    else if (const QStringList warnings = hiddenWarnings(review(), currentRow()); !warnings.isEmpty())
+            m_tally.locks > 0 ? tr("Review the change and confirm again.") : QString());
+    else if (const QStringList warnings = hiddenWarnings(review(), m_card->isHidden() ? -1 : currentRow());
+             !warnings.isEmpty())
         m_anyWarning->showMessage(Tone::Warning, warnings.join(QLatin1Char('\n')));
     else
         m_anyWarning->clear();
 }
 
-void ForceReleaseDialog::refreshList()
-{
-    if (m_list)
-        m_list->show(
-            review(), readValidity(review().count(), m_isConnected), m_trace ? &m_trace->nextHolders() : nullptr);
-}
-
 void ForceReleaseDialog::refreshCard()
 {
-    m_card->setReadValidity(readValidity(review().count(), m_isConnected));
+    m_card->setVisible(!m_list || m_list->currentLock());
+    m_card->setReadValidity(validity());
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
         candidate.result = m_trace->nextHolders().named(*candidate.result);
@@ -463,8 +419,8 @@ QString ForceReleaseDialog::missing() const
 {
     if (!m_refusal.isEmpty())
         return m_refusal;
-    if (!review().allLooked())
-        return tr("Waiting for the server's reply");
+    if (!m_tally.isAllRead)
+        return m_list ? tr("Reading the locks: %L1 left").arg(m_tally.pending) : tr("Waiting for the server's reply");
     if (review().lacksConnection() && review().obstacle(LockAct::KillConnection).isEmpty())
         return tr("Select the connection to close");
     const ReleaseCandidate& lock = review().at(0);
@@ -474,13 +430,11 @@ QString ForceReleaseDialog::missing() const
         return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)
         return expected.error->detail;
-    if (review().targetCount() == 0)
+    if (m_tally.locks == 0)
         return tr("Nothing to release");
-    if (review().lacksYes())
+    if (m_tally.lacksYes)
         return tr("Acknowledge the warning above first");
-    if (m_form->order().reason.trimmed().isEmpty())
-        return {}; // the field's label says that it is required
-    return m_form->confirms(review()) ? QString() : tr("Type the four confirmation characters");
+    return {}; // the labels of the fields say what they need
 }
 
 void ForceReleaseDialog::refreshButtons()
@@ -488,15 +442,17 @@ void ForceReleaseDialog::refreshButtons()
     const bool open = m_release.step() == LockRelease::Step::Deciding;
     const bool isRelease = review().act().act == LockAct::Release;
     if (m_list)
-        m_list->setBusy(!open);
+        m_list->locks().setEditable(open);
+    m_heading->setExitsEnabled(open && m_refusal.isEmpty());
     for (QWidget* input : std::initializer_list<QWidget*> { m_anyToken, m_form, m_act })
         input->setEnabled(open);
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);
     m_releaseButton->setText(isRelease ? releaseButtonText() : actEffect(review().act().act, review().act().ttlMs));
-    m_releaseButton->setEnabled(
-        open && m_refusal.isEmpty() && m_form->confirms(review()) && review().isReady(m_form->order().reason));
-    m_releaseButton->setToolTip(m_refusal);
+    const bool hasTargets = m_tally.isAllRead && m_tally.locks > 0 && !m_tally.lacksYes;
+    const bool isFilledIn = !m_form->order().reason.trimmed().isEmpty() && m_form->isConfirmed();
+    m_releaseButton->setEnabled(open && m_refusal.isEmpty() && hasTargets && isFilledIn);
+    m_releaseButton->setToolTip(m_refusal.isEmpty() ? tr("Confirm (Ctrl+Enter)") : m_refusal);
     m_releaseButton->setVisible(!review().finished());
     if (m_ask) {
         m_ask->setAllowed(open && m_refusal.isEmpty());
@@ -512,11 +468,10 @@ void ForceReleaseDialog::refreshButtons()
 
 QString ForceReleaseDialog::releaseButtonText() const
 {
-    const qsizetype locks = review().targetCount();
-    if (const QList<ForceReleaseTarget> targets = review().targets(); targets.size() > locks)
-        return std::ranges::any_of(targets, &ForceReleaseTarget::isOneOfSeveral)
-            ? tr("&Force-release %1 holders").arg(targets.size())
-            : tr("&Force-release %1 keys").arg(targets.size());
+    const qsizetype locks = m_tally.locks;
+    if (m_tally.targets > locks)
+        return (m_tally.hasSharedLock ? tr("&Force-release %1 holders") : tr("&Force-release %1 keys"))
+            .arg(m_tally.targets);
     return m_list && locks > 0 ? tr("&Force-release %1 locks", nullptr, pluralCount(locks)).arg(locks)
                                : tr("&Force-release");
 }
@@ -527,7 +482,7 @@ QString ForceReleaseDialog::progressText() const
         return tr("Checking for the next holder…");
     if (m_release.step() != LockRelease::Step::Sending)
         return {};
-    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(review().targets().size()) : tr("Releasing\u2026");
+    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(m_tally.targets) : tr("Releasing\u2026");
 }
 
 void ForceReleaseDialog::refreshProgress()
@@ -536,7 +491,7 @@ void ForceReleaseDialog::refreshProgress()
     m_progress->setVisible(
         step == LockRelease::Step::Checking || step == LockRelease::Step::Sending || m_release.isFollowing());
     if (step == LockRelease::Step::Sending && m_release.sentCount() > 0) {
-        m_progress->setRange(0, int(review().targets().size()));
+        m_progress->setRange(0, int(m_tally.targets));
         m_progress->setValue(int(m_release.sentCount()));
     } else if (!m_release.isFollowing()) {
         m_progress->setRange(0, 0);
@@ -547,13 +502,13 @@ void ForceReleaseDialog::refreshProgress()
 
 void ForceReleaseDialog::showOutcome()
 {
-    const QList<ForceReleaseResult> results = review().results();
+    const QList<ForceReleaseResult> results = checkedOutcomes(review());
     const bool allWell = std::all_of(
         results.begin(), results.end(), [](const ForceReleaseResult& result) { return isAchieved(result.outcome); });
     const bool isHandedBack = !results.isEmpty() && results.first().target.act == LockAct::HandBack;
-    m_warning->showMessage(!allWell || !m_isSelectionComplete ? Tone::Warning
-            : m_leftCount > 0                                 ? Tone::Info
-                                                              : Tone::Positive,
+    m_heading->strip()->showMessage(!allWell || !m_isSelectionComplete ? Tone::Warning
+            : m_leftCount > 0                                          ? Tone::Info
+                                                                       : Tone::Positive,
         (isHandedBack ? tr("Handing back: %1") : tr("Result: %1")).arg(releaseSummary(results)));
     m_cancel->setFocus();
 }
@@ -561,8 +516,8 @@ void ForceReleaseDialog::showOutcome()
 void ForceReleaseDialog::tick()
 {
     m_card->tick();
-    if (!review().finished())
-        refreshList(); // a server that stops replying sends no signal
+    if (m_list)
+        m_list->viewport()->update(); // TTLs count down, and a server that stops replying sends no signal
     if (!m_release.isFollowing())
         return;
     const auto left

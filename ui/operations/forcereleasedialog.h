@@ -6,6 +6,7 @@
 #include "locks/status/coverage.h"
 #include "monitor/releaseadvice.h"
 #include "operations/askstrip.h"
+#include "operations/release/releasechallenge.h"
 #include "redis/environment.h"
 
 class QCheckBox;
@@ -23,19 +24,20 @@ class CommandBox;
 class FormArea;
 class MessageStrip;
 class ReleaseForm;
+class ReleaseHeading;
 class ReleaseList;
 class ReportButtons;
 class SessionTrace;
 class TargetCard;
 
 /// Draws one LockRelease: what an act on locks of somebody else's would do, its strength, and the reason that is asked
-/// for; then what came of it and who came next. Nothing is confirmed by Enter; the default button is Cancel.
+/// for; then what came of it and who came next. Ctrl+Enter confirms, but Enter does not; the default button is Cancel.
 class ForceReleaseDialog final : public EnterSafeDialog {
     Q_OBJECT
 public:
     /// What the user entered, and what the next batch of the same selection starts with.
     struct Entries {
-        LockRelease::Order order { {}, {}, 10 };
+        LockRelease::Order order {};
         ReleaseAct act {};
     };
     struct Options {
@@ -52,8 +54,10 @@ public:
         Coverage coverage = Coverage::complete(); ///< of the selection
         QList<DeadlockExit> deadlockExits {}; ///< if the one lock is part of a deadlock
         QString usualHold {}; ///< the one lock's hold beside those of its group; may be empty
+
+        [[nodiscard]] bool isProduction() const { return environment == Environment::Production; }
     };
-    /// `release` outlives the dialog.
+    /// `release` outlives the dialog. A review of several locks must be grouped by holder.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
     ~ForceReleaseDialog() override;
 
@@ -68,15 +72,13 @@ Q_SIGNALS:
     void nextBatchRequested();
     void otherLockChosen(const lockscope::LockRecord& lock); ///< to break the deadlock
 
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
 private:
     void build(const Options& options);
     void buildLimit(const Options& options);
-    QWidget* buildOmissions(const Coverage& coverage);
-    QWidget* buildServer(const QString& server);
-    QWidget* buildExits(const QList<DeadlockExit>& exits);
-    void refreshAdvice();
     void refreshOptions();
-    void introduce();
     void fillArea();
     QLayout* buildButtons();
     void wire();
@@ -86,7 +88,6 @@ private:
     void refresh();
     void refreshAct();
     void refreshCard();
-    void refreshList();
     void makeRoom();
     void refreshWarning();
     void refreshButtons();
@@ -97,16 +98,14 @@ private:
     [[nodiscard]] QString releaseButtonText() const;
     [[nodiscard]] QString progressText() const;
     [[nodiscard]] qsizetype currentRow() const;
+    [[nodiscard]] Milliseconds validity() const;
 
     LockRelease& m_release;
-    const bool m_isProduction;
     const qsizetype m_leftCount;
     const bool m_isSelectionComplete;
     const bool m_keepsSize; ///< with several locks, the content changes too often for the size to follow it
     ReleaseForm* m_form;
-    MessageStrip* m_warning;
-    QLabel* m_advice;
-    QWidget* m_exits = nullptr;
+    ReleaseHeading* m_heading;
     MessageStrip* m_limit; ///< says how much of the selection is left
     QPushButton* m_nextBatch = nullptr;
     MessageStrip* m_anyWarning;
@@ -129,6 +128,7 @@ private:
     QPushButton* m_releaseButton;
     QPushButton* m_cancel;
     QTimer* m_timer;
+    ReleaseTally m_tally; ///< as of the last refresh(), so that typing does not go through all locks
     QString m_refusal;
     bool m_isConnected = true;
     bool m_wasExpanded = false; ///< automatically; it happens once

@@ -98,6 +98,7 @@ void HoldingsPanel::build()
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(KeyColumn, QHeaderView::Stretch);
+    m_list->header()->setResizeContentsPrecision(0); // only the visible rows are measured
     m_list->header()->setSectionResizeMode(LeftColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FenceColumn, QHeaderView::ResizeToContents);
     makePlaceholder(m_empty);
@@ -105,32 +106,29 @@ void HoldingsPanel::build()
     addParts(new QVBoxLayout(this), { { m_empty, 1 }, { m_list, 1 }, buttons, m_grant });
 }
 
-QTreeWidgetItem* HoldingsPanel::itemOf(quint64 id) const
+void HoldingsPanel::setShowsDetails(bool showsDetails)
 {
-    for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
-        QTreeWidgetItem* item = m_list->topLevelItem(row);
-        if (item->data(KeyColumn, holdingIdRole).toULongLong() == id)
-            return item;
-    }
-    return nullptr;
+    m_showsDetails = showsDetails;
+    updateState();
 }
 
 void HoldingsPanel::select(quint64 id)
 {
-    if (QTreeWidgetItem* item = itemOf(id))
+    if (QTreeWidgetItem* item = m_items.value(id))
         m_list->setCurrentItem(item);
 }
 
 void HoldingsPanel::updateLock(quint64 id)
 {
-    QTreeWidgetItem* item = itemOf(id);
+    QTreeWidgetItem* item = m_items.value(id);
     const HeldLock* lock = m_locks->find(id);
     if (!lock) {
-        delete item;
+        delete m_items.take(id);
     } else if (item) {
         fill(*item, *lock);
     } else {
         item = new QTreeWidgetItem;
+        m_items.insert(id, item);
         item->setData(KeyColumn, holdingIdRole, id);
         fill(*item, *lock);
         m_list->insertTopLevelItem(0, item);
@@ -152,9 +150,11 @@ void HoldingsPanel::fill(QTreeWidgetItem& item, const HeldLock& lock) const
 
 void HoldingsPanel::tick()
 {
-    for (const HeldLock& lock : m_locks->locks()) {
-        if (QTreeWidgetItem* item = itemOf(lock.id))
-            item->setText(LeftColumn, leftText(lock));
+    const int bottom = m_list->viewport()->height();
+    for (QTreeWidgetItem* item = m_list->itemAt(0, 0); item && m_list->visualItemRect(item).top() < bottom;
+         item = m_list->itemBelow(item)) {
+        if (const HeldLock* lock = m_locks->find(item->data(KeyColumn, holdingIdRole).toULongLong()))
+            item->setText(LeftColumn, leftText(*lock));
     }
 }
 
@@ -164,15 +164,15 @@ void HoldingsPanel::updateState()
     const qsizetype held = m_locks->heldCount();
     m_empty->setVisible(count == 0);
     m_list->setVisible(count > 0);
-    m_grant->setVisible(m_list->currentItem() != nullptr);
+    m_grant->setVisible(m_showsDetails && m_list->currentItem());
     m_releaseAll->setVisible(count > 0);
     m_forget->setVisible(count > 0);
     m_releaseAll->setEnabled(held > 0);
     m_forget->setEnabled(held < count);
-    if (held > 0)
-        m_timer->start(holdingsTick);
-    else
+    if (held == 0)
         m_timer->stop();
+    else if (!m_timer->isActive())
+        m_timer->start(holdingsTick);
 }
 
 } // namespace lockscope

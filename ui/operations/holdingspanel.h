@@ -21,6 +21,8 @@ public:
     /// `locks` outlives it.
     explicit HoldingsPanel(HeldLocks* locks, QWidget* parent = nullptr);
     void select(quint64 id);
+    /// False hides the chosen lock's token and buttons, while the acquire dialog shows them.
+    void setShowsDetails(bool showsDetails);
 
 private:
     void build();
@@ -28,7 +30,6 @@ private:
     void fill(QTreeWidgetItem& item, const HeldLock& lock) const;
     void tick();
     void updateState();
-    [[nodiscard]] QTreeWidgetItem* itemOf(quint64 id) const;
 
     HeldLocks* m_locks;
     QTreeWidget* m_list;
@@ -37,6 +38,8 @@ private:
     QPushButton* m_releaseAll;
     QPushButton* m_forget;
     QTimer* m_timer;
+    QHash<quint64, QTreeWidgetItem*> m_items; // by HeldLock::id
+    bool m_showsDetails = true;
 };
 
 } // namespace lockscope

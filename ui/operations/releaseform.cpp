@@ -4,7 +4,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/formrow.h"
-#include "operations/release/acttext.h"
+#include "common/widgets/labels.h"
 #include "operations/typedconfirmation.h"
 
 #include <QDoubleSpinBox>
@@ -13,10 +13,14 @@
 
 namespace lockscope {
 
-ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool needsCode, QWidget* parent)
+ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isProduction, QWidget* parent)
     : QWidget(parent)
+    , m_challenge(isProduction)
     , m_form(new QFormLayout(this))
     , m_reason(new QLineEdit(order.reason, this))
+    , m_codeRow(new QWidget(this))
+    , m_code(new TypedConfirmation(m_codeRow))
+    , m_codeHint(textLabel({}, m_codeRow))
     , m_ticket(new QLineEdit(order.ticket, this))
 {
     m_reason->setPlaceholderText(tr("for example: worker-3 crashed"));
@@ -25,6 +29,7 @@ ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool nee
     m_ticket->setAccessibleName(tr("Ticket"));
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->addRow(tr("&Reason (required):"), m_reason);
+    addCodeRow();
     m_form->addRow(tr("Tic&ket:"), m_ticket);
     if (isBatch) {
         m_rate = new QDoubleSpinBox(this);
@@ -36,38 +41,32 @@ ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool nee
         m_rate->setValue(order.perSecond);
         m_form->addRow(tr("Rate li&mit:"), m_rate);
     }
-    if (needsCode)
-        addCodeRow();
     connect(m_reason, &QLineEdit::textChanged, this, &ReleaseForm::changed);
 }
 
 void ReleaseForm::addCodeRow()
 {
-    m_code = new TypedConfirmation(this);
-    m_code->setAccessibleName(tr("Last four characters of the fingerprint"));
-    m_code->setMaxLength(confirmationLength);
+    constexpr int codeCharacters = 15;
     m_code->setFont(fixedFont());
-    m_code->setFixedWidth(m_code->fontMetrics().horizontalAdvance(u'0') * 2 * confirmationLength);
-    m_codeHint = new QLabel(this);
-    m_codeHint->setWordWrap(true);
-    auto* row = addParts(new QHBoxLayout, { m_code, { m_codeHint, 1 } });
+    m_code->setFixedWidth(m_code->fontMetrics().horizontalAdvance(u'0') * codeCharacters);
+    m_codeHint->setObjectName(QStringLiteral("challenge"));
+    addParts(flushLayout<QHBoxLayout>(m_codeRow), { m_code, { m_codeHint, 1 } });
     auto* title = new QLabel(tr("Co&nfirm:"), this);
     title->setBuddy(m_code);
-    m_form->addRow(title, row);
+    m_form->addRow(title, m_codeRow);
     connect(m_code, &QLineEdit::textChanged, this, &ReleaseForm::changed);
 }
 
-void ReleaseForm::showCodeOf(const ReleaseReview& review)
+void ReleaseForm::follow(const ReleaseReview& review, const ReleaseTally& tally)
 {
-    if (!m_code)
-        return;
-    const QList<ForceReleaseTarget> targets = review.targets();
-    if (targets.isEmpty()) // their fingerprint would be that of an empty text, and change once the lock has been read
-        return m_codeHint->clear();
-    const QString hint = targets.size() == 1
-        ? tr("last four characters of %1")
-        : tr("the last four characters of %1 (the combined fingerprint of these locks and their tokens)");
-    m_codeHint->setText(hint.arg(confirmationFingerprint(targets)));
+    m_challenge.follow(review, tally, !m_code->text().isEmpty());
+    const ReleaseChallenge::Kind kind = m_challenge.kind();
+    showFormRow(m_form, m_codeRow, kind != ReleaseChallenge::Kind::None);
+
+    const QString hint
+        = kind == ReleaseChallenge::Kind::Count ? tr("Type the count: %1") : tr("Type this part of the key: %1");
+    m_codeHint->setText(hint.arg(m_challenge.answer()));
+    m_code->setAccessibleName(m_codeHint->text());
 }
 
 void ReleaseForm::setExpanded(bool isExpanded)
@@ -77,11 +76,7 @@ void ReleaseForm::setExpanded(bool isExpanded)
         showFormRow(m_form, m_rate, isExpanded);
 }
 
-void ReleaseForm::clearCode()
-{
-    if (m_code)
-        m_code->clear();
-}
+void ReleaseForm::clearCode() { m_code->clear(); }
 
 void ReleaseForm::clearReason() { m_reason->clear(); }
 
@@ -92,12 +87,6 @@ LockRelease::Order ReleaseForm::order() const
     return { m_reason->text(), m_ticket->text(), m_rate ? m_rate->value() : 0 };
 }
 
-bool ReleaseForm::confirms(const ReleaseReview& review) const
-{
-    if (!m_code)
-        return true;
-    const QString expected = confirmationFingerprint(review.targets()).right(confirmationLength);
-    return m_code->text().compare(expected, Qt::CaseInsensitive) == 0;
-}
+bool ReleaseForm::isConfirmed() const { return m_challenge.accepts(m_code->text()); }
 
 } // namespace lockscope

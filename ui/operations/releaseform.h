@@ -2,6 +2,7 @@
 #pragma once
 
 #include "deployment/lockrelease.h"
+#include "operations/release/releasechallenge.h"
 
 #include <QWidget>
 
@@ -12,15 +13,15 @@ class QLineEdit;
 
 namespace lockscope {
 
-/// What the operator types before a force-release: the reason, the ticket, the rate limit of a batch and, on
-/// production, the confirmation code.
+/// What the operator types before a force-release: the reason, the answer to the ReleaseChallenge, the ticket, and the
+/// rate limit of a batch.
 class ReleaseForm final : public QWidget {
     Q_OBJECT
 public:
-    ReleaseForm(const LockRelease::Order& order, bool isBatch, bool needsCode, QWidget* parent);
+    ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isProduction, QWidget* parent);
 
-    /// Asks for the code of the review's current targets.
-    void showCodeOf(const ReleaseReview& review);
+    /// Asks for what the review's current targets require.
+    void follow(const ReleaseReview& review, const ReleaseTally& tally);
     /// Shows the ticket and the rate limit. A ticket that has been entered is always shown.
     void setExpanded(bool isExpanded);
     void clearCode();
@@ -28,8 +29,7 @@ public:
     void focusReason();
 
     [[nodiscard]] LockRelease::Order order() const;
-    /// True if no code is needed, or the typed code matches the review's current targets.
-    [[nodiscard]] bool confirms(const ReleaseReview& review) const;
+    [[nodiscard]] bool isConfirmed() const; ///< the challenge is answered, or there is none
 
 Q_SIGNALS:
     void changed(); ///< the reason or the code
@@ -37,12 +37,14 @@ Q_SIGNALS:
 private:
     void addCodeRow();
 
+    ReleaseChallenge m_challenge;
     QFormLayout* m_form;
     QLineEdit* m_reason;
+    QWidget* m_codeRow;
+    QLineEdit* m_code;
+    QLabel* m_codeHint;
     QLineEdit* m_ticket;
     QDoubleSpinBox* m_rate = nullptr; ///< only for a batch
-    QLineEdit* m_code = nullptr; ///< only on production
-    QLabel* m_codeHint = nullptr;
 };
 
 } // namespace lockscope

@@ -1,27 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/nextholders.h"
-#include "operations/lockconfirmation.h"
+#include "operations/releaselistmodel.h"
 
-#include <QTreeWidget>
+#include <QTreeView>
 
 namespace lockscope {
 
-/// The frozen set of a release of many locks, a row a lock, each with a box to leave it out; later the result of each.
-class ReleaseList final : public QTreeWidget {
+/// The locks of a batch by holder, each with a check box, and later with its result. GUI thread.
+class ReleaseList final : public QTreeView {
     Q_OBJECT
 public:
-    explicit ReleaseList(const ReleaseReview& review, QWidget* parent = nullptr);
-    /// `validity` is from readValidity(). `names` may be null.
-    void show(
-        const ReleaseReview& review, Milliseconds validity = usualReadValidity, const NextHolders* names = nullptr);
-    void setBusy(bool busy); ///< nothing can be left out any more
-    [[nodiscard]] qsizetype currentRow() const;
+    /// The arguments are those of ReleaseListModel.
+    ReleaseList(const ReleaseReview& review, const NextHolders* names, QWidget* parent);
+
+    [[nodiscard]] ReleaseListModel& locks() const { return *m_model; }
+    /// Call after the review has changed. `validity` is from readValidity().
+    void refresh(Milliseconds validity);
+    /// The index in the review of the current lock; nothing while a holder's row is current.
+    [[nodiscard]] std::optional<qsizetype> currentLock() const;
 
 Q_SIGNALS:
-    void excludedChanged(qsizetype index, bool excluded);
-    void rowChanged(qsizetype index);
+    void currentLockChanged();
+
+private:
+    ReleaseListModel* m_model;
 };
 
 } // namespace lockscope

@@ -169,6 +169,51 @@ QString releaseSummary(const QList<ForceReleaseResult>& results)
     return parts.join(QStringLiteral(", "));
 }
 
+QList<ForceReleaseResult> checkedOutcomes(const ReleaseReview& review)
+{
+    QList<ForceReleaseResult> outcomes = review.results();
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        if (!review.at(i).result && !review.at(i).excluded)
+            outcomes += review.expectedOutcomesAt(i);
+    }
+    return outcomes;
+}
+
+QString holderStateWord(HolderState state)
+{
+    if (state == HolderState::Unknown)
+        return ReleaseWords::tr("unknown");
+    return state == HolderState::Dead ? ReleaseWords::tr("dead") : ReleaseWords::tr("live", "a holder that is alive");
+}
+
+QString holderCountsText(const BatchHolders& holders)
+{
+    QStringList parts;
+    for (const HolderState state : holderStates) {
+        const HolderCount count = holders.count(state);
+        const QString locks
+            = count.holders == 0 ? QString() : ReleaseWords::tr(" (%Ln locks)", nullptr, int(count.locks));
+        parts += QStringLiteral("%L1 %2%3").arg(count.holders).arg(holderStateWord(state), locks);
+    }
+    return ReleaseWords::tr("Holders: %1").arg(parts.join(QStringLiteral(", ")));
+}
+
+QString holderWarning(HolderState state, bool isBatch)
+{
+    switch (state) {
+    case HolderState::Dead:
+        return isBatch ? ReleaseWords::tr("The holders of the checked locks have stopped.")
+                       : ReleaseWords::tr("The holder has stopped.");
+    case HolderState::Live:
+        return isBatch ? ReleaseWords::tr("Some checked locks have live holders, which will keep running.")
+                       : ReleaseWords::tr("The holder is alive and will keep running.");
+    case HolderState::Unknown:
+        break;
+    }
+    return isBatch ? ReleaseWords::tr("Holders in an unknown state may still be running, and are not notified.")
+                   : ReleaseWords::tr("The holder may still be running.");
+}
+
 QString releaseOutcomeWord(const ForceReleaseResult& result) { return outcomeWord(shownOutcome(result)); }
 
 } // namespace lockscope

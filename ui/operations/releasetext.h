@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/model/lockoperation.h"
+#include "operations/release/releasereview.h"
 
 namespace lockscope {
 
@@ -17,6 +17,16 @@ namespace lockscope {
 [[nodiscard]] QString releaseSummary(const QList<ForceReleaseResult>& results);
 /// The outcome of one lock, as the summary names it.
 [[nodiscard]] QString releaseOutcomeWord(const ForceReleaseResult& result);
+
+/// The outcomes of all locks that were sent, and of the checked locks that were skipped.
+[[nodiscard]] QList<ForceReleaseResult> checkedOutcomes(const ReleaseReview& review);
+
+/// `dead`, `unknown`, `live`
+[[nodiscard]] QString holderStateWord(HolderState state);
+/// `Holders: 1 dead (200 locks), 0 unknown, 2 live (3 locks)`
+[[nodiscard]] QString holderCountsText(const BatchHolders& holders);
+/// What a release means for a holder in this state. In a batch, `state` is the worst of the checked locks.
+[[nodiscard]] QString holderWarning(HolderState state, bool isBatch);
 
 /// For a released lock: who acquired it next, or what happens to its row.
 [[nodiscard]] QString afterReleaseText(const ForceReleaseResult& result);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/targetcard.h"
 
-#include "assessment/assessment.h"
+#include "assessment/rules/rules.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -49,14 +49,6 @@ ImpactLine mastersLine(const ReleaseCandidate& candidate)
     return { TargetCard::tr("Masters"), looks.join(QLatin1Char('\n')) };
 }
 
-/// By the same holder, since he was shown.
-bool isRenewed(const ReleaseCandidate& candidate)
-{
-    const LockInspection& found = candidate.found;
-    return candidate.look == ReleaseCandidate::Look::Same && candidate.seen.hasDeadline() && found.ttlMs >= 0
-        && found.at + Milliseconds(found.ttlMs) > candidate.seen.deadline + std::chrono::seconds(1);
-}
-
 /// The preview as of the latest read of the lock.
 ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
 {
@@ -65,7 +57,7 @@ ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
     if (!impact.known && candidate.look == ReleaseCandidate::Look::Same)
         impact.known = candidate.seen;
     ImpactLines lines = impactLines(impact);
-    if (isRenewed(candidate) && !lines.alive.worrying) {
+    if (isRenewedSinceSelection(candidate) && !lines.alive.worrying) {
         lines.alive.text = TargetCard::tr("The holder is alive: it renewed the lock after you selected it.");
         lines.alive.worrying = true;
     }
@@ -78,8 +70,12 @@ ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
     // One read finds no clients that poll, so the verdict counts too. A problem already states its waiters.
     if (verdict.problem || (impact.seen.waiters <= 0 && !verdict.isContended))
         lines.waiting = {};
-    if (verdict.problem == ProblemKind::Deadlock)
+    // The dialog's warning states whether the holder is alive.
+    if (!rules::isTakenOver(candidate.seen))
         lines.alive = {};
+    if (!lines.sharedToken.text.isEmpty())
+        lines.sharedToken.text
+            = TargetCard::tr("Every holder writes the same token, so make sure that the holder has not changed.");
     return lines;
 }
 
@@ -114,15 +110,6 @@ void showOutcome(Badge* badge, ReleaseOutcome outcome)
 }
 
 } // namespace
-
-Assessment verdictOfCandidate(const ReleaseCandidate& candidate)
-{
-    const bool isKnown = candidate.impact && candidate.impact->known;
-    Assessment verdict = assess(isKnown ? *candidate.impact->known : candidate.seen, SystemClock::instance().now());
-    if (isRenewed(candidate) && verdict.liveness == Liveness::Unknown)
-        verdict.liveness = Liveness::Alive;
-    return verdict;
-}
 
 TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     : QFrame(parent)
@@ -186,8 +173,9 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
     showSeen(candidate.seen, candidate.namesDatabase);
     // Nobody follows the lock after the act: what became of it stands below.
     const bool hasProblem = verdictOfCandidate(candidate).problem.has_value();
-    showFormRow(m_form, m_held, !candidate.result && !(m_isBrief && hasProblem));
-    showFormRow(m_form, m_remaining, !candidate.result && !(m_isBrief && hasProblem));
+    const bool showsTimes = !candidate.result && !(m_isBrief && hasProblem) && !isWithoutHold(candidate.seen);
+    showFormRow(m_form, m_held, showsTimes);
+    showFormRow(m_form, m_remaining, showsTimes);
     if (candidate.result)
         showResult(*candidate.result);
     else
@@ -221,7 +209,7 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     const bool isOffered = offersHolderChoice(candidate);
     showFormRow(m_form, m_holders, isOffered);
     const bool isOne = concernsOneHolder(candidate);
-    showFormRow(m_form, m_token, isOne && candidate.seen.hasToken && (!m_isBrief || m_owner->text().isEmpty()));
+    showFormRow(m_form, m_token, isOne && candidate.seen.hasToken && !isWithoutHold(candidate.seen));
     showFormRow(m_form, m_fingerprint, isOne && !(m_isBrief && candidate.seen.hasToken));
     showFormRow(m_form, m_owner, isOne && !m_owner->text().isEmpty());
     if (!isOffered)
@@ -237,7 +225,7 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
     if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
         facts = currentImpactLines(candidate, m_isBrief);
         if (m_isUnconfirmed)
-            facts.alive.text = tr("Unknown: this lock's state could not be confirmed with the server.");
+            facts.alive = { tr("Alive?"), tr("Unknown: this lock's state could not be confirmed with the server.") };
     }
     QList<ImpactLine> lines = facts.all();
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
@@ -273,7 +261,7 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
         changes.append(tr("The TTL was removed after you selected the lock, so the lock will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
         changes.append(tr("A TTL was set after you selected the lock, so the lock will expire automatically."));
-    if (same && isRenewed(candidate) && !m_isUnconfirmed && !m_isBrief)
+    if (same && isRenewedSinceSelection(candidate) && !m_isUnconfirmed && !m_isBrief)
         changes.append(tr("The lock was renewed after you selected it, so the holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
     m_difference->setVisible(!changes.isEmpty());
@@ -288,7 +276,8 @@ void TargetCard::tick()
         m_overSince = SystemClock::instance().now();
     const SteadyTime now = m_overSince.value_or(SystemClock::instance().now());
     const LockRecord current = currentRecord(m_candidate, now, m_validity);
-    m_held->setText(tr("%1; renewals seen: %2").arg(heldText(current, now)).arg(current.renewals));
+    const QString held = heldText(current, now);
+    m_held->setText(m_isBrief ? held : tr("%1; renewals seen: %2").arg(held).arg(current.renewals));
     m_remaining->setText(m_overSince ? tr("no longer held by this holder") : remainingText(current, now));
     const bool isUnconfirmedNow = isUnconfirmed(m_candidate, now, m_validity);
     if (std::exchange(m_isUnconfirmed, isUnconfirmedNow) != isUnconfirmedNow) {
@@ -353,6 +342,11 @@ void TargetCard::showChange()
     if (const QString owner = ownerText(m_candidate.found.owner); !owner.isEmpty())
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
+    if (isWithoutHold(m_candidate.seen) && !m_anyToken) {
+        return m_note->setText(tr("Your selection did not include a holder, and the lock is now held by %1. To release "
+                                  "the lock, select that holder.")
+                                   .arg(newHolder));
+    }
     m_note->setText(m_anyToken
             ? tr("The lock is now held by %1. It will be released regardless of who holds it.").arg(newHolder)
             : tr("The holder changed after you selected the lock and is now %1. To release the lock, select the new "

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/assessment.h"
 #include "operations/lockconfirmation.h"
 
 #include <QFrame>
@@ -15,9 +14,6 @@ namespace lockscope {
 class Badge;
 class BytesView;
 class HolderPicker;
-
-/// The verdict on the candidate's hold, with the latest evidence and read.
-[[nodiscard]] Assessment verdictOfCandidate(const ReleaseCandidate& candidate);
 
 /// One target of the force-release dialog: who holds it, since when, what is left, whether that is still true, and
 /// later what became of it.

@@ -6,6 +6,12 @@
 
 namespace lockscope {
 
+bool isConfirmationKey(const QKeyEvent& event)
+{
+    const bool isEnter = event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter;
+    return isEnter && event.modifiers().testFlag(Qt::ControlModifier) && !event.isAutoRepeat();
+}
+
 TypedConfirmation::TypedConfirmation(QWidget* parent)
     : QLineEdit(parent)
 {

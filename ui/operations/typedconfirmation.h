@@ -5,6 +5,9 @@
 
 namespace lockscope {
 
+/// Whether `event` is Ctrl+Enter, which confirms a dialog in which Enter does nothing.
+[[nodiscard]] bool isConfirmationKey(const QKeyEvent& event);
+
 /// A line that has to be typed: nothing can be pasted or dropped into it.
 class TypedConfirmation final : public QLineEdit {
     Q_OBJECT

@@ -62,6 +62,9 @@ void setUpPreferenceNumber(QSpinBox* field, int least, int most, int value, cons
     field->setSuffix(u' ' + unit);
 }
 
+/// 0: the window has no limit.
+int windowSafetyLimit(const SafetySettings& safety) { return safety.isLimitSet ? safety.maximumLocksPerAct : 0; }
+
 } // namespace
 
 PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
@@ -147,7 +150,8 @@ QGroupBox* PreferencesDialog::buildServers()
     m_budget->setSpecialValueText(tr("Adapt to server load"));
     m_budget->setSingleStep(100);
     const SafetySettings safety = SafetySettings::read(m_settings.file());
-    setUpPreferenceNumber(m_safetyLimit, 1, 100'000, safety.maximumLocksPerAct, tr("locks"));
+    setUpPreferenceNumber(m_safetyLimit, 0, 100'000, windowSafetyLimit(safety), tr("locks"));
+    m_safetyLimit->setSpecialValueText(tr("No limit"));
     if (!safety.faults.isEmpty())
         m_message->showMessage(Tone::Warning, tr("The settings file has errors."), safety.faults.join(u'\n'));
     auto* group = new QGroupBox(tr("Load and safety"));
@@ -156,8 +160,9 @@ QGroupBox* PreferencesDialog::buildServers()
     form->addRow(preferenceNote(
         tr("The maximum rate at which Lockscope reads keys from each deployment during scans and verification.")));
     addPreferenceRow(form, tr("&Safety limit:"), m_safetyLimit, "safetyLimit");
-    form->addRow(preferenceNote(tr(
-        "The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.")));
+    form->addRow(preferenceNote(tr("The most locks that one action can force-release, in the window and in "
+                                   "lockscope-cli. Without a limit here, lockscope-cli allows %1.")
+                                    .arg(SafetySettings().maximumLocksPerAct)));
     return group;
 }
 
@@ -168,7 +173,8 @@ QMap<int, QVariant> PreferencesDialog::values() const
         { int(Setting::RecordingOff), !m_records->isChecked() }, { int(Setting::RecordingDays), m_days->value() },
         { int(Setting::RecordingMegabytes), m_megabytes->value() },
         { int(Setting::RecordingTokenPrefix), m_tokenPrefixes->isChecked() },
-        { int(Setting::VerifyRate), m_budget->value() }, { int(Setting::SafetyLimit), m_safetyLimit->value() } };
+        { int(Setting::VerifyRate), m_budget->value() },
+        { int(Setting::SafetyLimit), m_safetyLimit->value() > 0 ? QVariant(m_safetyLimit->value()) : QVariant() } };
 }
 
 void PreferencesDialog::accept()
@@ -187,7 +193,7 @@ void PreferencesDialog::accept()
         return m_message->showError(saved.error());
     // The file may hold a second, lower limit, or an error that forces the limit to 1.
     const SafetySettings safety = SafetySettings::read(m_settings.file());
-    if (isNew(Setting::SafetyLimit) && safety.maximumLocksPerAct != m_safetyLimit->value())
+    if (isNew(Setting::SafetyLimit) && windowSafetyLimit(safety) != m_safetyLimit->value())
         return m_message->showMessage(Tone::Warning,
             tr("The safety limit is still %1 because another line in %2 overrides this setting.")
                 .arg(safety.maximumLocksPerAct)

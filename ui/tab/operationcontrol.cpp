@@ -222,6 +222,9 @@ QWidget* OperationControl::makeAcquireDialog()
     auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
+    connect(dialog, &AcquireDialog::resultShown, m_holdings, [this] { m_holdings->setShowsDetails(false); });
+    connect(dialog, &QDialog::finished, m_holdings, [this] { m_holdings->setShowsDetails(true); });
+    connect(&m_context.session, &Session::deploymentChanged, dialog, [this] { m_holdings->setShowsDetails(true); });
     return dialog;
 }
 

@@ -54,7 +54,8 @@ void ReleaseTrace::refresh()
     const ReleaseReview& review = m_release.review();
     // The card shows one lock at a time, so this warning keeps the verdicts of a batch in view.
     QStringList holders;
-    for (qsizetype i = 0; review.count() > 1 && i < review.count() && !review.finished(); ++i) {
+    const qsizetype count = review.count() > 1 && !review.finished() ? review.count() : 0;
+    for (qsizetype i = 0; i < count; ++i) {
         const LockRecord* hold = latestOfCandidate(m_trace, review.at(i));
         const bool isTraced = hold && hold->extras->evidence && !hold->extras->evidence->holders.isEmpty();
         if (isTraced && assess(*hold, SystemClock::instance().now()).liveness == Liveness::Alive)

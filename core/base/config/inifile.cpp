@@ -176,6 +176,12 @@ QVariant IniFile::value(const QString& name) const
 
 void IniFile::setValue(const QString& name, const QVariant& value)
 {
+    if (!value.isValid()) {
+        if (const std::optional<Entry> before = find(name))
+            m_lines.removeAt(before->line - 1);
+        return read();
+    }
+
     const QString section = name.section(u'/', 0, 0);
     const QByteArray line = name.section(u'/', 1).toUtf8() + '=' + writtenValue(value);
     if (const std::optional<Entry> before = find(name)) {

@@ -23,7 +23,7 @@ public:
     [[nodiscard]] const QList<Entry>& entries() const { return m_entries; }
     /// A QString, a QStringList or a QByteArray; invalid where there is none.
     [[nodiscard]] QVariant value(const QString& name) const;
-    /// One of these, a bool or a number.
+    /// One of these, a bool or a number. An invalid value removes the line.
     void setValue(const QString& name, const QVariant& value);
     [[nodiscard]] QByteArray text() const;
 

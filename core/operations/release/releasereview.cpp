@@ -62,6 +62,7 @@ ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, 
     const QList<LockRecord> taken = locks.mid(0, maximum);
     const bool namesDatabase = severalDatabases
         || std::any_of(taken.begin(), taken.end(), [](const LockRecord& lock) { return lock.database != 0; });
+    m_candidates.reserve(taken.size());
     for (const LockRecord& lock : taken) {
         ReleaseCandidate candidate;
         candidate.seen = lock;
@@ -136,6 +137,7 @@ bool ReleaseReview::finished() const
 void ReleaseReview::setExcluded(qsizetype index, bool excluded)
 {
     m_candidates[index].excluded = excluded;
+    m_candidates[index].isExclusionChosen = true;
     // Nobody has said yes to what was left out.
     if (!excluded)
         m_accepted = {};
@@ -166,6 +168,7 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     if (candidate.isNamed)
         showFirst(candidate);
     judgeLook(candidate, before);
+    m_holders.update(m_candidates, index);
 }
 
 void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const
@@ -239,6 +242,7 @@ void ReleaseReview::setImpact(qsizetype index, const Result<ReleaseImpact>& impa
     setLook(index, impact->seen);
     m_candidates[index].impact = *impact;
     focusImpact(m_candidates[index]);
+    m_holders.update(m_candidates, index);
 }
 
 void ReleaseReview::adopt(qsizetype index)
@@ -251,6 +255,7 @@ void ReleaseReview::adopt(qsizetype index)
     fresh.database = candidate.seen.database;
     candidate.seen = fresh;
     candidate.adopted = true;
+    candidate.isExclusionChosen = true;
     candidate.condition.reset();
     candidate.isUnmatched = false;
     candidate.expectedDeadline.reset();

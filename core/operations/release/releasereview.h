@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "operations/release/batchholders.h"
 #include "operations/release/releaseplanner.h"
 
 namespace lockscope {
@@ -31,6 +32,14 @@ public:
     }
     /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
     void includeOtherKeys(qsizetype limit) { m_planner.includeOtherKeys(limit); }
+
+    /// Groups the locks by holder. From then on, risky locks are unchecked until the operator checks them.
+    void groupByHolder() { m_holders = BatchHolders(m_candidates); }
+    [[nodiscard]] const BatchHolders& holders() const { return m_holders; } ///< empty before groupByHolder()
+    [[nodiscard]] HolderState holderStateAt(qsizetype index) const
+    {
+        return m_holders.groups().isEmpty() ? holderStateOf(at(index)) : m_holders.stateAt(index);
+    }
 
     /// Whether the token alone cannot identify the selected hold, so that the lock must be read before the action.
     [[nodiscard]] bool isGuarded(qsizetype index) const { return m_planner.isGuarded(at(index)); }
@@ -139,6 +148,7 @@ private:
 
     QList<ReleaseCandidate> m_candidates;
     ReleasePlanner m_planner;
+    BatchHolders m_holders;
     std::array<bool, releaseCautions.size()> m_accepted {};
 };
 

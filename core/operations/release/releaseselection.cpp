@@ -162,6 +162,12 @@ ReleaseSelection ReleaseSelection::ofKeys(const QList<NamedHold>& holds, bool is
     return selection;
 }
 
+void ReleaseSelection::liftDefaultLimit()
+{
+    if (!m_safety.isLimitSet)
+        m_safety.maximumLocksPerAct = largestBatch;
+}
+
 LockRecord ReleaseSelection::withAllHolders(LockRecord lock, const LockInspection& seen)
 {
     if (seen.holders.empty())

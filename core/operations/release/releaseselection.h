@@ -31,6 +31,11 @@ public:
     /// Locks that the operator named. Unless `isOnlyNamed`, a single one includes the other keys of a multi-key lock.
     [[nodiscard]] static ReleaseSelection ofKeys(const QList<NamedHold>& holds, bool isOnlyNamed = false);
 
+    /// For the window, which has no default limit: only a limit that the user has set divides the selection.
+    void liftDefaultLimit();
+    /// Without a limit, a larger selection is still divided, because a review keeps each lock's reads in memory.
+    static constexpr int largestBatch = 50'000;
+
     /// `lock` with all holders that `seen` has read. A listing contains only a sample of a large lock's holders.
     [[nodiscard]] static LockRecord withAllHolders(LockRecord lock, const LockInspection& seen);
 

@@ -131,7 +131,7 @@ void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
     const QWidget* page = host.window.pages().open(ActionId::ShowIncidents);
     const auto story = [page] { return allText(*page->findChild<IncidentStory*>()); };
     TRY_VERIFY_PATIENTLY(
-        story().contains(u"lock:billing") && story().contains(u"An alert fired. Its latest rule is billing."));
+        story().contains(u"lock:billing") && story().contains(u"An alert fired. Its latest rule is “billing”."));
 
     QCOMPARE(page->findChild<QTreeWidget*>(u"incidents"_s)->topLevelItemCount(), 1); // with all of its alerts
 

@@ -346,7 +346,7 @@ void StoryPageTest::aPendingAlertHasNotFired()
         alert.state = state;
         story.showEntry({ .incident = incident, .alerts = { alert } }, {});
         const QString text = visibleText(story);
-        QCOMPARE(text.count(u"The condition of the alert stuck began."), state == NoticeState::Firing ? 0 : 1);
+        QCOMPARE(text.count(u"The alert rule “stuck” started to match."), state == NoticeState::Firing ? 0 : 1);
         QCOMPARE(text.contains(u"An alert fired."), state == NoticeState::Firing);
         QCOMPARE(noticeLook(alert).word == u"pending", state == NoticeState::Pending);
     }

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/releaseheading.h"
+
+#include "base/errortext.h"
+#include "common/locktext.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "locks/status/coverage.h"
+#include "operations/releasetext.h"
+
+#include <QLabel>
+#include <QRadioButton>
+
+namespace lockscope {
+
+namespace {
+
+/// Blank until a lock has been read, so that the rows below stay in place.
+QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
+{
+    std::vector<AdvisedHold> holds;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& lock = review.at(i);
+        const bool isChecked = lock.look == ReleaseCandidate::Look::Same && !lock.excluded;
+        if (isChecked && (lock.impact || i == tally.riskiest))
+            holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
+    }
+    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds);
+}
+
+QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
+{
+    QStringList parts { holderCountsText(review.holders()) };
+    if (tally.unchecked > 0)
+        parts += ReleaseHeading::tr("%Ln locks are unchecked", nullptr, int(tally.unchecked));
+    if (tally.changed > 0)
+        parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(tally.changed));
+    return parts.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, QWidget* parent)
+    : QWidget(parent)
+    , m_isProduction(facts.isProduction)
+    , m_warning(new MessageStrip(this))
+    , m_advice(textLabel({}, this))
+    , m_usualHold(textLabel(capitalized(boundsInWords(facts.usualHold)), this))
+    , m_holders(textLabel({}, this))
+    , m_exits(new QWidget(this))
+{
+    QLabel* server = textLabel(tr("Server: %1").arg(facts.server), this);
+    server->setObjectName(QStringLiteral("server"));
+    m_warning->setObjectName(QStringLiteral("releaseWarning"));
+    m_advice->setObjectName(QStringLiteral("releaseAdvice"));
+    m_holders->setObjectName(QStringLiteral("holderSummary"));
+    makeBold(server);
+    makeBold(m_advice);
+    buildExits(facts.exits, review);
+    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_usualHold, m_holders, m_exits });
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
+}
+
+void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
+{
+    auto* layout = flushLayout<QVBoxLayout>(m_exits);
+    for (const DeadlockExit& choice : exits) {
+        auto* button = new QRadioButton(QString(choice.effect).replace(u'&', QStringLiteral("&&")), m_exits);
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // long names must not widen the dialog
+        button->setChecked(choice.lock->id == review.at(0).seen.id);
+        if (!button->isChecked())
+            connect(
+                button, &QRadioButton::clicked, this, [this, lock = choice.lock] { Q_EMIT otherLockChosen(*lock); });
+        layout->addWidget(button);
+    }
+}
+
+void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview& review)
+{
+    auto* strip = new MessageStrip(this);
+    strip->setObjectName(QStringLiteral("omissions"));
+    layout()->addWidget(strip);
+    QStringList lines;
+    for (const BlindSpot& spot : coverage.blindSpots()) {
+        if (spot.couldChangeAnswer)
+            lines += spot.message;
+    }
+
+    // The card of a single skipped lock already says why.
+    if (lines.isEmpty() || (review.count() == 1 && !review.at(0).skipReason.isEmpty()))
+        return;
+    if (coverage.has(BlindSpot::Kind::UnknownAges))
+        lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
+    strip->showMessage(Tone::Warning, tr("Some matching locks may not be selected."), lines.join(QLatin1Char('\n')));
+}
+
+void ReleaseHeading::setExpanded(bool isExpanded)
+{
+    m_usualHold->setVisible(isExpanded && !m_usualHold->text().isEmpty());
+}
+
+void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& tally)
+{
+    const bool isOpen = !review.finished();
+    m_advice->setVisible(isOpen);
+    m_exits->setVisible(isOpen && m_exits->layout()->count() > 0);
+    m_holders->setVisible(isOpen && review.count() > 1);
+    if (!isOpen)
+        return;
+
+    refreshWarning(review, tally);
+    m_advice->setText(adviceOfReview(review, tally));
+    if (review.count() > 1)
+        m_holders->setText(batchSummaryText(review, tally));
+}
+
+void ReleaseHeading::refreshWarning(const ReleaseReview& review, const ReleaseTally& tally)
+{
+    const bool isBatch = review.count() > 1;
+    // The evidence is about the selected holder, and says nothing about its successor.
+    const bool mayHitSuccessor = review.anyToken() || (!isBatch && tally.changed > 0);
+    HolderState state = review.holderStateAt(tally.riskiest);
+    if (mayHitSuccessor)
+        state = HolderState::Unknown;
+
+    QString text = holderWarning(state, isBatch);
+    if (isBatch && tally.unchecked == review.count())
+        text = tr("No lock is checked. Live holders, leaders and possible locks start unchecked.");
+    if (m_isProduction)
+        text = tr("PRODUCTION. %1").arg(text);
+
+    const Tone tone = m_isProduction || state == HolderState::Live ? Tone::Danger
+        : state == HolderState::Dead                               ? Tone::Info
+                                                                   : Tone::Warning;
+    if (text != m_warning->text() || tone != m_warning->tone())
+        m_warning->showMessage(tone, text);
+}
+
+} // namespace lockscope
