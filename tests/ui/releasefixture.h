@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/settings.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "support/fakedeployment.h"
@@ -10,6 +11,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QStandardItemModel>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
 
@@ -25,10 +27,12 @@ protected:
     void openFor(const QList<QByteArray>& keys);
     void expand(); ///< the other actions and details
     void giveReason();
+    static void setSafetyLimit(int locks);
     void confirm();
     void choose(LockAct act);
     [[nodiscard]] QComboBox* acts() const;
 
+    std::optional<QTemporaryDir> m_configuration;
     Session m_session;
     std::unique_ptr<QWidget> m_window;
     std::unique_ptr<FakeDeployment> m_fake;
@@ -38,6 +42,7 @@ protected:
 
 inline void ReleaseFixture::begin()
 {
+    qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_configuration.emplace().path()));
     FakeDeployment::Options options;
     options.locks = 0;
     m_fake = std::make_unique<FakeDeployment>(options);
@@ -100,6 +105,13 @@ inline void ReleaseFixture::expand()
 inline void ReleaseFixture::giveReason()
 {
     QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("incident 42"));
+}
+
+inline void ReleaseFixture::setSafetyLimit(int locks)
+{
+    Settings settings = Settings::standard();
+    settings.setValue(Setting::SafetyLimit, locks);
+    QVERIFY(settings.sync());
 }
 
 inline void ReleaseFixture::confirm()

@@ -34,6 +34,7 @@ ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isP
     if (isBatch) {
         m_rate = new QDoubleSpinBox(this);
         m_rate->setAccessibleName(tr("Rate limit in locks per second"));
+        m_rate->setObjectName(QStringLiteral("rateLimit"));
         m_rate->setRange(0, 1000);
         m_rate->setDecimals(1);
         m_rate->setSpecialValueText(tr("no limit"));

@@ -14,6 +14,7 @@ namespace {
 constexpr qsizetype mostLocksWithoutCount = 10;
 constexpr qsizetype shortestKeyPart = 4;
 constexpr qsizetype longestKeyPart = 12;
+constexpr qsizetype endOfLongKeyPart = 8;
 
 } // namespace
 
@@ -104,7 +105,8 @@ QString distinctiveKeyPart(const QByteArray& key)
     const auto isTypable = [&text](qsizetype at) { return at >= 0 && text.at(at) > u' ' && text.at(at) <= u'~'; };
     while (isTypable(start - 1) && (end - start < shortestKeyPart || text.at(start - 1).isLetterOrNumber()))
         --start;
-    return text.sliced(start, end - start).right(longestKeyPart);
+    const QString part = text.sliced(start, end - start);
+    return part.size() > longestKeyPart ? part.right(endOfLongKeyPart) : part;
 }
 
 } // namespace lockscope

@@ -153,11 +153,10 @@ void ForceReleaseDialogTest::releasesTheTokenSeen()
     openFor({ "lock:a", "lock:b" });
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
-    QCOMPARE(m_fake->forceReleases().size(), 2); // at a pace: one after the other
-    for (const ForceReleaseRequest& request : m_fake->forceReleases())
-        QCOMPARE(request.reason, QStringLiteral("incident 42"));
+    QCOMPARE(m_fake->forceReleases().size(), 1);
+    QCOMPARE(m_fake->forceReleases()[0].reason, QStringLiteral("incident 42"));
     QCOMPARE(m_fake->forceReleases()[0].targets[0].expectedToken, QByteArray("token-a"));
-    QCOMPARE(m_fake->forceReleases()[1].targets[0].expectedToken, QByteArray("token-b"));
+    QCOMPARE(m_fake->forceReleases()[0].targets[1].expectedToken, QByteArray("token-b"));
     QVERIFY(visibleText().contains(QStringLiteral("2 released")));
     QVERIFY(button(QStringLiteral("Close")));
     QVERIFY(!button(QStringLiteral("Force-release")));
@@ -358,7 +357,7 @@ void ForceReleaseDialogTest::whatWasNotSentIsTriedAgain()
     m_fake->setReleaseResult("lock:a", released);
     QTest::mouseClick(button(QStringLiteral("Try again")), Qt::LeftButton);
     QVERIFY(!button(QStringLiteral("Try again")));
-    QVERIFY(visibleText().contains(QStringLiteral("may still be using this lock")));
+    QVERIFY(visibleText().contains(QStringLiteral("The holder may still be running")));
     QTRY_VERIFY(button(QStringLiteral("Force-release"))->isEnabled()); // the reason is still true
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->forceReleases().size(), 2);
@@ -412,6 +411,7 @@ void ForceReleaseDialogTest::closedDialogLosesNoResult()
 
 void ForceReleaseDialogTest::capsTheSelection()
 {
+    setSafetyLimit(10);
     QList<QByteArray> keys;
     for (int i = 0; i < 14; ++i) {
         keys.append("lock:many:" + QByteArray::number(i));
@@ -424,6 +424,7 @@ void ForceReleaseDialogTest::capsTheSelection()
 
 void ForceReleaseDialogTest::theNextBatchKeepsTheAction()
 {
+    setSafetyLimit(10);
     QList<QByteArray> keys;
     for (int i = 0; i < 11; ++i) {
         keys.append("lock:many:" + QByteArray::number(i));
@@ -442,7 +443,7 @@ void ForceReleaseDialogTest::theNextBatchKeepsTheAction()
     QCOMPARE(m_dialog->review().act().act, LockAct::Shorten);
     QCOMPARE(m_dialog->review().act().ttlMs, 5000);
     QVERIFY(acts()->isVisible());
-    QCOMPARE(m_fake->forceReleases().size(), 10);
+    QCOMPARE(m_fake->forceReleases().constLast().targets.size(), 10);
 }
 
 void ForceReleaseDialogTest::showsTheCommand()

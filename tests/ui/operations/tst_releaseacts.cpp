@@ -38,7 +38,7 @@ class ReleaseActsTest final : public ReleaseFixture {
 private Q_SLOTS:
     void init() { begin(); }
     void cleanup() { end(); }
-    void productionWantsTheFourCharacters();
+    void productionWantsPartOfTheKey();
     void productionThatIsNotArmedDoesNotOpen();
     void whatIsNotPermittedIsGreyAndNamed();
     void theLeaseIsShortened();
@@ -57,7 +57,7 @@ private Q_SLOTS:
     void aLongKeyLeavesTheDialogUsable();
 };
 
-void ReleaseActsTest::productionWantsTheFourCharacters()
+void ReleaseActsTest::productionWantsPartOfTheKey()
 {
     FakeDeployment::Options options;
     options.locks = 0;
@@ -76,9 +76,9 @@ void ReleaseActsTest::productionWantsTheFourCharacters()
     giveReason();
     QPushButton* release = button(QStringLiteral("Force-release"));
     QVERIFY(!release->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("Type the four confirmation characters")));
+    QVERIFY(visibleText().contains(QStringLiteral("Type this part of the key: lock:a")));
     auto* typed = m_dialog->findChild<TypedConfirmation*>();
-    const QString end = tokenFingerprint("token-a").right(4);
+    const QString end = QStringLiteral("lock:a");
     QVERIFY(typed->minimumWidth() > typed->fontMetrics().horizontalAdvance(end));
     QGuiApplication::clipboard()->setText(end);
     typed->setFocus();
@@ -195,8 +195,8 @@ void ReleaseActsTest::theConnectionOfTheEvidenceIsClosed()
     });
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QVERIFY(visibleText().contains(QStringLiteral("is probably still connected")));
     choose(LockAct::KillConnection);
+    QVERIFY(visibleText().contains(QStringLiteral("is probably still connected")));
     QVERIFY(visibleText().contains(QStringLiteral("continue as the holder")));
     giveReason();
     QTest::mouseClick(button(QStringLiteral("Close the holder's connection")), Qt::LeftButton);
@@ -262,8 +262,8 @@ void ReleaseActsTest::locksOfTheSameNameAreToldApart()
     auto* list = m_dialog->findChild<ReleaseList*>();
     QVERIFY(!list->isColumnHidden(1));
     QVERIFY(visibleText().contains(QStringLiteral("Database:")));
-    QCOMPARE(list->topLevelItem(0)->text(1), QStringLiteral("0"));
-    QCOMPARE(list->topLevelItem(1)->text(1), QStringLiteral("3"));
+    QCOMPARE(list->locks().indexOfLock(0, ReleaseListModel::Database).data().toString(), QStringLiteral("0"));
+    QCOMPARE(list->locks().indexOfLock(1, ReleaseListModel::Database).data().toString(), QStringLiteral("3"));
     QString commands;
     for (const QPlainTextEdit* edit : m_dialog->findChildren<QPlainTextEdit*>()) {
         if (edit->accessibleName() == QStringLiteral("Exact command"))
@@ -278,13 +278,13 @@ void ReleaseActsTest::rowsAreLeftOut()
     openFor({ "lock:a", "lock:b" });
     QTRY_VERIFY(m_dialog->review().allLooked());
     auto* list = m_dialog->findChild<ReleaseList*>();
-    list->topLevelItem(0)->setCheckState(0, Qt::Unchecked);
+    list->locks().setData(list->locks().indexOfLock(0), Qt::Unchecked, Qt::CheckStateRole);
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QCOMPARE(m_fake->forceReleases().size(), 1);
     QCOMPARE(m_fake->forceReleases().first().targets.first().key, QByteArray("lock:b"));
     QVERIFY(m_fake->lock("lock:a"));
-    QCOMPARE(list->topLevelItem(0)->text(5), QStringLiteral("skipped"));
+    QCOMPARE(list->locks().indexOfLock(0, ReleaseListModel::State).data().toString(), QStringLiteral("skipped"));
 }
 
 void ReleaseActsTest::stoppedBetweenTwo()

@@ -71,7 +71,10 @@ private:
 
 void ReleaseJourneyTest::initTestCase()
 {
-    qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_configuration.path())); // the default safety limit applies
+    qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_configuration.path()));
+    Settings settings = Settings::standard();
+    settings.setValue(Setting::SafetyLimit, 10);
+    QVERIFY(settings.sync());
 }
 
 void ReleaseJourneyTest::init()
@@ -232,7 +235,8 @@ void ReleaseJourneyTest::nothingIsConfirmedWithoutTheServer()
     openDialogForAll();
     const auto* list = dialog()->findChild<ReleaseList*>();
     const auto countOf = [list](const char* state) {
-        return list->findItems(ReleaseList::tr(state), Qt::MatchExactly, list->columnCount() - 1).size();
+        return std::ranges::count(QList { 0, 1, 2 }, ReleaseListModel::tr(state),
+            [list](int lock) { return list->locks().indexOfLock(lock, ReleaseListModel::State).data().toString(); });
     };
     const auto* age = dialog()->findChild<QLabel*>(QStringLiteral("heldFor"));
     QTRY_VERIFY_WITH_TIMEOUT(countOf("still held") == 3 && age->text().contains(QStringLiteral("at most")), patience);

@@ -13,6 +13,7 @@
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/release/acttext.h"
+#include "operations/releaselist.h"
 #include "operations/typedconfirmation.h"
 #include "past/holdspanel.h"
 #include "problems/problempanel.h"
@@ -331,7 +332,7 @@ void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
     buttonIn(*question, u"Enable writes"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     const QString preview = visibleText(*dialog());
-    QVERIFY2(preview.contains(u"billing-worker-1") && preview.count(u"renewed the lock") == 1, qPrintable(preview));
+    QVERIFY2(preview.contains(u"billing-worker-1") && preview.count(u"is alive") == 1, qPrintable(preview));
     QCOMPARE(dialog()->entries().order.reason, u"INC-1"_s);
     keepPicture(*dialog(), u"problems-release"_s);
     QCOMPARE(takeDialogKey(), "lock:billing:run");
@@ -346,8 +347,7 @@ void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
         const QRect place = button->geometry();
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(advice), incidentPatience);
         dialog()->findChild<QLineEdit*>()->setText(u"INC-1"_s);
-        dialog()->findChild<TypedConfirmation*>()->setText(
-            confirmationFingerprint(dialog()->review().targets()).right(confirmationLength));
+        dialog()->findChild<TypedConfirmation*>()->setText(distinctiveKeyPart(dialog()->review().at(0).seen.key));
         QCoreApplication::processEvents();
         QString text = visibleText(*dialog());
         for (const QRadioButton* choice : dialog()->findChildren<QRadioButton*>())
@@ -522,7 +522,7 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     QCOMPARE(row(ProblemKind::Abandoned)->text(LockTreeItem::Ttl), u"Release 30…"_s);
     release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
-    QCOMPARE(dialog()->review().count(), 10); // the safety limit
+    QCOMPARE(dialog()->review().count(), stagedChunks);
     QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(u"Recommendation: release only if"), incidentPatience);
     auto* reason = dialog()->findChild<QLineEdit*>();
     reason->selectAll();
@@ -531,11 +531,12 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     QVERIFY(dialog() && reason->text() == u"importer crashed");
     QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
     QCOMPARE(m_server->client.run({ "DBSIZE" }).number, stagedChunks + 3);
-    const auto* list = dialog()->findChild<QTreeWidget*>();
+    const auto* list = dialog()->findChild<ReleaseList*>();
     // A slow machine gets here after the trace's count has become too old.
     const HoldEvidence* evidence = dialog()->review().at(0).seen.extras->evidence.get();
-    QVERIFY(evidence && list->headerItem()->text(4) == u"Waiting");
-    QVERIFY(list->topLevelItem(0)->text(4) == u"0" || steadyNow() - evidence->waitersSeenAt > threshold::freshWaiters);
+    QVERIFY(evidence);
+    QVERIFY(list->locks().indexOfLock(0, ReleaseListModel::Waiting).data() == u"0"_s
+        || steadyNow() - evidence->waitersSeenAt > threshold::freshWaiters);
     QTest::keyClick(reason, Qt::Key_Escape);
     QVERIFY(!dialog());
     release(ProblemKind::Abandoned);
@@ -548,8 +549,7 @@ void ProblemPanelTest::theExportedTimelineHasReleasedLocks()
     m_fixture->action(ActionId::ForceRelease)->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     dialog()->findChild<QLineEdit*>()->setText(u"importer crashed"_s);
-    dialog()->findChild<TypedConfirmation*>()->setText(
-        confirmationFingerprint(dialog()->review().targets()).right(confirmationLength));
+    dialog()->findChild<TypedConfirmation*>()->setText(distinctiveKeyPart(dialog()->review().at(0).seen.key));
     buttonIn(*dialog(), u"Force-release"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), incidentPatience);
     QCOMPARE(takeDialogKey(), "lock:import:chunk:7");

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void panelsOfTheDockLayoutAreKept();
     void goToSearchesAllTabs();
     void preferencesReachEveryTab();
+    void theSafetyLimitIsTheWindows();
     void theThemeChangesWhileRunning();
     void theManualOpensAtTheCurrentPage();
     void presentationModeHidesHostsInTabsAndOverview();
@@ -302,6 +303,22 @@ void ShellWindowTest::preferencesReachEveryTab()
     fixture.visible<QDialog>("preferencesDialog")->accept();
     for (const FakeDeployment* fake : fixture.fakes)
         QVERIFY(!fake->recording());
+}
+
+void ShellWindowTest::theSafetyLimitIsTheWindows()
+{
+    const ShellFixture fixture;
+    for (const int limit : { 10, 0 }) {
+        fixture.action(ActionId::Preferences)->trigger();
+        QCOMPARE(
+            fixture.visible<QSpinBox>("safetyLimit")->text(), QLatin1StringView(limit == 10 ? "No limit" : "10 locks"));
+        fixture.visible<QSpinBox>("safetyLimit")->setValue(limit);
+        fixture.visible<QDialog>("preferencesDialog")->accept();
+        QVERIFY(!fixture.visible("preferencesDialog"));
+        const SafetySettings saved = SafetySettings::read(fixture.settingsFile());
+        QCOMPARE(saved.isLimitSet, limit == 10);
+        QCOMPARE(saved.maximumLocksPerAct, 10); // the CLI's
+    }
 }
 
 void ShellWindowTest::theThemeChangesWhileRunning()

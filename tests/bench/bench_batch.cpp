@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Releases and restores 200 and 2,000 locks through the window's dialogs, and opens the other lists with 2,000 rows.
+// LOCKSCOPE_BENCH_RTT_MS adds a round-trip time. The delay runs on the GUI thread, so ignore the waits of such a run.
+#include "audit/auditappender.h"
+#include "audit/auditmodel.h"
+#include "audit/auditwindow.h"
+#include "audit/batchrestoredialog.h"
+#include "bench/benchreport.h"
+#include "incidents/incidentspage.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "operations/heldlocks.h"
+#include "operations/holdingspanel.h"
+#include "recording/incidentfile.h"
+#include "support/buildpaths.h"
+#include "support/tcpproxy.h"
+#include "ui/livewindow.h"
+#include "ui/operations/livereleases.h"
+
+#include <QApplication>
+#include <QTableView>
+#include <QTreeWidget>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int manyRows = 2000;
+constexpr double longestWaitMs = 100;
+
+struct Cost {
+    double ms = bench::notMeasured;
+    double longestWaitMs = bench::notMeasured;
+};
+
+/// Runs a real event loop, so that polling adds nothing to the waits.
+bool runUntil(const std::function<bool()>& isDone)
+{
+    QEventLoop loop;
+    QTimer poll;
+    QObject::connect(&poll, &QTimer::timeout, &loop, [&] {
+        if (isDone())
+            loop.quit();
+    });
+    poll.start(5);
+    QTimer::singleShot(std::chrono::minutes(5), &loop, &QEventLoop::quit);
+    loop.exec();
+    return isDone();
+}
+
+Cost costOf(const std::function<bool()>& work)
+{
+    bench::WaitMeter waits;
+    QElapsedTimer timer;
+    timer.start();
+    waits.start();
+    return work() ? Cost { bench::elapsedMs(timer), std::ranges::max(waits.stop()) } : Cost();
+}
+
+void typeSlowly(QLineEdit* field, const QString& text)
+{
+    for (const QChar key : text) {
+        QTest::keyClicks(field, key);
+        QCoreApplication::processEvents();
+    }
+}
+
+bool releaseAll(LiveWindow& live, int count)
+{
+    live.window->view()->selectAll();
+    QCoreApplication::processEvents();
+    live.action(ActionId::ForceRelease)->trigger();
+    ForceReleaseDialog* dialog = live.window->forceRelease()->dialog();
+    if (!dialog || !runUntil([dialog] { return dialog->review().allLooked(); }))
+        return false;
+
+    typeSlowly(dialog->findChild<QLineEdit*>(), u"worker crashed"_s);
+    typeSlowly(dialog->findChild<TypedConfirmation*>(), QString::number(count));
+    QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
+    const bool isDone
+        = runUntil([&] { return dialog->review().finished() && live.window->model()->totalCount() == 0; });
+    dialog->close();
+    return isDone && live.cli.ask({ "DBSIZE" }) == "0";
+}
+
+bool undoAll(LiveWindow& live, int count)
+{
+    auto* audit = qobject_cast<AuditWindow*>(live.window->pages().open(ActionId::ShowAudit));
+    if (!runUntil([audit] { return audit->model()->rowCount() == 1; }))
+        return false;
+    audit->view()->selectRow(0);
+    live.part<QPushButton>("restoreEntry")->click();
+    if (!runUntil([&] { return live.part<BatchRestoreDialog>(); }))
+        return false;
+
+    auto* restore = live.part<BatchRestoreDialog>();
+    auto* button = restore->findChild<QPushButton*>(u"restoreAll"_s);
+    if (!runUntil([button] { return button->isEnabled(); }))
+        return false;
+    button->click();
+    return runUntil([restore] { return restore->isFinished(); })
+        && live.cli.ask({ "DBSIZE" }) == QByteArray::number(count);
+}
+
+/// Answers the time for both, and sets `isMet` to false if the window was blocked.
+double measureBatch(int count, bool& isMet)
+{
+    LiveWindow live(cliPath());
+    for (int i = 0; i < count; ++i)
+        live.cli.ask({ "SET", "lock:render:" + QByteArray::number(i), processToken("render-3:4121", i), "EX", "3600" });
+    TcpProxy link(live.cli.server().socketPath());
+    const int roundTripMs = qEnvironmentVariableIntValue("LOCKSCOPE_BENCH_RTT_MS");
+    if (roundTripMs > 0) {
+        link.setDelay(Milliseconds(roundTripMs / 2));
+        live.window->connectTo({ link.spec(), false, {} });
+    }
+    if (!runUntil([&] { return live.window->model()->liveRowCount() == count; }))
+        return bench::notMeasured;
+
+    const Cost release = costOf([&] { return releaseAll(live, count); });
+    const Cost undo = costOf([&] { return undoAll(live, count); });
+    isMet &= bench::report("batch release",
+        { { u"locks"_s, count }, { u"rtt_ms"_s, roundTripMs }, { u"release_ms"_s, release.ms },
+            { u"undo_ms"_s, undo.ms } },
+        { { "longest wait while releasing ms", release.longestWaitMs, longestWaitMs },
+            { "longest wait while undoing ms", undo.longestWaitMs, longestWaitMs } });
+    return release.ms + undo.ms;
+}
+
+/// Long enough for a list's periodic refresh.
+bool stayAWhile()
+{
+    return runUntil([until = steadyNow() + std::chrono::seconds(3)] { return steadyNow() > until; });
+}
+
+Cost costOfIncidents(LiveWindow& live)
+{
+    QList<RecordedIncident> incidents(manyRows);
+    for (int i = 0; i < manyRows; ++i) {
+        incidents[i].keys = { "lock:job:" + QByteArray::number(i) };
+        incidents[i].startedMs = QDateTime::currentMSecsSinceEpoch() - 60'000LL * (manyRows - i);
+        incidents[i].lastSeenMs = incidents[i].endedMs = incidents[i].startedMs + 30'000;
+    }
+    const QString recording = live.cli.path(u"other.lockrec"_s);
+    if (!saveIncidents(incidentFileOf(recording), incidents, mostIncidentFileBytes))
+        return {};
+
+    live.action(ActionId::ShowIncidents)->trigger();
+    return costOf([&] {
+        live.part<IncidentsPage>()->setRecording(recording, true);
+        const auto* list = live.part<QTreeWidget>("incidents");
+        return runUntil([list] { return list->topLevelItemCount() == manyRows; }) && stayAWhile();
+    });
+}
+
+Cost costOfOwnLocks()
+{
+    const Session session;
+    HeldLocks locks(session);
+    HoldingsPanel panel(&locks);
+    panel.show();
+    int added = 0;
+    return costOf([&] {
+        const auto addSome = [&] {
+            for (const int end = std::min(added + 5, manyRows); added < end; ++added)
+                locks.add({ .key = "lock:mine:" + QByteArray::number(added),
+                              .token = "token",
+                              .ttl = std::chrono::hours(1),
+                              .validUntil = steadyNow() + std::chrono::hours(1) },
+                    false);
+            return added == manyRows;
+        };
+        return runUntil(addSome) && stayAWhile();
+    });
+}
+
+Cost costOfAuditEntries(LiveWindow& live)
+{
+    AuditIntent intent;
+    intent.action = auditaction::forceRelease;
+    intent.server = live.cli.server().socketPath();
+    if (!AuditAppender(live.cli.auditFile()).appendIntents(QList<AuditIntent>(manyRows, intent)))
+        return {};
+    return costOf([&] {
+        auto* audit = qobject_cast<AuditWindow*>(live.window->pages().open(ActionId::ShowAudit));
+        return runUntil([audit] {
+            audit->view()->scrollToBottom();
+            return audit->model()->rowCount() == manyRows;
+        });
+    });
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    const QTemporaryDir folder;
+    qputenv("XDG_CONFIG_HOME", QFile::encodeName(folder.path()));
+    if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
+        qputenv("QT_QPA_PLATFORM", "offscreen");
+    const QApplication application(argc, argv);
+
+    bool isMet = true;
+    const double few = measureBatch(manyRows / 10, isMet);
+    const double many = measureBatch(manyRows, isMet);
+    isMet &= bench::report("batch scaling", {}, { { "time for ten times the locks", many / few, 12 } });
+
+    LiveWindow live(cliPath());
+    isMet &= live.waitForScan();
+    isMet &= bench::report("lists of 2000 rows", {},
+        { { "longest wait on Audit ms", costOfAuditEntries(live).longestWaitMs, longestWaitMs },
+            { "longest wait on Incidents ms", costOfIncidents(live).longestWaitMs, longestWaitMs },
+            { "longest wait in My locks ms", costOfOwnLocks().longestWaitMs, longestWaitMs } });
+    return isMet ? 0 : 1;
+}

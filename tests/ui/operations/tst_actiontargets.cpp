@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditmodel.h"
+#include "audit/auditwindow.h"
+#include "audit/batchrestoredialog.h"
+#include "common/lockactionbar.h"
+#include "incidents/incidentspage.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "operations/acquiredialog.h"
+#include "recording/incidentfile.h"
+#include "support/buildpaths.h"
+#include "table/lockrows.h"
+#include "ui/livewindow.h"
+#include "ui/operations/livereleases.h"
+
+#include <QListWidget>
+#include <QTableView>
+#include <QToolButton>
+#include <QTreeWidget>
+
+namespace lockscope {
+
+using namespace Qt::StringLiterals;
+
+/// Every action hits what was selected, in the whole window against a real server.
+class ActionTargetsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup() { m_live.reset(); }
+    void anIncidentDoesNotReleaseTheOtherLocksOfItsAlert();
+    void acquireWritesToTheSelectedDatabase();
+    void aShortcutIgnoresTheSelectionOfAnotherPage();
+    void theNextHolderNeedsANewChoice_data();
+    void theNextHolderNeedsANewChoice();
+    void aFilterAddsNoLocks();
+    void aSelectionEndsWithItsDeployment();
+    void aBatchIsOneAuditRowWithOneUndo();
+
+private:
+    /// Null if the lock is not listed in time.
+    [[nodiscard]] SharedLock listed(const QByteArray& key, const QByteArray& token) const;
+    SharedLock hold(const QByteArray& key, const QByteArray& token);
+    void request(LockRequest::Action action, const LockSubject& subject) const
+    {
+        sendLockRequest(*m_live->window->view(), action, subject);
+    }
+    [[nodiscard]] ForceReleaseDialog* dialog() const { return m_live->window->forceRelease()->dialog(); }
+    [[nodiscard]] QByteArrayList takeDialogKeys() const;
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<LiveWindow> m_live;
+};
+
+void ActionTargetsTest::init()
+{
+    qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_folder.path()));
+    m_live = std::make_unique<LiveWindow>(cliPath(), "[rule jobs]\nfilter = key:lock:job\nseverity = critical\n");
+    QVERIFY(m_live->waitForScan());
+}
+
+SharedLock ActionTargetsTest::listed(const QByteArray& key, const QByteArray& token) const
+{
+    SharedLock found;
+    const auto isListed = [&] {
+        const LockCensus all = m_live->window->model()->census();
+        for (quint32 slot = 0; slot < all.rows->slotEnd(); ++slot) {
+            if (const LockRecord* lock = all.rows->at(slot); lock && lock->key == key && lock->token == token)
+                found = all.rows->shared(slot);
+        }
+        return bool(found);
+    };
+    return QTest::qWaitFor(isListed, releasePatience) ? found : SharedLock();
+}
+
+SharedLock ActionTargetsTest::hold(const QByteArray& key, const QByteArray& token)
+{
+    m_live->hold(key, token);
+    return listed(key, token);
+}
+
+QByteArrayList ActionTargetsTest::takeDialogKeys() const
+{
+    QByteArrayList keys;
+    for (qsizetype i = 0; dialog() && i < dialog()->review().count(); ++i)
+        keys += dialog()->review().at(i).seen.key;
+    delete dialog();
+    return keys;
+}
+
+void ActionTargetsTest::anIncidentDoesNotReleaseTheOtherLocksOfItsAlert()
+{
+    for (int job = 1; job <= 3; ++job)
+        m_live->hold("lock:job:" + QByteArray::number(job), processToken("web-1:7", job));
+    RecordedIncident incident;
+    incident.keys = { "lock:job:2" };
+    incident.keyCount = 1;
+    incident.startedMs = incident.lastSeenMs = QDateTime::currentMSecsSinceEpoch();
+    const QString recording = m_folder.filePath(u"other.lockrec"_s);
+    QVERIFY(saveIncidents(incidentFileOf(recording), { incident }, mostIncidentFileBytes));
+
+    m_live->action(ActionId::ShowIncidents)->trigger();
+    auto* page = m_live->part<IncidentsPage>();
+    auto* alerted = m_live->part<QListWidget>("noticedLocks");
+    QTRY_COMPARE_WITH_TIMEOUT(alerted->count(), 3, releasePatience);
+    page->setRecording(recording, true);
+    const auto* incidents = m_live->part<QTreeWidget>("incidents");
+    QTRY_VERIFY_WITH_TIMEOUT(incidents->currentItem()->text(1).endsWith(u": lock:job:2"), releasePatience);
+    QVERIFY(alerted->isVisible());
+    QVERIFY(!visibleText(*page).contains(u"command"));
+
+    const auto release
+        = [page] { LockActionBar::selectedIn(*page)->findChild<QToolButton*>(u"releaseLocks"_s)->click(); };
+    release();
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:job:2" });
+    alerted->setCurrentItem(alerted->findItems(u"lock:job:3"_s, Qt::MatchStartsWith).constFirst());
+    release();
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:job:3" });
+}
+
+void ActionTargetsTest::acquireWritesToTheSelectedDatabase()
+{
+    request(LockRequest::Action::Acquire, { .locks = { { "lock:daily-export", 2 } } });
+    auto* acquire = m_live->part<AcquireDialog>();
+    QVERIFY(visibleText(*acquire).contains(u"atabase:"));
+    buttonIn(*acquire, u"Acquire"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*acquire, u"Copy token"_s), releasePatience);
+    QCOMPARE(m_live->cli.ask({ "DBSIZE" }), "0");
+    m_live->cli.ask({ "SELECT", "2" });
+    QCOMPARE(m_live->cli.ask({ "EXISTS", "lock:daily-export" }), "1");
+
+    // The result is shown in one place at a time.
+    const auto shownResults = [this] {
+        return std::ranges::count_if(m_live->window->findChildren<QPushButton*>(), [](const QPushButton* button) {
+            return button->isVisible() && button->text().remove(u'&') == u"Copy token";
+        });
+    };
+    QCOMPARE(shownResults(), 1);
+    acquire->close();
+    QCOMPARE(shownResults(), 1);
+}
+
+void ActionTargetsTest::aShortcutIgnoresTheSelectionOfAnotherPage()
+{
+    const SharedLock first = hold("lock:a", processToken("web-1:7", 1));
+    const SharedLock second = hold("lock:b", processToken("web-1:7", 2));
+    m_live->window->view()->selectLock(first->id);
+    QAction* release = m_live->action(ActionId::ForceRelease);
+    QTRY_VERIFY(release->isEnabled());
+
+    QWidget* page = m_live->window->pages().open(ActionId::ShowAudit);
+    QVERIFY(!release->isEnabled());
+    auto* bar = new LockActionBar(page);
+    bar->show();
+    bar->setSubject(selectionOf(*bar, { second }));
+    QTRY_VERIFY(release->isEnabled());
+    release->trigger();
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:b" });
+}
+
+void ActionTargetsTest::theNextHolderNeedsANewChoice_data()
+{
+    QTest::addColumn<bool>("hadHold");
+    QTest::newRow("after a handover") << true;
+    QTest::newRow("selected without a hold") << false;
+}
+
+void ActionTargetsTest::theNextHolderNeedsANewChoice()
+{
+    QFETCH(bool, hadHold);
+    const SharedLock selected = hold("lock:a", processToken("web-1:7", 1));
+    QVERIFY(hold("lock:a", processToken("web-2:8", 2)));
+    request(LockRequest::Action::Release, { .locks = { { "lock:a", 0, hadHold ? selected : SharedLock() } } });
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), releasePatience);
+    auto* reason = dialog()->findChild<QLineEdit*>();
+    reason->setText(u"stuck"_s);
+    QVERIFY(visibleText(*dialog()).contains(u"The holder has changed"));
+    QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
+    keepPicture(*dialog(), u"changed-%1"_s.arg(int(hadHold)));
+
+    buttonIn(*dialog(), u"Release the new holder"_s)->click();
+    reason->setText(u"stuck as well"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*dialog(), u"Force-release"_s)->isEnabled(), releasePatience);
+    QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier);
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "0", releasePatience);
+}
+
+void ActionTargetsTest::aFilterAddsNoLocks()
+{
+    LockSubject subject = selectionOf(*m_live->window, { hold("lock:a", processToken("web-1:7", 1)) });
+    subject.filter = u"key:lock"_s;
+    QVERIFY(hold("lock:b", processToken("web-1:7", 2)));
+    request(LockRequest::Action::Release, subject);
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:a" });
+    request(LockRequest::Action::Release, { .locks = {}, .filter = subject.filter });
+    QVERIFY(!dialog());
+}
+
+void ActionTargetsTest::aSelectionEndsWithItsDeployment()
+{
+    const LockSubject subject = selectionOf(*m_live->window, { hold("lock:a", processToken("web-1:7", 1)) });
+    CliFixture other(cliPath());
+    other.ask({ "SET", "lock:a", subject.locks.constFirst().hold->token, "EX", "600" });
+    m_live->window->connectTo({ other.server().spec(), false, {} });
+    QVERIFY(m_live->waitForScan());
+    request(LockRequest::Action::Release, subject);
+    QVERIFY(!dialog());
+    QVERIFY(visibleText(*m_live->window).contains(u"The connection has changed since you selected"));
+}
+
+void ActionTargetsTest::aBatchIsOneAuditRowWithOneUndo()
+{
+    constexpr int count = 120;
+    for (int i = 0; i < count; ++i)
+        m_live->hold("lock:render:" + QByteArray::number(i), processToken("render-3:4121", i));
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->liveRowCount(), count, releasePatience);
+    m_live->window->view()->selectAll();
+    m_live->action(ActionId::ForceRelease)->trigger();
+    dialog()->findChild<QLineEdit*>()->setText(u"crashed"_s);
+    dialog()->findChild<TypedConfirmation*>()->setText(QString::number(count));
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), releasePatience);
+    buttonIn(*dialog(), u"Force-release"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), releasePatience);
+    dialog()->close();
+
+    auto* audit = qobject_cast<AuditWindow*>(m_live->window->pages().open(ActionId::ShowAudit));
+    QTRY_COMPARE_WITH_TIMEOUT(audit->model()->rowCount(), 1, releasePatience);
+    QVERIFY(audit->model()->index(0, int(AuditColumn::Outcome)).data().toString().startsWith(u"120 "));
+    for (const int rows : { count, 1 }) {
+        audit->view()->selectRow(0);
+        m_live->part<QPushButton>("toggleBatch")->click();
+        QTRY_COMPARE_WITH_TIMEOUT(audit->model()->rowCount(), rows, releasePatience);
+    }
+
+    audit->view()->selectRow(0);
+    keepPicture(m_live->host->shell, u"audit-batch"_s);
+    buttonIn(*audit, u"Undo batch"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_live->part<BatchRestoreDialog>(), releasePatience);
+    auto* restore = m_live->part<BatchRestoreDialog>();
+    QTRY_VERIFY_WITH_TIMEOUT(m_live->part<QPushButton>("restoreAll")->isEnabled(), releasePatience);
+    QTest::keyClick(restore, Qt::Key_Return, Qt::ControlModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(restore->isFinished(), releasePatience);
+    QCOMPARE(m_live->cli.ask({ "DBSIZE" }), QByteArray::number(count));
+    QTRY_COMPARE_WITH_TIMEOUT(audit->model()->rowCount(), 2, releasePatience);
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::ActionTargetsTest)
+#include "tst_actiontargets.moc"
