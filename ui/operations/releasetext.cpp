@@ -183,7 +183,7 @@ QString holderStateWord(HolderState state)
 {
     if (state == HolderState::Unknown)
         return ReleaseWords::tr("unknown");
-    return state == HolderState::Dead ? ReleaseWords::tr("dead") : ReleaseWords::tr("live", "a holder that is alive");
+    return state == HolderState::Dead ? ReleaseWords::tr("dead") : ReleaseWords::tr("alive");
 }
 
 QString holderCountsText(const BatchHolders& holders)

@@ -122,7 +122,7 @@ void BatchReleaseTest::holdersAreCountedAndRisksStartUnchecked()
 
     QVERIFY(m_live->open(locks));
     QCOMPARE(m_live->dialog().findChild<QLabel*>(u"holderSummary"_s)->text().remove(u"(s)"_s).section(u" · "_s, 0, 0),
-        u"Holders: 1 dead (12 locks), 4 unknown (6 locks), 2 live (4 locks)"_s);
+        u"Holders: 1 dead (12 locks), 4 unknown (6 locks), 2 alive (4 locks)"_s);
     for (qsizetype i = 0; i < locks.size(); ++i)
         QCOMPARE(m_live->review().at(i).excluded, i >= 16);
     QVERIFY(visibleText(m_live->dialog()).contains(u"unknown state may still be running"));
