@@ -14,6 +14,7 @@
 #include "recording/incidentfile.h"
 #include "support/buildpaths.h"
 #include "support/tcpproxy.h"
+#include "tab/pagelist.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"
 

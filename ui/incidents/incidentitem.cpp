@@ -7,6 +7,7 @@
 #include "common/selectedperiod.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/problemwatch.h"
 #include "incidents/incidentspage.h"
 #include "incidents/incidentstory.h"

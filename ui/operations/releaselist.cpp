@@ -28,8 +28,8 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     // Widths that follow the contents would measure every row at each change.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
-    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Token, 20), std::pair(Holder, 10),
-             std::pair(Remaining, 11), std::pair(Waiting, 8), std::pair(State, 27) })
+    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Token, 21), std::pair(Holder, 13),
+             std::pair(Remaining, 13), std::pair(Waiting, 10), std::pair(State, 36) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
     setColumnHidden(Database, !review.at(0).namesDatabase);
 

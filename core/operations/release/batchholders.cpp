@@ -24,6 +24,18 @@ QByteArray processOfCandidate(const ReleaseCandidate& candidate)
     return lock.hasToken && holderCountOf(lock) <= 1 ? processKeyOf(lock.family, lock.token) : QByteArray();
 }
 
+/// A connection that has only the name of the holder's host may belong to the holder's successor.
+bool isProcessConnected(const ReleaseCandidate& candidate)
+{
+    if (candidate.impact)
+        return std::ranges::any_of(candidate.impact->evidence.clients, &ClientSeen::isHoldersProcess);
+    const LockDoubts* doubts = candidate.seen.extras->doubts.get();
+    if (!doubts || doubts->link != HolderLink::Connected)
+        return false;
+    const QByteArray process = processOfCandidate(candidate).mid(processKeyPrefix.size());
+    return !process.isEmpty() && doubts->identity.contains(process);
+}
+
 } // namespace
 
 bool isRenewedSinceSelection(const ReleaseCandidate& candidate)
@@ -51,10 +63,7 @@ HolderState holderStateOf(const ReleaseCandidate& candidate)
         return HolderState::Live;
     if (verdict.liveness == Liveness::Gone && !verdict.isPresumed)
         return HolderState::Dead;
-
-    const bool isConnected
-        = candidate.impact && std::ranges::any_of(candidate.impact->evidence.clients, &ClientSeen::isHoldersProcess);
-    return isConnected ? HolderState::Live : HolderState::Unknown;
+    return isProcessConnected(candidate) ? HolderState::Live : HolderState::Unknown;
 }
 
 HolderState HolderGroup::state() const

@@ -9,6 +9,7 @@
 #include "operations/acquiredialog.h"
 #include "recording/incidentfile.h"
 #include "support/buildpaths.h"
+#include "tab/pagelist.h"
 #include "table/lockrows.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"

@@ -39,6 +39,8 @@ private:
     [[nodiscard]] LockRecord read(const QByteArray& key) const;
     LockRecord take(const QByteArray& key, const QByteArray& token);
     QList<LockRecord> takeMany(int count, const QByteArray& process = "render-3:4121");
+    /// Locks of a named client that has disconnected, as the watch knows them. Empty if it does not notice in time.
+    QList<LockRecord> leaveBehind(int count);
     [[nodiscard]] qint64 keysLeft() const { return m_client->run({ "DBSIZE" }).number; }
     void keepPictures(const QString& name) const;
 
@@ -47,20 +49,6 @@ private:
     std::unique_ptr<LiveReleases> m_live;
     int m_taken = 0;
 };
-
-namespace {
-
-/// With what a watch notes when the holder's named connection has disappeared.
-LockRecord withDeadHolder(LockRecord lock)
-{
-    auto doubts = std::make_shared<LockDoubts>();
-    doubts->link = HolderLink::Gone;
-    doubts->goneSince = steadyNow();
-    lock.extras.set(&LockExtras::doubts, doubts);
-    return lock;
-}
-
-} // namespace
 
 void BatchReleaseTest::init()
 {
@@ -95,6 +83,26 @@ QList<LockRecord> BatchReleaseTest::takeMany(int count, const QByteArray& proces
     return locks;
 }
 
+QList<LockRecord> BatchReleaseTest::leaveBehind(int count)
+{
+    auto holder = std::make_unique<BlockingClient>(m_server->socketPath());
+    holder->run({ "CLIENT", "SETNAME", "render-3:4121" });
+    QList<LockRecord> locks = takeMany(count);
+    for (const HolderLink link : { HolderLink::Connected, HolderLink::Gone }) {
+        for (LockRecord& lock : locks) {
+            const auto hasLink = [&] {
+                QTest::qWait(20); // each read lists the clients
+                lock = assessedRecordOf(await(m_live->deployment->assess({ lock.key })).value_or(ReleaseImpact()));
+                return lock.extras->doubts && lock.extras->doubts->link == link;
+            };
+            if (!QTest::qWaitFor(hasLink, releasePatience))
+                return {};
+        }
+        holder.reset();
+    }
+    return locks;
+}
+
 void BatchReleaseTest::keepPictures(const QString& name) const
 {
     for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
@@ -106,9 +114,8 @@ void BatchReleaseTest::keepPictures(const QString& name) const
 
 void BatchReleaseTest::holdersAreCountedAndRisksStartUnchecked()
 {
-    QList<LockRecord> locks;
-    for (const QList<LockRecord> dead = takeMany(12); const LockRecord& lock : dead)
-        locks += withDeadHolder(lock);
+    QList<LockRecord> locks = leaveBehind(12);
+    QCOMPARE(locks.size(), 12);
     locks += takeMany(3, "quiet-1:7");
     locks += take("lock:anonymous", "7f9c2ba4e88f827d616045507605853e");
     locks += takeMany(2, "renewing-1:8");
@@ -289,9 +296,7 @@ void BatchReleaseTest::theDialogIsShortAndWarnsByState()
 {
     QFETCH(QString, state);
     QFETCH(QString, warning);
-    LockRecord lock = takeMany(1).constFirst();
-    if (state == u"dead")
-        lock = withDeadHolder(lock);
+    const LockRecord lock = (state == u"dead" ? leaveBehind(1) : takeMany(1)).value(0);
     if (state == u"live")
         m_client->run({ "EXPIRE", lock.key, "3590" });
     QVERIFY(m_live->open({ lock }));
