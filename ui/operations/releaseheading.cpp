@@ -59,7 +59,6 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     makeBold(m_advice);
     buildExits(facts.exits, review);
     addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_usualHold, m_holders, m_exits });
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
 }
 
 void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
