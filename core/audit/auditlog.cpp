@@ -78,14 +78,21 @@ Result<AuditOldValue> AuditLog::oldValue(qint64 id) const
 {
     AuditQuery query;
     query.id = id;
-    const Result<QList<AuditEntry>> found = entries(query);
-    if (!found)
-        return fail(found.error());
-    if (found->isEmpty() || id < 1)
-        return fail(ErrorKind::Usage, HistoryText::tr("the audit log has no entry %1").arg(id));
+    const auto missing
+        = [id] { return fail(ErrorKind::Usage, HistoryText::tr("the audit log has no entry %1").arg(id)); };
+    if (!QFile::exists(m_file))
+        return missing();
     AuditDatabase database;
     if (const Status opened = database.open(m_file, AuditDatabase::Mode::Read); !opened)
         return fail(opened.error());
+    if (database.isEmpty() || id < 1)
+        return missing();
+
+    const Result<QList<AuditEntry>> found = AuditReader(database).entries(query);
+    if (!found)
+        return fail(found.error());
+    if (found->isEmpty())
+        return missing();
     Result<QByteArray> payload = AuditReader(database).payload(id);
     if (!payload)
         return fail(payload.error());

@@ -33,6 +33,7 @@ constexpr double longestWaitMs = 100;
 struct Cost {
     double ms = bench::notMeasured;
     double longestWaitMs = bench::notMeasured;
+    double longestCpuMs = bench::notMeasured; ///< of the GUI thread between two timer events; tells load from blocking
 };
 
 /// Runs a real event loop, so that polling adds nothing to the waits.
@@ -52,11 +53,19 @@ bool runUntil(const std::function<bool()>& isDone)
 
 Cost costOf(const std::function<bool()>& work)
 {
+    double longestCpuMs = 0;
+    QTimer ticker;
+    QObject::connect(&ticker, &QTimer::timeout, &ticker, [&longestCpuMs, last = bench::threadCpuSeconds()]() mutable {
+        const double now = bench::threadCpuSeconds();
+        longestCpuMs = std::max(longestCpuMs, (now - std::exchange(last, now)) * 1000);
+    });
+    ticker.start(1);
+
     bench::WaitMeter waits;
     QElapsedTimer timer;
     timer.start();
     waits.start();
-    return work() ? Cost { bench::elapsedMs(timer), std::ranges::max(waits.stop()) } : Cost();
+    return work() ? Cost { bench::elapsedMs(timer), std::ranges::max(waits.stop()), longestCpuMs } : Cost();
 }
 
 void typeSlowly(QLineEdit* field, const QString& text)
@@ -123,7 +132,8 @@ double measureBatch(int count, bool& isMet)
     const Cost undo = costOf([&] { return undoAll(live, count); });
     isMet &= bench::report("batch release",
         { { u"locks"_s, count }, { u"rtt_ms"_s, roundTripMs }, { u"release_ms"_s, release.ms },
-            { u"undo_ms"_s, undo.ms } },
+            { u"undo_ms"_s, undo.ms }, { u"longest_release_cpu_ms"_s, release.longestCpuMs },
+            { u"longest_undo_cpu_ms"_s, undo.longestCpuMs } },
         { { "longest wait while releasing ms", release.longestWaitMs, longestWaitMs },
             { "longest wait while undoing ms", undo.longestWaitMs, longestWaitMs } });
     return release.ms + undo.ms;
@@ -209,9 +219,10 @@ int main(int argc, char** argv)
 
     LiveWindow live(cliPath());
     isMet &= live.waitForScan();
-    isMet &= bench::report("lists of 2000 rows", {},
-        { { "longest wait on Audit ms", costOfAuditEntries(live).longestWaitMs, longestWaitMs },
-            { "longest wait on Incidents ms", costOfIncidents(live).longestWaitMs, longestWaitMs },
-            { "longest wait in My locks ms", costOfOwnLocks().longestWaitMs, longestWaitMs } });
+    for (const auto& [name, cost] : { std::pair("audit page", costOfAuditEntries(live)),
+             std::pair("incidents page", costOfIncidents(live)), std::pair("my locks", costOfOwnLocks()) }) {
+        isMet &= bench::report(name, { { u"rows"_s, manyRows }, { u"longest_cpu_ms"_s, cost.longestCpuMs } },
+            { { "longest wait ms", cost.longestWaitMs, longestWaitMs } });
+    }
     return isMet ? 0 : 1;
 }

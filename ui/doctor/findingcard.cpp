@@ -85,6 +85,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
     if (finding.check == "ttl" && finding.severity == Severity::Warning) {
         auto* actions = new LockActionBar(this);
         actions->setSubject({ {}, QStringLiteral("state:no_ttl") });
+        actions->setOffersRelease(false); // the card names no locks; Show selects them in the list
         actions->takeKeysOf(this);
         texts->addWidget(actions, 0, Qt::AlignLeading);
     }

@@ -144,7 +144,7 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 22 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    const int lines = 25 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
     resize(fitToScreen(*this, m_keepsSize ? QSize(900, 640) : QSize(700, lines * fontMetrics().height())));
 }
 

@@ -427,9 +427,8 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QVERIFY(takeDialogKey().startsWith("lock:"));
 
     const QWidget* doctor = m_tab->pages().open(ActionId::ShowServer);
-    QTRY_VERIFY_WITH_TIMEOUT(actionIn(doctor, "releaseLocks"), incidentPatience);
-    actionIn(doctor, "releaseLocks")->click();
-    QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
+    QTRY_VERIFY_WITH_TIMEOUT(actionIn(doctor, "showLocks"), incidentPatience);
+    QVERIFY(!m_fixture->visible("releaseLocks")); // the finding names no locks
     actionIn(doctor, "showLocks")->click();
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
     QVERIFY(m_tab->details()->lock()->key.startsWith("lock:import:chunk:"));

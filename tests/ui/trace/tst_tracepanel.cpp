@@ -313,6 +313,7 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
     QVERIFY(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)));
     keepTracePictures(ui.window, QStringLiteral("trace-window"), { { 1024, 640 }, { 1600, 900 } });
     const QString note = ui.note();
+    ui.trigger(ActionId::FocusTable);
     ui.trigger(ActionId::ForceRelease);
     const ForceReleaseDialog* dialog = ui.window.forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), tracePatience);
