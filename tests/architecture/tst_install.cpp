@@ -78,7 +78,7 @@ Ended run(const QString& program, const QStringList& arguments, const QString& l
 void InstallTest::initTestCase()
 {
     const Ended install = run(QStringLiteral(LOCKSCOPE_CMAKE),
-        { QStringLiteral("--install"), buildDir(), QStringLiteral("--prefix"), m_prefix.path() });
+        { QStringLiteral("--install"), lockscope::buildDir(), QStringLiteral("--prefix"), m_prefix.path() });
     QVERIFY2(install.status == 0, qPrintable(install.output));
 }
 
@@ -96,7 +96,7 @@ void InstallTest::nothingNeedsTheCheckout()
             continue;
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray bytes = file.readAll();
-        for (const QByteArray& folder : { sourceDir("/").toUtf8(), buildDir("/").toUtf8() })
+        for (const QByteArray& folder : { lockscope::sourceDir("/").toUtf8(), lockscope::buildDir("/").toUtf8() })
             QVERIFY2(!bytes.contains(folder), qPrintable(file.fileName()));
         ++files;
     }
@@ -108,7 +108,7 @@ void InstallTest::noLibraryComesFromTheCheckout()
     QStringList arguments { QStringLiteral("LD_DEBUG=files"), QStringLiteral("PATH=/usr/bin:/bin") };
 #ifdef LOCKSCOPE_HAS_GUI
     arguments << installed("bin/lockscope") << QStringLiteral("--screenshot") << installed("loaded.png")
-              << sourceDir("/tests/core/recording/samples/version1.lockrec");
+              << lockscope::sourceDir("/tests/core/recording/samples/version1.lockrec");
 #else
     arguments << installed("bin/lockscope-cli") << QStringLiteral("--version");
 #endif
@@ -117,7 +117,7 @@ void InstallTest::noLibraryComesFromTheCheckout()
     const QStringList loaded = started.output.split(u'\n').filter(QStringLiteral("calling init:"));
     if (loaded.isEmpty())
         QSKIP("the dynamic linker of glibc is not installed");
-    QCOMPARE(loaded.filter(sourceDir("/")), QStringList());
+    QCOMPARE(loaded.filter(lockscope::sourceDir("/")), QStringList());
 }
 
 void InstallTest::everyFileIsThere_data()
@@ -223,7 +223,7 @@ void InstallTest::theServiceHasAStaticGroup()
 void InstallTest::thePackagesAgreeWithTheBuild()
 {
     const auto textOf = [](const char* path) -> QString {
-        QFile file(sourceDir("/") + QString::fromLatin1(path));
+        QFile file(lockscope::sourceDir("/") + QString::fromLatin1(path));
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     };
     const QString changes = textOf("debian/changelog");
@@ -275,10 +275,10 @@ void InstallTest::theProgramRuns()
 /// By its name, and by how it begins.
 void InstallTest::theManualsOptionsOmitDependencies()
 {
-    const QByteArray manual = lockscope::fileContents(sourceDir("/docs/installing.md"));
-    const QByteArray cache = lockscope::fileContents(buildDir("/CMakeCache.txt"));
+    const QByteArray manual = lockscope::fileContents(lockscope::sourceDir("/docs/installing.md"));
+    const QByteArray cache = lockscope::fileContents(lockscope::buildDir("/CMakeCache.txt"));
     const QTemporaryDir build;
-    QStringList arguments { QStringLiteral("-S") + sourceDir(), QStringLiteral("-B") + build.path(),
+    QStringList arguments { QStringLiteral("-S") + lockscope::sourceDir(), QStringLiteral("-B") + build.path(),
         QStringLiteral("-GNinja"), QStringLiteral("-DLOCKSCOPE_TESTS=OFF") };
     static const QRegularExpression toolchain(
         QStringLiteral("^(CMAKE_(C|CXX)_COMPILER|CMAKE_PREFIX_PATH|LOCKSCOPE_CONDA_ENVIRONMENT):.*"),

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
+
 #include <QDir>
 #include <QFile>
 #include <QProcess>
@@ -38,7 +40,7 @@ struct Message {
     }
 };
 
-const QString sourceRoot = sourceDir();
+const QString sourceRoot = lockscope::sourceDir();
 
 QString translationFile(const QString& language)
 {
@@ -162,7 +164,7 @@ void TranslationFilesTest::lupdateFindsNothingNew()
     arguments += options;
     for (const QString& room : { QStringLiteral("/core"), QStringLiteral("/ui"), QStringLiteral("/app") })
         arguments.append(sourceRoot + room);
-    arguments.append(buildDir("/resources/datatexts.cpp"));
+    arguments.append(lockscope::buildDir("/resources/datatexts.cpp"));
     arguments += { QStringLiteral("-ts"), fresh };
     QProcess lupdate;
     lupdate.setProcessChannelMode(QProcess::MergedChannels);
@@ -244,5 +246,4 @@ void TranslationFilesTest::faultsAreFound()
 }
 
 QTEST_GUILESS_MAIN(TranslationFilesTest)
-#include "support/buildpaths.h"
 #include "tst_translationfiles.moc"
