@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "monitor/lockoutline.h"
+#include <QSet>
 
 namespace lockscope {
 
@@ -7,13 +8,6 @@ namespace {
 
 /// The keys of a problem have one cause, so a few of them identify it and find its groups.
 constexpr qsizetype mostOutlinedKeys = 50;
-/// A shorter hold lasts for at most two updates.
-constexpr qint64 briefOutlinedHoldMs = 2000;
-
-QByteArray outlineIdOf(char kind, const LockPlace& place)
-{
-    return kind + QByteArray::number(place.first) + ' ' + place.second;
-}
 
 QList<LockPlace> outlinedKeysOf(const Problem& problem)
 {
@@ -32,7 +26,6 @@ public:
         for (size_t i = 0; i < reading.groups.size(); ++i)
             m_groupIndexes.insert(reading.groups[i].place, qsizetype(i));
         for (const OutlineRow& row : previous) {
-            m_previous.insert(row.id, &row);
             for (const QList<LockPlace> keys = row.problem ? outlinedKeysOf(*row.problem) : QList<LockPlace>();
                  const LockPlace& key : keys)
                 m_previousProblems[key] += &row;
@@ -41,39 +34,21 @@ public:
 
     void addProblem(const Problem& problem, quint64& problemCount);
     void addLead(const GroupSummary& lead);
-    void addGroups();
     [[nodiscard]] const QList<OutlineRow>& rows() const { return m_rows; }
+    [[nodiscard]] const QHash<LockPlace, qint64>& standbys() const { return m_standbys; }
 
 private:
-    [[nodiscard]] OutlineRow rowOf(OutlineRow::Kind kind, const LockPlace& place) const
-    {
-        return { kind, outlineIdOf(kind == OutlineRow::Kind::Lead ? 'u' : 'g', place), place,
-            m_groupIndexes.value(place, -1) };
-    }
     [[nodiscard]] const GroupTrend* groupAt(const LockPlace& place) const
     {
         const qsizetype index = m_groupIndexes.value(place, -1);
         return index < 0 ? nullptr : &m_reading.groups[size_t(index)];
     }
     [[nodiscard]] QByteArray inheritedId(const Problem& problem);
-    [[nodiscard]] QList<SharedLock> unlistedLocksOf(const GroupTrend& group) const;
-    /// The census also counts locks that have ended since, so a complete sample is more exact.
-    [[nodiscard]] qint64 unlistedCountOf(const GroupTrend& group, const QList<SharedLock>& unlisted) const
-    {
-        const bool isComplete = group.holds.held <= group.holds.oldest.size();
-        return isComplete ? unlisted.size() : group.holds.held - m_listedCounts.value(group.place);
-    }
-    void addGroup(const GroupTrend& group);
-    void addWithLocks(OutlineRow row, QList<SharedLock> locks, qint64 total);
-    [[nodiscard]] QList<OutlineRow> placedLocks(const QList<OutlineRow>& before, QList<SharedLock> locks) const;
 
     const LockOutline::Reading& m_reading;
     QHash<LockPlace, qsizetype> m_groupIndexes;
-    QHash<QByteArray, const OutlineRow*> m_previous;
     QHash<LockPlace, QList<const OutlineRow*>> m_previousProblems; // by key
     QSet<QByteArray> m_inherited;
-    QSet<LockPlace> m_listedKeys; // the held locks of problems
-    QHash<LockPlace, qint64> m_listedCounts; // the same by group; every group with a problem has an entry
     QHash<LockPlace, qint64> m_standbys;
     QSet<LockPlace> m_leads;
     QList<OutlineRow> m_rows;
@@ -92,15 +67,6 @@ QByteArray OutlineBuilder::inheritedId(const Problem& problem)
     return best ? *m_inherited.insert(best->id) : QByteArray();
 }
 
-QList<SharedLock> OutlineBuilder::unlistedLocksOf(const GroupTrend& group) const
-{
-    QList<SharedLock> locks = group.holds.oldest;
-    locks.removeIf([this](const SharedLock& lock) {
-        return !m_reading.locks.find(lock->id) || m_listedKeys.contains({ lock->database, lock->key });
-    });
-    return locks;
-}
-
 void OutlineBuilder::addProblem(const Problem& problem, quint64& problemCount)
 {
     QList<LockPlace> groups;
@@ -112,32 +78,17 @@ void OutlineBuilder::addProblem(const Problem& problem, quint64& problemCount)
             m_standbys.insert(place, problem.waiters);
         return;
     }
-    QList<SharedLock> locks;
-    LockPlace place;
-    for (const SharedLock& lock : problem.locks) {
-        if (!m_reading.locks.find(lock->id))
-            continue;
-        if (locks.size() < mostOutlinedKeys)
-            place = { lock->database, groupPatternOf(lock->key) };
-        locks += lock;
-        m_listedCounts[place] += m_listedKeys.contains({ lock->database, lock->key }) ? 0 : 1;
-        m_listedKeys.insert({ lock->database, lock->key });
-    }
-    // A group of one key has no other row, so a hold that is not the problem itself belongs here too.
-    for (const LockPlace& named : std::as_const(groups)) {
-        m_listedCounts[named] += 0;
-        const GroupTrend* group = groupAt(named);
-        if (const SharedLock lock = group && !group->hasOtherKeys ? unlistedLocksOf(*group).value(0) : SharedLock()) {
-            locks += lock;
-            m_listedKeys.insert({ lock->database, lock->key });
-        }
-    }
-    OutlineRow row = rowOf(OutlineRow::Kind::Problem, groups.value(0, { -1, {} }));
-    row.id = inheritedId(problem);
+
+    const LockPlace place = groups.value(0, { -1, {} });
+    OutlineRow row { inheritedId(problem), place, m_groupIndexes.value(place, -1),
+        std::make_shared<const Problem>(problem) };
     if (row.id.isEmpty())
         row.id = 'p' + QByteArray::number(++problemCount);
-    row.problem = std::make_shared<const Problem>(problem);
-    addWithLocks(row, locks, locks.size());
+    for (const SharedLock& lock : problem.locks) {
+        if (m_reading.locks.find(lock->id))
+            row.locks += lock;
+    }
+    m_rows += row;
 }
 
 void OutlineBuilder::addLead(const GroupSummary& lead)
@@ -146,119 +97,19 @@ void OutlineBuilder::addLead(const GroupSummary& lead)
     if (remarkOf(m_reading.report, lead) || m_leads.contains(place))
         return;
     m_leads.insert(place);
-    OutlineRow row = rowOf(OutlineRow::Kind::Lead, place);
-    row.lead = std::make_shared<const GroupSummary>(lead);
-    const GroupTrend* group = groupAt(place);
-    QList<SharedLock> locks = group ? unlistedLocksOf(*group) : QList<SharedLock>();
-    std::stable_partition(
-        locks.begin(), locks.end(), [&lead](const SharedLock& lock) { return lead.keys.contains(lock->key); });
-    addWithLocks(row, locks, group ? unlistedCountOf(*group, locks) : 0);
-}
 
-void OutlineBuilder::addGroups()
-{
-    std::vector<const GroupTrend*> groups;
-    for (const GroupTrend& group : m_reading.groups) {
-        if (!m_leads.contains(group.place))
-            groups.push_back(&group);
-    }
-    std::ranges::sort(groups, [](const GroupTrend* one, const GroupTrend* other) {
-        if (one->name().isEmpty() != other->name().isEmpty())
-            return other->name().isEmpty();
-        const int order = one->name().compare(other->name(), Qt::CaseInsensitive);
-        return order != 0 ? order < 0 : one->place < other->place;
-    });
-    for (const GroupTrend* group : groups)
-        addGroup(*group);
-}
-
-void OutlineBuilder::addGroup(const GroupTrend& group)
-{
-    OutlineRow row = rowOf(OutlineRow::Kind::Group, group.place);
-    const QList<SharedLock> locks = unlistedLocksOf(group);
-    const bool isOneKey = !group.hasOtherKeys && !group.name().isEmpty();
-    row.count = std::max<qint64>(group.holds.held - m_listedCounts.value(group.place), locks.size());
-    row.hasProblemRow = m_listedCounts.contains(group.place);
-    // A busy group keeps its row between two healthy holds.
-    if (row.hasProblemRow && (isOneKey || (row.count == 0 && group.activity.currentRate().value_or(0) <= 0)))
-        return;
-    if (m_standbys.contains(group.place))
-        row.standbys = m_standbys.value(group.place);
-    row.hasBriefHolds = group.usualHoldMs >= 0 && group.usualHoldMs < briefOutlinedHoldMs;
-    if (!isOneKey)
-        return addWithLocks(row, locks, unlistedCountOf(group, locks));
-    row.lock = locks.value(0);
-    m_rows += row;
-}
-
-// Each lock keeps its row, and a new lock takes over the row of one that has ended.
-QList<OutlineRow> OutlineBuilder::placedLocks(const QList<OutlineRow>& before, QList<SharedLock> locks) const
-{
-    QList<OutlineRow> rows;
-    QList<qsizetype> vacant;
-    for (const OutlineRow& row : before) {
-        if (!row.lock)
-            continue;
-        const auto isSame = [&row](const SharedLock& lock) { return lock->key == row.lock->key; };
-        if (const auto same = std::find_if(locks.cbegin(), locks.cend(), isSame); same != locks.cend()) {
-            rows += row;
-            rows.last().lock = locks.takeAt(same - locks.cbegin());
-            rows.last().neededAt = m_reading.now;
-        } else if (!m_reading.locks.find(row.lock->id)) {
-            if (row.id != m_reading.selectedId && m_reading.now - row.neededAt > LockOutline::vacantRowTime)
-                continue;
-            if (row.id != m_reading.selectedId)
-                vacant += rows.size();
-            rows += row;
-        }
-    }
-    for (const SharedLock& lock : std::as_const(locks)) {
-        const OutlineRow row { .kind = OutlineRow::Kind::Lock,
-            .id = outlineIdOf('l', { lock->database, lock->key }),
-            .lock = lock,
-            .neededAt = m_reading.now };
-        // The locks of one hash share their key.
-        if (std::any_of(rows.cbegin(), rows.cend(), [&row](const OutlineRow& other) { return other.id == row.id; }))
-            continue;
-        if (!vacant.isEmpty())
-            rows[vacant.takeFirst()] = row;
-        else if (rows.size() < LockOutline::mostLockRows)
-            rows += row;
-        else
-            break;
-    }
-    return rows;
-}
-
-void OutlineBuilder::addWithLocks(OutlineRow row, QList<SharedLock> locks, qint64 total)
-{
-    const OutlineRow* previous = m_previous.value(row.id);
-    const QList<OutlineRow> before = previous ? previous->children : QList<OutlineRow>();
-    row.children = placedLocks(before, std::move(locks));
-    const qint64 more = total - std::ranges::count(std::as_const(row.children), m_reading.now, &OutlineRow::neededAt);
-    const bool hadMore = !before.isEmpty() && before.last().kind == OutlineRow::Kind::More;
-    const SteadyTime neededAt = more <= 0 && hadMore ? before.last().neededAt : m_reading.now;
-    if (more > 0 || (hadMore && m_reading.now - neededAt <= LockOutline::vacantRowTime)) {
-        row.children += OutlineRow { .kind = OutlineRow::Kind::More,
-            .id = "more",
-            .place = row.place,
-            .problem = row.problem,
-            .count = std::max<qint64>(more, 0),
-            .neededAt = neededAt };
-    }
+    OutlineRow row { .id = 'u' + QByteArray::number(place.first) + ' ' + place.second,
+        .place = place,
+        .groupIndex = m_groupIndexes.value(place, -1),
+        .lead = std::make_shared<const GroupSummary>(lead) };
+    if (const GroupTrend* group = groupAt(place))
+        row.locks = group->holds.oldest;
+    row.locks.removeIf(
+        [&](const SharedLock& lock) { return !lead.keys.contains(lock->key) || !m_reading.locks.find(lock->id); });
     m_rows += row;
 }
 
 } // namespace
-
-SharedLock OutlineRow::mainLock() const
-{
-    if (kind != Kind::Problem && kind != Kind::Lead)
-        return lock;
-    const auto latest = std::ranges::max_element(
-        children, {}, [](const OutlineRow& child) { return child.lock ? child.neededAt : SteadyTime::min(); });
-    return latest == children.end() ? SharedLock() : latest->lock;
-}
 
 const GroupTrend* OutlineRow::groupIn(const LockTrends& trends) const
 {
@@ -286,25 +137,9 @@ void LockOutline::update(const Reading& reading)
         if (group.result == GroupResult::Unverified)
             builder.addLead(group);
     }
-    builder.addGroups();
     m_rows = builder.rows();
-}
-
-const QSet<QByteArray>& LockOutline::fit(qsizetype spareRows)
-{
-    const QSet<QByteArray> before = std::exchange(m_fitting, {});
-    const auto claimOf = [&before](const OutlineRow& row) {
-        return row.problem ? 0 : (before.contains(row.id) ? 1 : 2) + (row.hasBriefHolds ? 2 : 0);
-    };
-    for (const int claim : { 0, 1, 2, 3, 4 }) {
-        for (const OutlineRow& row : std::as_const(m_rows)) {
-            if (!row.children.isEmpty() && row.children.size() <= spareRows && claimOf(row) == claim) {
-                spareRows -= row.children.size();
-                m_fitting.insert(row.id);
-            }
-        }
-    }
-    return m_fitting;
+    std::stable_partition(m_rows.begin(), m_rows.end(), [](const OutlineRow& row) { return row.isProblem(); });
+    m_standbys = builder.standbys();
 }
 
 } // namespace lockscope

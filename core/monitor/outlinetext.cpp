@@ -36,10 +36,10 @@ bool lacksTracedClients(const Problem& problem)
 }
 
 /// Empty for a mutex, which nearly every group is.
-QString outlineRoleText(const OutlineRow& row, const GroupTrend& group)
+QString outlineRoleText(const GroupTrend& group, std::optional<qint64> standbys)
 {
-    if (row.standbys)
-        return leaderText(*row.standbys);
+    if (standbys)
+        return leaderText(*standbys);
     switch (group.role) {
     case LockRole::Leader:
         return leaderText(group.holds.waiters == 0 && !group.holds.isWaiterCountExact ? -1 : group.holds.waiters);
@@ -120,13 +120,14 @@ QString groupRowName(const GroupTrend& group)
     return group.place.first == 0 ? name : OutlineText::tr("%1 (db %2)").arg(name, QString::number(group.place.first));
 }
 
-QString groupRowStatus(const OutlineRow& row, const GroupTrend& group, const QString& hold, const QString& rate)
+QString groupRowStatus(
+    const GroupTrend& group, std::optional<qint64> standbys, const QString& hold, const QString& rate)
 {
     if (group.activity.seconds().empty() || !group.activity.seconds().back().isObserved)
         return OutlineText::tr("Not observed");
-    QStringList parts { quietSinceText(group), outlineRoleText(row, group), hold };
+    QStringList parts { quietSinceText(group), outlineRoleText(group, standbys), hold };
     // Other roles refuse clients by design, and the row of a problem counts its own waiters.
-    if (group.holds.waiters > 0 && group.role == LockRole::Mutex && !row.standbys && !row.hasProblemRow)
+    if (group.holds.waiters > 0 && group.role == LockRole::Mutex && !standbys && !group.problem)
         parts += OutlineText::tr("%1 waiting")
                      .arg(waiterCountNumber(group.holds.waiters, group.holds.isWaiterCountExact));
     parts += rate;

@@ -4,7 +4,8 @@
 #include "connections/suggestedcommand.h"
 #include "monitor/lockoutline.h"
 
-// Translated plain text for the rows of the lock tree. Keys have their control characters escaped. Any thread.
+// Translated plain text for the problem lines and the group rows of the lock list. Keys have their control characters
+// escaped. Any thread.
 namespace lockscope {
 
 /// A problem or a lead in words. It can contain the start of a token, so it is for the screen only.
@@ -15,7 +16,7 @@ struct FindingRowText {
     QString evidence {}; ///< `2 blocked · held ≥ 2 m 05 s; usually 300 ms`; may be empty
     QString action {}; ///< the one main action: a release if one is suggested, and otherwise the history
 };
-/// `row` is a Problem or Lead row. Without `namesClients`, the texts contain no client names, addresses or tokens.
+/// Without `namesClients`, the texts contain no client names, addresses or tokens.
 [[nodiscard]] FindingRowText findingRowText(const OutlineRow& row, const ProblemReport& report, bool namesClients);
 /// The same with all evidence, in several lines.
 [[nodiscard]] QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report, bool namesClients);
@@ -27,8 +28,9 @@ struct FindingRowText {
 /// The pattern or the only key, with the database unless that is 0.
 [[nodiscard]] QString groupRowName(const GroupTrend& group);
 /// `semaphore · 9 held · 2.7/s · usually 4.0 s`. `hold` describes the held locks; it and `rate` may be empty.
+/// `standbys` is set for a leader whose standbys retry.
 [[nodiscard]] QString groupRowStatus(
-    const OutlineRow& row, const GroupTrend& group, const QString& hold, const QString& rate);
+    const GroupTrend& group, std::optional<qint64> standbys, const QString& hold, const QString& rate);
 /// What the last `span` seconds of a lane show, as a sentence.
 [[nodiscard]] QString laneSentence(const ActivityTrend& activity, qsizetype span);
 
@@ -38,7 +40,8 @@ struct AnswerSetting {
     bool isCountShown = false; ///< beside the answer, which then does not repeat it
     bool canTrace = false;
 };
-/// The line above the tree: the result, and its limit or the next step. Empty if there is nothing to add to the count.
+/// The line above the problems: the result, and its limit or the next step. Empty if there is nothing to add to the
+/// count.
 [[nodiscard]] QString answerLine(const ProblemTally& tally, const ProblemReport& report, const AnswerSetting& setting);
 
 } // namespace lockscope

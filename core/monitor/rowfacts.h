@@ -3,7 +3,7 @@
 
 #include "monitor/lockoutline.h"
 
-// What the lock tree and its totals emphasize. Texts are translated plain text. Any thread.
+// What the problem lines and the totals emphasize. Texts are translated plain text. Any thread.
 namespace lockscope {
 
 /// Whether a release is the problem's main action: for a deadlock, and otherwise only if nextSteps() suggests one.
@@ -11,7 +11,7 @@ namespace lockscope {
 
 /// `Quiet since 07:22:49`; empty unless the group's regular acquisitions have stopped.
 [[nodiscard]] QString quietSinceText(const GroupTrend& group);
-/// Adds that to the text of a problem or lead, whose row can replace that of its group. `group` may be null.
+/// Adds that to the text of a problem or lead, because the list may not show the group. `group` may be null.
 [[nodiscard]] QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group);
 /// `lock:mail:* is quiet`, for the group that stopped last, and the number of others. Empty if no group is quiet.
 [[nodiscard]] QString quietGroupsText(const LockTrends& trends);

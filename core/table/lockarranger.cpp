@@ -8,11 +8,14 @@ namespace lockscope {
 
 namespace {
 
+constexpr quint64 offsetMask = (quint64(1) << 48) - 1;
+
 struct Entry {
     quint64 rank;
     quint32 slot;
     quint32 length; // of the text beyond the rank
-    qsizetype offset; // into the arena
+    quint64 offset : 48; // into the arena
+    quint64 group : 16;
 };
 
 // All that the sort needs, copied out: sorting touches no row, and a text is compared in one block of memory.
@@ -28,11 +31,13 @@ void gatherSlice(LockArrangement& job, quint32 begin, quint32 end, Gathered& int
         const LockRecord* record = job.rows->at(slot);
         if (!record || !job.filter.accepts(*record, job.now))
             continue;
-        Entry entry { 0, slot, 0, 0 };
+        Entry entry { 0, slot, 0, 0, 0 };
+        if (job.grouper)
+            entry.group = job.groups[slot] = job.grouper->numberOf(*record);
         if (isText) {
             const QByteArray text = job.order.text(*record);
             entry.rank = textRank(text);
-            entry.offset = qsizetype(into.arena.size());
+            entry.offset = into.arena.size() & offsetMask;
             entry.length = quint32(text.size());
             into.arena.insert(into.arena.end(), text.cbegin(), text.cend());
         } else {
@@ -45,7 +50,7 @@ void gatherSlice(LockArrangement& job, quint32 begin, quint32 end, Gathered& int
 
 Gathered gather(LockArrangement& job)
 {
-    constexpr quint32 slice = 1024;
+    const quint32 slice = job.grouper ? 128 : 1024; // finding a group takes longer than ranking
     constexpr size_t arenaReserve = size_t(1) << 19;
     Gathered gathered;
     for (quint32 begin = 0; !job.cancelled->load(std::memory_order_relaxed); begin += slice) {
@@ -59,6 +64,7 @@ Gathered gather(LockArrangement& job)
         if (begin == 0)
             gathered.entries.reserve(size_t(job.rows->count()));
         job.ranks.resize(end);
+        job.groups.resize(job.grouper ? end : 0);
         gatherSlice(job, begin, std::min(end, begin + slice), gathered);
     }
     return gathered;
@@ -79,7 +85,7 @@ void rankBehindCommonPrefix(Gathered& gathered)
         common = std::mismatch(first.begin(), first.begin() + common, text.begin()).first - first.begin();
     }
     for (Entry& entry : gathered.entries) {
-        entry.offset += common;
+        entry.offset = (entry.offset + quint64(common)) & offsetMask;
         entry.length -= quint32(common);
         entry.rank = textRank(view(entry));
     }
@@ -108,6 +114,8 @@ void sortGathered(const LockArrangement& job, Gathered& gathered)
     const char* arena = gathered.arena.data();
     const bool isDescending = job.order.sort().order == Qt::DescendingOrder;
     sortEntries(gathered.entries, *job.cancelled, [=](const Entry& a, const Entry& b) {
+        if (a.group != b.group)
+            return a.group < b.group;
         if (a.rank != b.rank)
             return (a.rank < b.rank) != isDescending;
         const auto shared = std::min(a.length, b.length);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "table/lockfilter.h"
+#include "table/lockgrouper.h"
 #include "table/lockorder.h"
 #include "table/lockrows.h"
 
@@ -16,9 +17,11 @@ struct LockArrangement {
     std::shared_ptr<const LockRows> rows;
     LockFilter filter;
     LockOrder order;
+    std::shared_ptr<LockGrouper> grouper; ///< orders by group number first; null: no groups
     SteadyTime now {}; ///< for time-dependent filters
     std::shared_ptr<std::atomic_bool> cancelled = std::make_shared<std::atomic_bool>(false);
     std::vector<quint64> ranks; ///< by slot, of the accepted ones: LockOrder::rank()
+    std::vector<quint16> groups; ///< by slot, like `ranks`; empty without a grouper
     std::vector<quint32> result; ///< accepted slots in order; unspecified once cancelled
 };
 

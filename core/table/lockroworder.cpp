@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <tuple>
 #include <utility>
 
 namespace lockscope {
@@ -89,12 +88,13 @@ class NoRowObserver final : public RowObserver {
 
 // A binary search in a million rows waits for memory at nearly each of its twenty steps. Several that take each step
 // together wait hardly longer than one, and the wide steps find the ranks that they need in `fences`.
-std::vector<qsizetype> LockRowOrder::lowerBounds(const std::vector<quint32>& rows, const std::vector<quint64>& fences,
+std::vector<qsizetype> LockRowOrder::lowerBounds(const std::vector<quint32>& rows, const Fences& fences,
     const std::vector<Sought>& sought, const RecordOf& recordOf) const
 {
     constexpr size_t together = 16;
     const bool isDescending = m_order.sort().order == Qt::DescendingOrder;
     const bool isText = m_order.isText();
+    const bool isGrouped = m_grouper != nullptr;
     const auto isBefore = [&](quint64 rank, size_t row, const Sought& wanted) {
         if (rank != wanted.rank) [[likely]]
             return (rank < wanted.rank) != isDescending;
@@ -104,12 +104,20 @@ std::vector<qsizetype> LockRowOrder::lowerBounds(const std::vector<quint32>& row
     for (size_t first = 0; first < sought.size(); first += together) {
         const size_t end = std::min(sought.size(), first + together);
         for (size_t step = std::bit_floor(rows.size()); step > 0; step /= 2) {
-            const bool isFenced = step >= fenceDistance && !fences.empty();
+            const bool isFenced = step >= fenceDistance && !fences.ranks.empty();
             for (size_t i = first; i < end; ++i) {
                 const size_t next = size_t(places[i]) + step;
                 if (next > rows.size())
                     continue;
-                const quint64 rank = isFenced ? fences[next / fenceDistance - 1] : m_ranks[rows[next - 1]];
+                const size_t fence = next / fenceDistance - 1;
+                if (isGrouped) {
+                    const quint16 group = isFenced ? fences.groups[fence] : m_groups[rows[next - 1]];
+                    if (group != sought[i].group) {
+                        places[i] += qsizetype(step * (group < sought[i].group));
+                        continue;
+                    }
+                }
+                const quint64 rank = isFenced ? fences.ranks[fence] : m_ranks[rows[next - 1]];
                 places[i] += qsizetype(step * isBefore(rank, next - 1, sought[i]));
             }
         }
@@ -117,35 +125,47 @@ std::vector<qsizetype> LockRowOrder::lowerBounds(const std::vector<quint32>& row
     return places;
 }
 
-std::vector<quint64> LockRowOrder::fencesFor(size_t searches) const
+LockRowOrder::Fences LockRowOrder::fencesFor(size_t searches) const
 {
-    std::vector<quint64> fences;
+    Fences fences;
     if (searches < m_slots.size() / fenceDistance / 16)
         return fences;
-    fences.reserve(m_slots.size() / fenceDistance);
-    for (size_t end = fenceDistance; end <= m_slots.size(); end += fenceDistance)
-        fences.push_back(m_ranks[m_slots[end - 1]]);
+    fences.ranks.reserve(m_slots.size() / fenceDistance);
+    for (size_t end = fenceDistance; end <= m_slots.size(); end += fenceDistance) {
+        fences.ranks.push_back(m_ranks[m_slots[end - 1]]);
+        if (m_grouper)
+            fences.groups.push_back(m_groups[m_slots[end - 1]]);
+    }
     return fences;
 }
 
 qsizetype LockRowOrder::rowOf(quint32 slot, const RecordOf& placed) const
 {
-    return lowerBounds(m_slots, {}, { { &placed(slot), m_ranks[slot], slot } }, placed).front();
+    return lowerBounds(m_slots, {}, { { &placed(slot), m_ranks[slot], slot, groupOf(slot) } }, placed).front();
 }
 
 bool LockRowOrder::keepsPlace(const LockRecord& placed, const LockRecord& changed) const
 {
+    if (m_grouper && m_grouper->mayChangeGroup(placed, changed)
+        && m_grouper->numberOf(changed) != groupOf(placed.id.slot))
+        return false;
     // The rank of a state needs an assessment, so the stored one is used.
     return m_order.isText() ? std::is_eq(m_order.compareColumn(placed, changed))
                             : m_ranks[placed.id.slot] == m_order.rank(changed);
 }
 
-void LockRowOrder::reserveSlots(size_t slotEnd) { growSparingly(m_ranks, slotEnd); }
+void LockRowOrder::reserveSlots(size_t slotEnd)
+{
+    growSparingly(m_ranks, slotEnd);
+    if (m_grouper)
+        growSparingly(m_groups, slotEnd);
+}
 
 void LockRowOrder::clear()
 {
     m_slots.clear();
     m_ranks.clear();
+    m_groups.clear();
 }
 
 LockViewPlan LockRowOrder::plan(Changes changes, const LockRows& present, const RecordOf& placed)
@@ -154,7 +174,7 @@ LockViewPlan LockRowOrder::plan(Changes changes, const LockRows& present, const 
     plan.order = m_order;
     plan.entering = std::move(changes.entering);
     const std::vector<Sought> entering = sortEntering(plan, present);
-    const std::vector<quint64> fences = fencesFor(changes.leaving.size() + entering.size());
+    const Fences fences = fencesFor(changes.leaving.size() + entering.size());
     const std::vector<qsizetype> leaving = rowsLeaving(changes.leaving, fences, placed);
     const std::vector<qsizetype> places = lowerBounds(m_slots, fences, entering, placed);
     plan.removals = runsOf(leaving);
@@ -170,29 +190,35 @@ LockViewPlan LockRowOrder::plan(Changes changes, const LockRows& present, const 
 
 std::vector<LockRowOrder::Sought> LockRowOrder::sortEntering(LockViewPlan& plan, const LockRows& present) const
 {
-    std::vector<std::pair<quint64, quint32>> ranked;
-    ranked.reserve(plan.entering.size());
-    for (const quint32 slot : plan.entering)
-        ranked.emplace_back(m_order.rank(*present.at(slot)), slot);
+    std::vector<Sought> sought;
+    sought.reserve(plan.entering.size());
+    for (const quint32 slot : plan.entering) {
+        const LockRecord* lock = present.at(slot);
+        sought.push_back({ lock, m_order.rank(*lock), slot, m_grouper ? m_grouper->numberOf(*lock) : quint16(0) });
+    }
+
     const bool isDescending = m_order.sort().order == Qt::DescendingOrder;
     const bool isText = m_order.isText();
-    std::sort(ranked.begin(), ranked.end(), [&](const auto& a, const auto& b) {
-        if (a.first != b.first)
-            return (a.first < b.first) != isDescending;
-        return isText ? m_order.less(*present.at(a.second), *present.at(b.second)) : a.second < b.second;
+    std::sort(sought.begin(), sought.end(), [&](const Sought& a, const Sought& b) {
+        if (a.group != b.group)
+            return a.group < b.group;
+        if (a.rank != b.rank)
+            return (a.rank < b.rank) != isDescending;
+        return isText ? m_order.less(*a.record, *b.record) : a.slot < b.slot;
     });
-    plan.enteringRanks.resize(ranked.size());
-    std::vector<Sought> sought;
-    sought.reserve(ranked.size());
-    for (size_t i = 0; i < ranked.size(); ++i) {
-        std::tie(plan.enteringRanks[i], plan.entering[i]) = ranked[i];
-        sought.push_back({ present.at(plan.entering[i]), plan.enteringRanks[i], plan.entering[i] });
+
+    plan.enteringRanks.resize(sought.size());
+    for (size_t i = 0; i < sought.size(); ++i) {
+        plan.entering[i] = sought[i].slot;
+        plan.enteringRanks[i] = sought[i].rank;
+        if (m_grouper)
+            plan.enteringGroups.push_back(sought[i].group);
     }
     return sought;
 }
 
 std::vector<qsizetype> LockRowOrder::rowsLeaving(
-    const std::vector<quint32>& leaving, const std::vector<quint64>& fences, const RecordOf& placed) const
+    const std::vector<quint32>& leaving, const Fences& fences, const RecordOf& placed) const
 {
     std::vector<qsizetype> rows;
     rows.reserve(leaving.size());
@@ -209,7 +235,7 @@ std::vector<qsizetype> LockRowOrder::rowsLeaving(
     std::vector<Sought> sought;
     sought.reserve(leaving.size());
     for (const quint32 slot : leaving)
-        sought.push_back({ &placed(slot), m_ranks[slot], slot });
+        sought.push_back({ &placed(slot), m_ranks[slot], slot, groupOf(slot) });
     rows = lowerBounds(m_slots, fences, sought, placed);
     std::sort(rows.begin(), rows.end());
     return rows;
@@ -220,6 +246,9 @@ LockViewPlan LockRowOrder::adopt(LockArrangement&& arrangement, std::vector<quin
     m_order = arrangement.order;
     arrangement.ranks.resize(m_ranks.size());
     m_ranks = std::move(arrangement.ranks);
+    m_grouper = arrangement.grouper;
+    m_groups = std::move(arrangement.groups);
+    m_groups.resize(m_grouper ? m_ranks.size() : 0);
     LockViewPlan plan;
     plan.order = m_order;
     plan.isBulk = true;
@@ -242,6 +271,8 @@ void LockRowOrder::carryOut(LockViewPlan& plan, RowObserver* observer)
         carryOutRuns(plan, observer ? *observer : nobody);
     for (size_t i = 0; i < plan.entering.size(); ++i)
         m_ranks[plan.entering[i]] = plan.enteringRanks[i];
+    for (size_t i = 0; i < plan.enteringGroups.size(); ++i)
+        m_groups[plan.entering[i]] = plan.enteringGroups[i];
 }
 
 void LockRowOrder::carryOutRuns(const LockViewPlan& plan, RowObserver& observer)

@@ -25,6 +25,7 @@ struct LockViewPlan {
     std::vector<RowRun> insertions; ///< not bulk: rows of the final order, ascending; carry them out from the first
     std::vector<quint32> entering; ///< slots, in the order of the insertions
     std::vector<quint64> enteringRanks; ///< theirs, by `order`
+    std::vector<quint16> enteringGroups; ///< theirs; empty without groups
     std::vector<quint32> next; ///< bulk: the final order
     std::vector<quint32> postponed; ///< bulk: slots that would make it too long; they stay pending
     LockOrder order; ///< that `next` is sorted by
@@ -60,6 +61,12 @@ public:
 
     [[nodiscard]] const LockOrder& order() const { return m_order; }
     [[nodiscard]] const std::vector<quint32>& rows() const { return m_slots; }
+    /// Null without groups. With one, the rows are ordered by their group's number first.
+    [[nodiscard]] LockGrouper* grouper() const { return m_grouper.get(); }
+    [[nodiscard]] quint16 groupOf(quint32 slot) const
+    {
+        return m_grouper ? m_groups[slot] : 0;
+    } ///< of a slot with a row
     /// The slot must have a row.
     [[nodiscard]] qsizetype rowOf(quint32 slot, const RecordOf& placed) const;
     /// Whether the row of `placed`, which is in the order, stays where it is after this change.
@@ -83,17 +90,24 @@ private:
         const LockRecord* record = nullptr;
         quint64 rank = 0; ///< of the record
         quint32 slot = 0;
+        quint16 group = 0;
+    };
+
+    /// The ranks and groups of rows at even distances.
+    struct Fences {
+        std::vector<quint64> ranks;
+        std::vector<quint16> groups;
     };
     /// For each sought row, the first of `rows` that is not before it. The rows must be sorted by m_ranks and the
     /// records that `recordOf` gives. `fences` are theirs, or empty.
-    [[nodiscard]] std::vector<qsizetype> lowerBounds(const std::vector<quint32>& rows,
-        const std::vector<quint64>& fences, const std::vector<Sought>& sought, const RecordOf& recordOf) const;
-    /// The ranks of rows at even distances, or nothing if there are too few searches to gain from them.
-    [[nodiscard]] std::vector<quint64> fencesFor(size_t searches) const;
+    [[nodiscard]] std::vector<qsizetype> lowerBounds(const std::vector<quint32>& rows, const Fences& fences,
+        const std::vector<Sought>& sought, const RecordOf& recordOf) const;
+    /// Empty if there are too few searches to gain from them.
+    [[nodiscard]] Fences fencesFor(size_t searches) const;
     /// Sorts and ranks the entering slots of the plan.
     [[nodiscard]] std::vector<Sought> sortEntering(LockViewPlan& plan, const LockRows& present) const;
     [[nodiscard]] std::vector<qsizetype> rowsLeaving(
-        const std::vector<quint32>& leaving, const std::vector<quint64>& fences, const RecordOf& placed) const;
+        const std::vector<quint32>& leaving, const Fences& fences, const RecordOf& placed) const;
     void carryOutRuns(const LockViewPlan& plan, RowObserver& observer);
     void carryOutBulk(LockViewPlan& plan, RowObserver& observer);
 
@@ -101,6 +115,8 @@ private:
     std::vector<quint32> m_slots; // by row
     std::vector<quint32> m_scratch; // the memory of the previous order, for the next one
     std::vector<quint64> m_ranks; // by slot
+    std::shared_ptr<LockGrouper> m_grouper;
+    std::vector<quint16> m_groups; // by slot; empty without a grouper
 };
 
 } // namespace lockscope

@@ -9,7 +9,6 @@
 #include "table/lockorder.h"
 #include "table/unknownage.h"
 
-#include <QHash>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -79,11 +78,7 @@ void searchLocks(LockSearch& search)
     const LockQuery name = nameQueryOf(search.typed);
     constexpr int distanceOfName = 4;
     std::vector<RankedLock> nearest; // a heap, the farthest on top
-    QHash<QString, quint64> owners;
     visitRows(*search.rows, search.cancelled.get(), [&](const SharedLock& lock) {
-        const QString& owner = lock->extras->owner;
-        if (!owner.isEmpty() && owner.contains(search.typed, Qt::CaseInsensitive))
-            ++owners[owner];
         // A key with blanks in it is no list of words.
         const int distance = filter.accepts(*lock, search.now) ? distanceOf(*lock, readings)
             : readings.contains(lock->key)                     ? 0
@@ -105,13 +100,6 @@ void searchLocks(LockSearch& search)
     std::sort_heap(nearest.begin(), nearest.end());
     for (RankedLock& found : nearest)
         search.locks.push_back(std::move(found.lock));
-    for (auto owner = owners.cbegin(); owner != owners.cend(); ++owner)
-        search.holders.push_back({ owner.key(), owner.value() });
-    std::ranges::sort(search.holders, [](const FoundHolder& one, const FoundHolder& other) {
-        return one.locks != other.locks ? one.locks > other.locks : one.owner < other.owner;
-    });
-    if (search.holders.size() > search.limit)
-        search.holders.resize(search.limit);
 }
 
 void countFigures(LockCensus& census)

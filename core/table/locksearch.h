@@ -12,24 +12,17 @@
 
 namespace lockscope {
 
-/// A holder by what its token tells, or by the token.
-struct FoundHolder {
-    QString owner;
-    quint64 locks = 0;
-};
-
 /// Looks for what somebody types a part of, to be run in any thread while the owner of the rows goes on writing them.
 struct LockSearch {
     std::shared_ptr<const LockRows> rows;
     QString typed; ///< as in the table's filter
     SteadyTime now {};
-    size_t limit = 12; ///< of locks, and of holders
+    size_t limit = 12; ///< of locks
     std::shared_ptr<std::atomic_bool> cancelled = std::make_shared<std::atomic_bool>(false);
 
     // The result; unspecified once cancelled.
     std::vector<SharedLock> locks; ///< the nearest first: that very key, keys that begin so, shorter ones
     quint64 lockCount = 0; ///< of all that fit
-    std::vector<FoundHolder> holders; ///< whose owner has it in it; those with most locks first
 };
 
 /// Fills the result. Takes the rows' mutex for slices well under a millisecond.

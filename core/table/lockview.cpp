@@ -274,7 +274,8 @@ const LockRecord& LockView::placedNext(quint32 slot) const
     return m_flags[slot] & Resting ? placed(slot) : *m_rows->at(slot);
 }
 
-LockArrangement LockView::beginArrangement(const LockFilter& filter, LockSort sort, SteadyTime now)
+LockArrangement LockView::beginArrangement(
+    const LockFilter& filter, LockSort sort, SteadyTime now, ListGrouping grouping)
 {
     if (m_arrangementCancelled)
         *m_arrangementCancelled = true;
@@ -287,8 +288,46 @@ LockArrangement LockView::beginArrangement(const LockFilter& filter, LockSort so
     useBriefNames(arrangement.filter);
     arrangement.order = LockOrder(sort);
     arrangement.now = now;
+    if (grouping != ListGrouping::None)
+        arrangement.grouper = std::make_shared<LockGrouper>(grouping);
     m_arrangementCancelled = arrangement.cancelled;
     return arrangement;
+}
+
+LockView::Pending LockView::pending(SteadyTime now) const
+{
+    constexpr size_t mostSlots = 10'000;
+    constexpr size_t mostEntering = 1000;
+    LockGrouper* grouper = m_order.grouper();
+    Pending pending;
+    size_t unread = m_dirty.size();
+    while (unread > 0 && m_dirty.size() - unread < mostSlots && pending.entering.size() < mostEntering) {
+        const quint32 slot = m_dirty[--unread];
+        const LockRecord* current = m_rows->at(slot);
+        const bool isShown = m_flags[slot] & InOrder;
+        const bool passes = current && m_filter.accepts(*current, now);
+        if (isShown && passes && placed(slot).id == current->id)
+            continue;
+
+        if (isShown && !(m_flags[slot] & Resting))
+            --pending.growth[m_order.groupOf(slot)];
+        if (passes) {
+            pending.entering.push_back({ current->id, grouper ? grouper->numberOf(*current) : quint16(0) });
+            ++pending.growth[pending.entering.back().group];
+        }
+    }
+    pending.isComplete = unread == 0;
+    return pending;
+}
+
+QHash<quint16, qsizetype> LockView::ghostsByGroup() const
+{
+    QHash<quint16, qsizetype> ghosts;
+    for (const LockId& id : m_resting) {
+        if ((m_flags[id.slot] & Resting) && placed(id.slot).id == id)
+            ++ghosts[m_order.groupOf(id.slot)];
+    }
+    return ghosts;
 }
 
 LockViewPlan LockView::plan(SteadyTime now)

@@ -49,6 +49,17 @@ public:
     [[nodiscard]] bool hasPendingStructure() const { return !m_dirty.empty(); }
     /// Locks whose change is not shown, or not in its place, yet.
     [[nodiscard]] qsizetype pendingCount() const { return qsizetype(m_dirty.size()); }
+    /// What the next plan will do to the locks that changed last. Its cost is bounded.
+    struct Pending {
+        struct Lock {
+            LockId id;
+            quint16 group = 0;
+        };
+        std::vector<Lock> entering {}; ///< locks without a row
+        QHash<quint16, qsizetype> growth {}; ///< of the number of locks, by group number
+        bool isComplete = true; ///< false: more locks may be waiting
+    };
+    [[nodiscard]] Pending pending(SteadyTime now) const;
     [[nodiscard]] LockViewPlan plan(SteadyTime now);
     /// `observer`, if any, is called for each step.
     void carryOut(LockViewPlan plan, RowObserver* observer = nullptr);
@@ -56,7 +67,8 @@ public:
     // Filter and sort.
     [[nodiscard]] const LockFilter& filter() const { return m_filter; } ///< in force
     /// A job to be given to arrange() and then to adopt(); a later one makes it void.
-    [[nodiscard]] LockArrangement beginArrangement(const LockFilter& filter, LockSort sort, SteadyTime now);
+    [[nodiscard]] LockArrangement beginArrangement(
+        const LockFilter& filter, LockSort sort, SteadyTime now, ListGrouping grouping = ListGrouping::None);
     /// Merges in what changed since the job began; carry the plan out at once.
     [[nodiscard]] LockViewPlan adopt(LockArrangement&& arrangement, SteadyTime now);
     /// Asks the filter again for `count` slots from `fromSlot` on, for what time alone changed; returns the slot to go
@@ -74,6 +86,10 @@ public:
     [[nodiscard]] qsizetype rowOf(LockId id) const; ///< -1 when not shown
     /// Its row after the plan, -1 if it will have none; only for bulk plans.
     [[nodiscard]] qsizetype rowOf(LockId id, const LockViewPlan& plan) const;
+    /// Null without groups. With one, the rows of a group follow each other.
+    [[nodiscard]] const LockGrouper* grouper() const { return m_order.grouper(); }
+    [[nodiscard]] quint16 groupAt(qsizetype row) const { return m_order.groupOf(m_order.rows()[size_t(row)]); }
+    [[nodiscard]] QHash<quint16, qsizetype> ghostsByGroup() const; ///< only of the ghosts that are kept
     /// Shown, but no longer among the living.
     [[nodiscard]] bool isGhost(qsizetype row) const;
     [[nodiscard]] qsizetype ghostCount() const { return m_traces.endingCount(); }

@@ -4,22 +4,23 @@
 // of a force-release meanwhile (G8), and whether the table is right when the traffic has ended.
 // Usage: bench_live [locks] [seconds] [changes a second]
 // LOCKSCOPE_BENCH_WINDOW sets the size of the window (1600x1000).
-// LOCKSCOPE_BENCH_VIEW selects what is measured: `table` (the default), `tree`, which is the default page, or `search`,
-// which starts at that page and keeps typing and clearing a search.
-#include "base/platform/tuning.h"
+// LOCKSCOPE_BENCH_VIEW selects what is measured: `table` (the flat list, by default), `groups` (by lock group),
+// `holders` (by holder), `expanded` (by lock group, with every group expanded), or `search`, which keeps typing and
+// clearing a search.
+
 #include "bench/benchreport.h"
 #include "common/settings.h"
 #include "deployment/livedeployment.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "monitor/locktree.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
 #include "ui/tabinshell.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QEventLoop>
 #include <QProcess>
 #include <QScrollBar>
@@ -189,11 +190,17 @@ bool Live::load()
     choice.matches = { "lock:*" };
     QElapsedTimer timer;
     timer.start();
-    m_window.registry().action(ActionId::ShowMonitor)->setChecked(m_view != u"table");
+    const ListGrouping grouping = m_view == u"holders" ? ListGrouping::Holder
+        : m_view == u"groups" || m_view == u"expanded" ? ListGrouping::LockGroup
+                                                       : ListGrouping::None;
+    m_window.findChild<QComboBox*>(QStringLiteral("grouping"))->setCurrentIndex(int(grouping));
     m_window.connectTo(choice);
     const bool whole = QTest::qWaitFor(
-        [this] { return m_window.status().completeness.complete && m_window.model()->rowCount() >= int(m_locks); },
+        [this] { return m_window.status().completeness.complete && m_window.model()->liveRowCount() >= m_locks; },
         180'000);
+    for (const QList<ListSection> all = m_window.model()->rows().sections().sections();
+         const ListSection& section : all)
+        m_window.model()->setExpanded(section.group, m_view == u"expanded");
     const double seconds = double(timer.nsecsElapsed()) * 1e-9;
     QTest::qWait(6000); // what it keeps, not what loading took
     const double after = bench::residentMb();
@@ -272,18 +279,15 @@ bool Live::run(int seconds, int changesPerSecond)
         { QStringLiteral("--traffic"), m_server.socketPath(), QString::number(m_locks), QString::number(seconds),
             QString::number(changesPerSecond) });
     FrameMeter frames(m_window.view()->viewport());
-    QWidget* tree = m_window.findChild<LockTree*>()->viewport();
-    tree->installEventFilter(&frames);
     if (m_view == u"search")
         startTyping();
     bench::WaitMeter waits;
     QScrollBar* bar = m_window.view()->verticalScrollBar();
     QTimer scroll;
-    QObject::connect(&scroll, &QTimer::timeout, bar, [this, bar, tree] {
+    QObject::connect(&scroll, &QTimer::timeout, bar, [this, bar] {
         // Rows that all fit cannot be scrolled, so they are painted again instead.
-        QWidget* shown = tree->isVisible() ? tree : m_window.view()->viewport();
-        if (shown == tree || bar->value() == bar->maximum())
-            shown->update();
+        if (bar->value() == bar->maximum())
+            m_window.view()->viewport()->update();
         else
             bar->setValue(bar->value() + 37);
     });
@@ -303,6 +307,7 @@ bool Live::run(int seconds, int changesPerSecond)
     release.stop();
     m_typing.stop();
     m_window.filterBar()->setText({});
+    m_window.model()->setGrouping(ListGrouping::None);
     // The comparison below holds up whatever is still on its way.
     (void)QTest::qWaitFor([this] { return m_asked == 0; }, 10'000);
     const QList<QByteArray> told = traffic.readAllStandardOutput().trimmed().split(' ');
@@ -322,8 +327,8 @@ bool Live::run(int seconds, int changesPerSecond)
         { QStringLiteral("releases"), qint64(m_releases.size()) },
         { QStringLiteral("release_p50_ms"), bench::median(m_releases) } };
     return bench::report(m_view == u"table" ? "G5 and G8 traffic while rows are scrolled"
-            : m_view == u"tree"             ? "traffic in the tree"
-                                            : "traffic while a search is typed",
+            : m_view == u"search"           ? "traffic while a search is typed"
+                                            : "traffic in the grouped list",
         values,
         { { "changes a second", told.value(0).toDouble() / std::max(took, 0.001), 0.97 * changesPerSecond,
               bench::Goal::Kind::AtLeast },

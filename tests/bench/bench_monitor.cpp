@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The CPU time of the real program while it shows 200 active lock groups, offscreen. The server has default settings.
 // Each group has one acquisition a second, and each hold lasts half a second. The window records and evaluates alerts,
-// as it does by default.
+// as it does by default. LOCKSCOPE_BENCH_VIEW=groups measures the list grouped by lock group.
 #include "bench/benchreport.h"
 #include "bench/processcpu.h"
 #include "deployment/recordingplace.h"
@@ -12,6 +12,7 @@
 
 #include <QCoreApplication>
 #include <QProcess>
+#include <QSettings>
 #include <QTemporaryDir>
 #include <QUuid>
 
@@ -65,6 +66,10 @@ int main(int argc, char** argv)
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.path()));
     qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()));
+    if (qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW") == u"groups") {
+        QSettings settings(home.filePath(QStringLiteral("lockscope/lockscope.ini")), QSettings::IniFormat);
+        settings.setValue(QStringLiteral("window/panels"), QByteArray(R"({"monitor":true})"));
+    }
     QProcess program;
     program.start(guiPath(), { (*server)->spec().redactedUri() });
     if (!program.waitForStarted())

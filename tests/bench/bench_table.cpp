@@ -27,6 +27,7 @@ public:
     void dataChanged();
     void arrangements();
     void painting();
+    void grouped(ListGrouping grouping);
 
 private:
     [[nodiscard]] LockRecord lock(quint32 slot);
@@ -196,6 +197,32 @@ void TableBench::arrangements()
     arrangement("G6 table, unfilter", filter(""));
 }
 
+/// With every group expanded, which is the most work.
+void TableBench::grouped(ListGrouping grouping)
+{
+    const QByteArray name = grouping == ListGrouping::Holder ? "table by holder, " : "table by lock group, ";
+    arrangement(QByteArray(name + "grouping").constData(), [&] { m_model.setGrouping(grouping); });
+    for (const QList<ListSection> all = m_model.rows().sections().sections(); const ListSection& section : all)
+        m_model.setExpanded(section.group, true);
+
+    std::vector<double> changes;
+    std::vector<double> screen;
+    for (int i = 0; i < 60; ++i) {
+        LockDelta delta = traffic(2000);
+        QElapsedTimer timer;
+        timer.start();
+        m_model.apply(std::move(delta));
+        m_model.settle();
+        changes.push_back(elapsedMs(timer));
+        QCoreApplication::processEvents();
+        timer.start();
+        m_table.viewport()->repaint();
+        screen.push_back(elapsedMs(timer));
+    }
+    report(QByteArray(name + "2 000 changes with model and view").constData(), changes, 0);
+    report(QByteArray(name + "painting a screenful").constData(), screen, 6);
+}
+
 void TableBench::painting()
 {
     m_table.resize(1280, 24 * 41);
@@ -231,5 +258,7 @@ int main(int argc, char** argv)
     table.apply();
     table.dataChanged();
     table.arrangements();
+    table.grouped(ListGrouping::LockGroup);
+    table.grouped(ListGrouping::Holder);
     return missed ? 1 : 0;
 }

@@ -11,14 +11,11 @@
 namespace lockscope {
 
 /// A visible shell of 1280×800 with one unconnected tab. Its saved connections are in a temporary folder.
-/// The tab shows the table, unless the settings have a choice.
 struct TabInShell {
     TabInShell(DeploymentFactory factory, Settings& settings, const DeploymentTab::Options& options = {})
         : shell({ std::move(factory), settings, book, secrets, options })
         , window(*shell.openTab())
     {
-        if (settings.bytes(Setting::Panels).isEmpty())
-            window.registry().action(ActionId::ShowMonitor)->setChecked(false);
         shell.resize(1280, 800);
         shell.show();
     }

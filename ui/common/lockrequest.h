@@ -47,6 +47,7 @@ public:
         History,
         Release,
         Acquire, ///< proposes the key and the database of the first lock
+        Test, ///< opens the stress lab with the behavior of the first lock, or of the group
         NoteSelection, ///< without a subject: what the window's shortcuts would act on has changed
     };
     static constexpr auto eventType = QEvent::Type(QEvent::User + 1);

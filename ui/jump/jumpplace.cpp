@@ -5,7 +5,9 @@
 #include "connections/savedconnections.h"
 #include "tab/actionregistry.h"
 
+#include <QCoreApplication>
 #include <QMenu>
+#include <QPointer>
 #include <QSet>
 
 namespace lockscope {

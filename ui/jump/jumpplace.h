@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockrecord.h"
-
 #include <QIcon>
 #include <QList>
-#include <QPointer>
 #include <QString>
 
 #include <functional>
@@ -15,7 +12,6 @@ class QMenu;
 namespace lockscope {
 
 class ActionRegistry;
-class LockTableModel;
 struct LockLink;
 struct SavedConnection;
 
@@ -31,18 +27,16 @@ struct JumpPlace {
 
 [[nodiscard]] JumpPlace placeOfSaved(const SavedConnection& saved, std::function<void()> open);
 
-/// Another tab whose locks Go to searches.
+/// A tab to whose search Go to can pass the typed text.
 struct JumpTab {
     QString name;
-    QPointer<const QObject> tab; ///< null once the tab is closed; the other members are then invalid
-    const LockTableModel* model = nullptr;
-    std::function<void(LockId)> showLock; ///< switches to the tab
+    std::function<void(const QString&)> search; ///< switches to the tab; does nothing once it is closed
 };
 
 /// What Go to offers beyond the current tab.
 struct JumpScope {
     QList<JumpPlace> places;
-    QList<JumpTab> tabs;
+    QList<JumpTab> tabs; ///< the current one first
     std::function<void(const LockLink&)> openLink {}; ///< in the tab that shows its server
 };
 

@@ -296,19 +296,6 @@ void LockDetailsPanel::look()
         });
 }
 
-void LockDetailsPanel::showExplanation()
-{
-    if (!m_record)
-        return;
-    m_more->setChecked(true);
-    for (QWidget* above = m_reason->parentWidget(); above; above = above->parentWidget()) {
-        if (auto* area = qobject_cast<QScrollArea*>(above))
-            QTimer::singleShot(0, m_reason, [this, area] { area->ensureWidgetVisible(m_reason); }); // after the layout
-    }
-    m_reason->setFocus(Qt::OtherFocusReason);
-    m_reason->setSelection(0, int(m_reason->text().size()));
-}
-
 void LockDetailsPanel::refresh()
 {
     const SteadyTime now = m_session.clock().now();

@@ -50,8 +50,6 @@ public:
     /// The evidence and advice of a problem or lead, which are shown while there is no lock; empty: none.
     void setFinding(const QString& text);
     [[nodiscard]] bool hasFinding() const { return m_hasFinding; }
-    /// Puts the keyboard on the words that say why it is in its state.
-    void showExplanation();
     void look(); ///< asks the server again, at once
     [[nodiscard]] const std::optional<LockRecord>& lock() const { return m_record; }
     [[nodiscard]] bool isGone() const { return m_gone; }

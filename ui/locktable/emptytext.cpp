@@ -42,7 +42,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
         return { QCoreApplication::translate(
                      "lockscope::EmptyText", "No matches yet; %1% of the keys have not been scanned")
                      .arg(100 - pass.keysScanned * 100 / pass.keysExpected),
-            QCoreApplication::translate("lockscope::EmptyText", "Press Ctrl+K to look up a key immediately.") };
+            QCoreApplication::translate("lockscope::EmptyText", "Press Enter to look up a key immediately.") };
     const Health health = healthOf(status);
     if (reason == EmptyReason::Filtered && health == Health::Partial)
         return { QCoreApplication::translate("lockscope::EmptyText", "No matches among the keys that were read"),
@@ -50,7 +50,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (reason == EmptyReason::Filtered)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks match the filter"),
             QCoreApplication::translate("lockscope::EmptyText",
-                "Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.") };
+                "Press Esc in the filter box to clear it, or Enter to look up a key on the server.") };
     if (status.link != LinkState::Ready)
         return withoutConnection(status);
     if (health == Health::Scanning || health == Health::Rescanning)

@@ -5,6 +5,7 @@
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/recentchangepaint.h"
+#include "table/distincttext.h"
 
 #include <QFontDatabase>
 #include <QPainter>
@@ -40,15 +41,23 @@ void paintCurrentRow(QPainter& painter, const QStyleOptionViewItem& option, cons
     painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
 }
 
-QFont fixedFont(const QFont& like)
+/// A narrow column omits the address, so that the name stays whole.
+QString withoutHolderAddress(const QString& holder)
+{
+    const qsizetype open = holder.indexOf(u" (");
+    const qsizetype close = holder.indexOf(u')', open);
+    return open > 0 && close > open ? QString(holder.first(open) + holder.sliced(close + 1)) : holder;
+}
+
+} // namespace
+
+QFont LockCellDelegate::tokenFont(const QFont& like)
 {
     static const QString family = QFontDatabase::systemFont(QFontDatabase::FixedFont).family();
     QFont font = like;
     font.setFamily(family);
     return font;
 }
-
-} // namespace
 
 void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
@@ -61,6 +70,8 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const Tone tone = !lock || ending ? Tone::Neutral : lockTone(*lock);
     if (isSelected)
         painter->fillRect(option.rect, option.palette.brush(group, QPalette::Highlight));
+    else if (model->rows().groupAt(index.row()))
+        painter->fillRect(option.rect, currentColors().alternate);
     else if (tone == Tone::Danger)
         painter->fillRect(option.rect, currentColors().dangerGround);
     painter->fillRect(option.rect.x(), option.rect.bottom(), option.rect.width(), 1, hairLine(option.palette));
@@ -106,15 +117,51 @@ void LockCellDelegate::paintCell(
 {
     const auto column = LockColumn(index.column());
     const bool isHolder = column == LockColumn::Owner;
-    const bool isToken = column == LockColumn::Token || (isHolder && !cell.isOwn && cell.lock.extras->owner.isEmpty());
+    const bool isToken = column == LockColumn::Token;
     if (isToken && !cell.isSelected && !cell.ending) // muted text that also fades would be unreadable
         painter.setPen(currentColors().muted);
     const QString node = column == LockColumn::Node
         ? static_cast<const LockTableModel*>(index.model())->nodeName(cell.lock)
         : QString();
-    drawCellText(painter, option,
-        { isHolder && cell.isOwn ? ownHolderText() : lockCellText(cell.lock, column, cell.now, node), cell.rect,
-            lockColumnAlignment(column), column == LockColumn::Key ? Qt::ElideMiddle : Qt::ElideRight, isToken });
+    QString text = isHolder && cell.isOwn ? ownHolderText() : listCellText(cell.lock, column, cell.now, node);
+    if (isHolder && text.contains(u'(') && option.fontMetrics.horizontalAdvance(text) > cell.rect.width())
+        text = withoutHolderAddress(text);
+    const bool isName = isToken || isHolder || column == LockColumn::Key;
+    drawCellText(
+        painter, option, { text, cell.rect, lockColumnAlignment(column), isToken, isName ? index : QModelIndex() });
+}
+
+const QStringList& LockCellDelegate::visibleTexts(const QStyleOptionViewItem& option, const QModelIndex& index) const
+{
+    QStringList& texts = m_visibleTexts[index.column()];
+    const auto* view = qobject_cast<const QTableView*>(option.widget);
+    if (!view || !texts.isEmpty())
+        return texts;
+
+    const auto* model = static_cast<const LockTableModel*>(index.model());
+    for (int row = std::max(view->rowAt(0), 0);
+         row < model->rowCount() && view->rowViewportPosition(row) < view->viewport()->height(); ++row) {
+        if (const LockRecord* lock = model->recordAt(row))
+            texts += listCellText(*lock, LockColumn(index.column()), model->now());
+    }
+    return texts;
+}
+
+const LockCellDelegate::LaidOutText& LockCellDelegate::laidOut(const TextKey& key) const
+{
+    if (const LaidOutText* known = m_texts.object(key))
+        return *known;
+
+    const QFont font = key.isFixedWidth ? m_fixedFont : m_font.value_or(QFont());
+    const QFontMetrics metrics(font);
+    const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= key.width; };
+    const QString shown = key.differences.isEmpty() ? metrics.elidedText(key.text, Qt::ElideRight, key.width)
+                                                    : shortenedAround(key.text, key.differences, fits);
+    auto* fresh = new LaidOutText { QStaticText(shown), shown != key.text };
+    fresh->text.setTextFormat(Qt::PlainText);
+    fresh->text.prepare({}, font);
+    m_texts.insert(key, fresh);
+    return *fresh;
 }
 
 void LockCellDelegate::drawCellText(
@@ -123,19 +170,18 @@ void LockCellDelegate::drawCellText(
     if (m_font != option.font) {
         m_texts.clear();
         m_font = option.font;
-        m_fixedFont = fixedFont(option.font);
+        m_fixedFont = tokenFont(option.font);
     }
     const QFont& font = cellText.isFixedWidth ? m_fixedFont : *m_font;
-    const int look = int(cellText.elide) * 2 + (cellText.isFixedWidth ? 1 : 0);
-    const TextKey key { cellText.text, cellText.rect.width(), look };
-    const QStaticText* text = m_texts.object(key);
-    if (!text) {
-        auto* fresh = new QStaticText(QFontMetrics(font).elidedText(key.text, cellText.elide, key.width));
-        fresh->setTextFormat(Qt::PlainText);
-        fresh->prepare({}, font);
-        m_texts.insert(key, fresh);
-        text = fresh;
+
+    TextKey key { cellText.text, cellText.rect.width(), cellText.isFixedWidth };
+    if (cellText.index.isValid() && laidOut(key).isShortened) {
+        key.differences = differingPositions(key.text, visibleTexts(option, cellText.index));
+        if (key.differences.isEmpty())
+            key.differences = { key.text.size() }; // names usually end with their most specific part
     }
+    const QStaticText* text = &laidOut(key).text;
+
     const auto alignment = QStyle::visualAlignment(option.direction, cellText.alignment);
     const QSize size = text->size().toSize();
     const int x = alignment & Qt::AlignRight ? cellText.rect.right() + 1 - size.width() : cellText.rect.left();

@@ -12,8 +12,9 @@
 
 namespace lockscope {
 
-/// Paints a cell of the lock table straight from the record, without asking the model for roles: keys elided in the
-/// middle, tokens on the right, fainter and in a fixed-width font. Base of the delegates that draw more than text.
+/// Paints a cell of the lock table straight from the record, without asking the model for roles: shortened keys and
+/// tokens keep what distinguishes them, and tokens are fainter and in a fixed-width font. Base of the delegates that
+/// draw more than text.
 class LockCellDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:
@@ -21,6 +22,11 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const final;
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+    /// Call it before each frame.
+    void forgetVisibleTexts() { m_visibleTexts.clear(); }
+    /// The font of tokens in a list with this font.
+    [[nodiscard]] static QFont tokenFont(const QFont& like);
+
     /// Room between a cell's edge and what is in it, in pixels.
     static constexpr int margin = 8;
     /// What the drawn shape of a state takes before its word.
@@ -44,8 +50,8 @@ protected:
         QString text;
         QRect rect;
         Qt::Alignment alignment;
-        Qt::TextElideMode elide = Qt::ElideRight;
         bool isFixedWidth = false;
+        QModelIndex index {}; ///< valid: a shortened text must differ from those of the other rows on screen
     };
     /// One line, elided; laid out once and then kept for a while, since most cells say the same in the next frame.
     void drawCellText(QPainter& painter, const QStyleOptionViewItem& option, const CellText& cellText) const;
@@ -58,14 +64,23 @@ private:
     struct TextKey {
         QString text;
         int width = 0;
-        int look = 0; // elide mode and font
+        bool isFixedWidth = false;
+        QList<qsizetype> differences {}; // from the other rows; empty unless the text is shortened
         friend bool operator==(const TextKey&, const TextKey&) = default;
         friend size_t qHash(const TextKey& key, size_t seed = 0)
         {
-            return qHashMulti(seed, key.text, key.width, key.look);
+            return qHashMulti(seed, key.text, key.width, key.isFixedWidth, key.differences);
         }
     };
-    mutable QCache<TextKey, QStaticText> m_texts { 2000 };
+    struct LaidOutText {
+        QStaticText text;
+        bool isShortened = false;
+    };
+    [[nodiscard]] const LaidOutText& laidOut(const TextKey& key) const;
+    [[nodiscard]] const QStringList& visibleTexts(const QStyleOptionViewItem& option, const QModelIndex& index) const;
+
+    mutable QCache<TextKey, LaidOutText> m_texts { 2000 };
+    mutable QHash<int, QStringList> m_visibleTexts; // by column, until forgetVisibleTexts()
     mutable std::optional<QFont> m_font; // that they are laid out in
     mutable QFont m_fixedFont;
 };

@@ -49,14 +49,14 @@ QVariant LockCells::ofRecord(const LockRecord& lock, LockColumn column, int role
 {
     switch (role) {
     case Qt::DisplayRole:
-        return lockCellText(lock, column, now, nodeName(lock));
+        return listCellText(lock, column, now, nodeName(lock));
     case Qt::ToolTipRole:
         return lockCellTip(lock, column, m_link, now);
     case Qt::AccessibleTextRole:
-        if (column == LockColumn::State) // the first cell stands for its row
+        if (column == LockColumn::State || column == LockColumn::Key) // these cells stand for their row
             return lockSentence(lock, now);
         return QCoreApplication::translate("lockscope::LockTableModel", "%1: %2", "column title and value")
-            .arg(lockColumnTitle(column), lockCellText(lock, column, now, nodeName(lock)));
+            .arg(lockColumnTitle(column), listCellText(lock, column, now, nodeName(lock)));
     case Qt::TextAlignmentRole:
         return QVariant::fromValue(lockColumnAlignment(column));
     default:
@@ -97,6 +97,15 @@ QVariant LockCells::ofBrief(const BriefLocks::Group& group, LockColumn column, i
     default:
         return {};
     }
+}
+
+QVariant LockCells::ofMatch(const ExtraRow& match, LockColumn column, int role)
+{
+    if (role == Qt::DisplayRole)
+        return column == LockColumn::Key ? match.text : QString();
+    if (role == Qt::ToolTipRole)
+        return plainTip(match.text);
+    return role == Qt::AccessibleTextRole ? match.text : QVariant();
 }
 
 QVariant LockCells::ofHeader(LockColumn column, int role)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/changes/lockdelta.h"
-#include "table/brieflocks.h"
+#include "table/listrows.h"
 #include "table/lockcolumn.h"
 #include "table/recentchanges.h"
 
@@ -33,6 +33,7 @@ public:
     [[nodiscard]] QVariant ofLock(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const;
     [[nodiscard]] QVariant ofEnded(const LockEnding& ending, LockColumn column, int role, SteadyTime now) const;
     [[nodiscard]] static QVariant ofBrief(const BriefLocks::Group& group, LockColumn column, int role);
+    [[nodiscard]] static QVariant ofMatch(const ExtraRow& match, LockColumn column, int role);
     [[nodiscard]] static QVariant ofHeader(LockColumn column, int role);
 
 private:

@@ -56,8 +56,12 @@ QString holderText(const LockRecord& lock)
 {
     if (!lock.hasToken)
         return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "holder not readable"));
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "holder %1"))
-        .arg(lock.extras->owner.isEmpty() ? displayText(lock.token, 64) : lock.extras->owner.left(64));
+    const QString token
+        = translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "token %1")).arg(displayText(lock.token, 64));
+    if (lock.extras->owner.isEmpty())
+        return token;
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "holder %1")).arg(lock.extras->owner.left(64)) + u", "
+        + token;
 }
 
 /// All that is known of them: whoever asks who holds it asks here.
@@ -133,6 +137,12 @@ QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now
     default:
         return lockCell(lock, column, style, now, column == LockColumn::Node ? presentable(node) : node);
     }
+}
+
+QString listCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node)
+{
+    return column == LockColumn::Owner && lock.extras->owner.isEmpty() ? unknownFigure()
+                                                                       : lockCellText(lock, column, now, node);
 }
 
 QString lockSentence(const LockRecord& record, SteadyTime now)

@@ -23,11 +23,13 @@ inline constexpr int paintedTextLimit = 512;
 /// A cell's text at `now`; keys and tokens escaped and cut in the middle at paintedTextLimit. `node` is the name of
 /// the lock's server, for the Node column.
 [[nodiscard]] QString lockCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
+/// The same in the list, where the token has its own column and does not stand in for an unknown holder.
+[[nodiscard]] QString listCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
 [[nodiscard]] QString ownHolderText(); ///< instead of the holder, where this window holds the lock
 /// "lock orders:1, expired 1.2 s ago, last holder abc".
 [[nodiscard]] QString lockEndSentence(const LockEnding& ending, SteadyTime now);
 [[nodiscard]] QString lockFamilyText(FamilyId family);
-/// A whole sentence for screen readers: "lock orders:1, held, holder abc, 12.0 s left, held for 3 s".
+/// A whole sentence for screen readers: "lock orders:1, held, holder web-1, token abc, 12.0 s left, held for 3 s".
 [[nodiscard]] QString lockSentence(const LockRecord& lock, SteadyTime now);
 /// The row of a pattern of brief locks: `short-lived`, the pattern, how many are held and begin a second.
 [[nodiscard]] QString briefCellText(const BriefLocks::Group& group, LockColumn column);

@@ -25,15 +25,17 @@ namespace {
 constexpr quint8 layoutVersion = 2;
 constexpr int narrowestSection = 32;
 constexpr int widestSection = 4000;
-constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, LockColumn::Owner, LockColumn::Held,
-    LockColumn::Remaining, LockColumn::Family };
+constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, LockColumn::Owner, LockColumn::Token,
+    LockColumn::Held, LockColumn::Remaining, LockColumn::Family };
 /// In a narrow table these are left out, in this order.
-constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held };
-constexpr int squeezedCharacters = 8; // of key and holder
+constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, LockColumn::Owner };
+constexpr int squeezedCharacters = 8; // of key and token
+/// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
+constexpr quint8 knowsTokenColumn = 1;
 
 struct SavedColumn {
     QByteArray id;
-    qint32 width = 0;
+    qint32 width = 0; ///< 0: the default
     qint32 place = 0;
     bool isHidden = false;
 };
@@ -96,6 +98,20 @@ void takePresentDefault(SavedLayout& layout)
     layout.columns.clear();
 }
 
+// The table hid the token by default, so that was nobody's choice.
+void showTokenColumn(SavedLayout& layout)
+{
+    const auto token = std::ranges::find(layout.columns, QByteArray("token"), &SavedColumn::id);
+    const auto holder = std::ranges::find(layout.columns, QByteArray("owner"), &SavedColumn::id);
+    if (token == layout.columns.end() || holder == layout.columns.end() || !token->isHidden)
+        return;
+
+    const qint32 place = holder->place + 1;
+    for (SavedColumn& column : layout.columns)
+        column.place += column.place >= place ? 1 : 0;
+    *token = { token->id, 0, place, false };
+}
+
 bool read(const QByteArray& saved, SavedLayout& layout)
 {
     QDataStream stream(saved);
@@ -115,6 +131,8 @@ bool read(const QByteArray& saved, SavedLayout& layout)
         return false;
     if (version == 1 && isFormerDefault(layout))
         takePresentDefault(layout);
+    if (stream.atEnd())
+        showTokenColumn(layout);
     return true;
 }
 
@@ -216,6 +234,7 @@ QByteArray LockTableLayout::save() const
         stream << QByteArray(lockColumnSpec(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
                << isHidden;
     }
+    stream << knowsTokenColumn;
     return saved;
 }
 
@@ -238,7 +257,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
             m_header->moveSection(m_header->visualIndex(section), std::min(place++, lockColumnCount - 1));
             m_header->setSectionHidden(section, column.isHidden && section != int(LockColumn::Key));
             m_shownByItself.remove(section);
-            if (!column.isHidden) {
+            if (!column.isHidden && column.width > 0) {
                 m_header->resizeSection(section, column.width);
                 if (!isDefaultWidth(section, column.width))
                     m_sizedByHand.insert(section);
@@ -314,29 +333,30 @@ void LockTableLayout::dropColumns()
     }
 }
 
-/// Key and holder share what the other columns leave.
+/// Key and token share what the other columns leave.
 void LockTableLayout::squeeze()
 {
     constexpr int key = int(LockColumn::Key);
     constexpr int state = int(LockColumn::State);
-    constexpr int holder = int(LockColumn::Owner);
+    constexpr int token = int(LockColumn::Token);
     const auto isElastic = [this](int section) { return isShown(section) && !m_sizedByHand.contains(section); };
     if (isElastic(state) && shortage() > charactersWide(squeezedCharacters))
         m_header->resizeSection(state, narrowestSection);
     const int least = charactersWide(squeezedCharacters);
     const auto roomOfKey
         = [this] { return m_view->viewport()->width() - m_header->length() + m_header->sectionSize(key); };
-    if (isElastic(holder))
-        m_header->resizeSection(holder, std::max(least, (roomOfKey() + m_header->sectionSize(holder)) * 2 / 5));
+    if (isElastic(token))
+        m_header->resizeSection(token, std::max(least, (roomOfKey() + m_header->sectionSize(token)) * 2 / 5));
     m_header->resizeSection(key, std::max(least, roomOfKey()));
 }
 
 void LockTableLayout::giveWay(int missing)
 {
+    constexpr int token = int(LockColumn::Token);
     QList<int> elastic;
     int room = 0;
     for (int i = 0; i < lockColumnCount; ++i) {
-        if (i == int(LockColumn::Key) || !isShown(i) || m_sizedByHand.contains(i))
+        if (i == int(LockColumn::Key) || i == token || !isShown(i) || m_sizedByHand.contains(i))
             continue;
         elastic += i;
         room += wantedWidth(i) - leastWidth(i);
@@ -346,6 +366,10 @@ void LockTableLayout::giveWay(int missing)
         const int give = wantedWidth(section) - leastWidth(section);
         m_header->resizeSection(section, wantedWidth(section) - int(share * give));
     }
+
+    // The token gives way last.
+    if (isShown(token) && !m_sizedByHand.contains(token))
+        m_header->resizeSection(token, std::max(leastWidth(token), wantedWidth(token) - std::max(missing - room, 0)));
 }
 
 // A section that is being hidden has lost its width first.
@@ -364,7 +388,8 @@ int LockTableLayout::leastWidth(int section) const
     const auto column = LockColumn(section);
     const QFontMetrics metrics = m_view->fontMetrics();
     const int duration = CountdownDelegate::labelWidth(metrics) + 2 * LockCellDelegate::margin;
-    const int needed = column == LockColumn::Remaining ? duration
+    constexpr int shortestBar = 30; // with its gap
+    const int needed = column == LockColumn::Remaining ? duration + shortestBar
         : column == LockColumn::Held                   ? duration + metrics.horizontalAdvance(QStringLiteral("≥ "))
                                                        : 0;
     return std::max(needed, charactersWide(lockColumnSpec(column).window.least));
@@ -380,6 +405,11 @@ bool LockTableLayout::isDefaultWidth(int section, int width) const
 
 int LockTableLayout::wantedWidth(int section) const
 {
+    if (section == int(LockColumn::Token) && !m_sizedByHand.contains(section)) {
+        const QFontMetrics metrics(LockCellDelegate::tokenFont(m_view->font()));
+        return metrics.horizontalAdvance(QStringLiteral("00000000-0000-0000-0000-0000000000000"))
+            + 2 * LockCellDelegate::margin; // a UUID, and a little more
+    }
     return m_sizedByHand.contains(section)
         ? m_header->sectionSize(section)
         : std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));

@@ -15,8 +15,8 @@ namespace lockscope {
 
 /// Widths, order and visibility of the table's columns, and the sort indicator. Until the operator gives the Key column
 /// a width, it takes what the others leave; where that is little, those without a width of the operator's give way.
-/// In a narrow table, Library and then Held for are left out and State shrinks to its symbol, so that key, holder and
-/// TTL stay visible.
+/// In a narrow table, Library, Held for and then Holder are left out and State shrinks to its symbol, so that key,
+/// token and TTL stay visible.
 class LockTableLayout final : public QObject {
     Q_OBJECT
 public:

@@ -3,6 +3,7 @@
 
 #include "base/async/workerpool.h"
 #include "families/familyregistry.h"
+#include "locktable/grouprows.h"
 #include "locktable/lockcells.h"
 #include "table/lockview.h"
 
@@ -19,6 +20,7 @@ namespace {
 
 // More rows than these are sorted and filtered in a worker.
 constexpr qsizetype workerLimit = 50'000;
+constexpr qsizetype groupedWorkerLimit = 5000; // finding a lock's group takes longer than sorting it
 // More changes than these are not placed one by one, but by sorting all anew: a worker does most of that, yet taking
 // its work over costs more than placing some thousands.
 constexpr qsizetype pendingLimit = 20'000;
@@ -28,6 +30,7 @@ constexpr qsizetype largeTable = 200'000;
 constexpr auto largeStructureInterval = 50ms;
 constexpr auto ghostInterval = 250ms;
 constexpr auto briefInterval = 1s;
+constexpr auto recountInterval = 250ms;
 // Time-dependent filters: once a second all rows, in slices that fit between two frames.
 constexpr auto reviewInterval = 1s;
 constexpr auto reviewPause = 16ms;
@@ -42,9 +45,13 @@ public:
     void structureSoon();
     void changeStructure(bool evenIfHeld = false);
     void announce(LockViewPlan plan);
-    void beforeRemoval(const RowRun& rows) override { q->beginRemoveRows({}, int(rows.first), int(rows.last())); }
+    void relayOut(qsizetype mostNewRows, const std::function<void()>& change);
+    void setRowCount(qsizetype count);
+    void appendRows(qsizetype count, const std::function<void()>& append);
+    void expandGroupsOf(const QList<LockId>& ids);
+    void beforeRemoval(const RowRun& run) override { q->beginRemoveRows({}, int(run.first), int(run.last())); }
     void afterRemoval() override { q->endRemoveRows(); }
-    void beforeInsertion(const RowRun& rows) override { q->beginInsertRows({}, int(rows.first), int(rows.last())); }
+    void beforeInsertion(const RowRun& run) override { q->beginInsertRows({}, int(run.first), int(run.last())); }
     void afterInsertion() override { q->endInsertRows(); }
     void beforePermutation(const LockViewPlan& plan) override;
     void afterPermutation() override;
@@ -56,18 +63,27 @@ public:
     void reviewNext();
     void expireGhosts();
     void reviewBrief();
-    void showBrief(std::vector<BriefLocks::Group> groups);
+    void showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras);
+    void removeExtras(ExtraRow::Kind kind);
+    void recount();
+    void scheduleRecounts();
+    void applyBriefFolding();
 
     LockTableModel* q;
     const Clock& clock;
     LockView view;
+    ListRows rows { view };
+    GroupRows groupRows;
     LockFilter filter; // as asked for; the view's may lag behind
     LockSort sort;
+    ListGrouping grouping = ListGrouping::None;
+    std::function<QList<LockId>()> keptVisible;
     QTimer structureTimer;
     QTimer reviewTimer;
     QTimer ghostTimer;
     QTimer briefTimer;
-    std::vector<BriefLocks::Group> brief; // their rows, behind those of the view
+    QTimer recountTimer;
+    std::optional<qsizetype> paddedCount; // the row count during relayOut()
     QElapsedTimer sinceStructure;
     quint64 generation = 0; // of the arrangement that is awaited
     quint32 reviewSlot = 0;
@@ -75,6 +91,8 @@ public:
     const FamilyRegistry* families = &FamilyRegistry::instance(); // by which the rows were arranged
     QModelIndexList movedFrom; // the persistent indexes during a permutation
     QModelIndexList movedTo;
+    bool foldsBrief = false;
+    bool hasNewGroups = false; // which get their rows with the next change of structure
     bool isStill = false;
     bool isFrozen = false;
     bool isArranging = false;
@@ -92,11 +110,13 @@ LockTableModel::Private::Private(LockTableModel* model, const Clock& clock_)
     QObject::connect(&ghostTimer, &QTimer::timeout, q, [this] { expireGhosts(); });
     briefTimer.setInterval(briefInterval);
     QObject::connect(&briefTimer, &QTimer::timeout, q, [this] { reviewBrief(); });
+    recountTimer.setInterval(recountInterval);
+    QObject::connect(&recountTimer, &QTimer::timeout, q, [this] { recount(); });
 }
 
 void LockTableModel::Private::structureSoon()
 {
-    if (isStill || isFrozen || !view.hasPendingStructure())
+    if (isStill || isFrozen || !(view.hasPendingStructure() || hasNewGroups))
         return;
     const bool isLarge = view.totalCount() > largeTable;
     const auto interval = isLarge ? largeStructureInterval : structureInterval;
@@ -110,7 +130,8 @@ void LockTableModel::Private::structureSoon()
 void LockTableModel::Private::changeStructure(bool evenIfHeld)
 {
     structureTimer.stop();
-    if (((isStill || isFrozen) && !evenIfHeld) || !view.hasPendingStructure())
+    const bool hasUnplacedRows = hasNewGroups || rows.hasNewcomers();
+    if (((isStill || isFrozen) && !evenIfHeld) || !(view.hasPendingStructure() || hasUnplacedRows))
         return;
     if (view.pendingCount() > pendingLimit) {
         if (!isArranging)
@@ -119,15 +140,129 @@ void LockTableModel::Private::changeStructure(bool evenIfHeld)
     }
     sinceStructure.start();
     LockViewPlan plan = view.plan(clock.now());
-    if (!plan.isEmpty())
+    if (!plan.isEmpty() || hasUnplacedRows)
         announce(std::move(plan));
 }
 
 void LockTableModel::Private::announce(LockViewPlan plan)
 {
+    hasNewGroups = false;
+    const bool isFlat = !view.grouper() && !rows.sections().isGrouped() && !rows.hasNewcomers();
+    if (isFlat) {
+        Q_EMIT q->structureAboutToChange();
+        view.carryOut(std::move(plan), this);
+        rows.update();
+        Q_EMIT q->structureChanged();
+        Q_EMIT q->countsChanged();
+        return;
+    }
+
+    const bool isRearrangement = plan.isRearrangement;
+    const auto locks = qsizetype(isRearrangement ? plan.next.size() : plan.entering.size());
+    const qsizetype mostLockRows = isRearrangement ? std::max<qsizetype>(locks - rows.sections().rowCount(), 0) : locks;
+    const QList<LockId> kept = isRearrangement && keptVisible ? keptVisible() : QList<LockId>();
+    relayOut(mostLockRows + std::min(locks, LockGrouper::mostGroups + 1) + rows.sections().mostIdleRows(), [&] {
+        view.carryOut(std::move(plan));
+        expandGroupsOf(kept);
+        rows.update();
+    });
+}
+
+// The new rows are known only after the change, but Qt must hear of them before it. So blank rows are appended first,
+// and those that were not needed are removed afterwards.
+void LockTableModel::Private::relayOut(qsizetype mostNewRows, const std::function<void()>& change)
+{
     Q_EMIT q->structureAboutToChange();
-    view.carryOut(std::move(plan), this);
+    paddedCount = rows.count();
+    setRowCount(rows.count() + mostNewRows);
+
+    Q_EMIT q->layoutAboutToBeChanged({}, QAbstractItemModel::VerticalSortHint);
+    movedFrom = q->persistentIndexList();
+    QHash<int, ListRows::Identity> identities;
+    for (const QModelIndex& index : std::as_const(movedFrom))
+        identities.insert(index.row(), rows.identityAt(index.row()));
+    change();
+    for (const QModelIndex& index : std::as_const(movedFrom)) {
+        const qsizetype row = rows.rowOf(identities.value(index.row()));
+        movedTo.append(row < 0 || row >= *paddedCount ? QModelIndex() : q->createIndex(int(row), index.column()));
+    }
+    afterPermutation();
+
+    setRowCount(rows.count());
+    paddedCount.reset();
     Q_EMIT q->structureChanged();
+    Q_EMIT q->countsChanged();
+}
+
+void LockTableModel::Private::setRowCount(qsizetype count)
+{
+    const qsizetype before = paddedCount.value_or(count);
+    if (count > before) {
+        beforeInsertion({ before, count - before });
+        paddedCount = count;
+        afterInsertion();
+    } else if (count < before) {
+        beforeRemoval({ count, before - count });
+        paddedCount = count;
+        afterRemoval();
+    }
+}
+
+void LockTableModel::Private::appendRows(qsizetype count, const std::function<void()>& append)
+{
+    if (count == 0)
+        return;
+    beforeInsertion({ rows.count(), count });
+    append();
+    afterInsertion();
+}
+
+void LockTableModel::Private::expandGroupsOf(const QList<LockId>& ids)
+{
+    for (const LockId& id : ids) {
+        if (const qsizetype row = view.grouper() ? view.rowOf(id) : -1; row >= 0)
+            rows.sections().setExpanded(view.grouper()->group(view.groupAt(row)), true);
+    }
+}
+
+void LockTableModel::Private::scheduleRecounts()
+{
+    if (!isStill && grouping == ListGrouping::None)
+        recountTimer.stop();
+    else if (!recountTimer.isActive())
+        recountTimer.start();
+}
+
+// Groups fold their short-lived locks anyway.
+void LockTableModel::Private::applyBriefFolding()
+{
+    const bool folds = foldsBrief && grouping == ListGrouping::None;
+    view.foldBrief(folds);
+    if (folds)
+        briefTimer.start();
+    else
+        briefTimer.stop();
+    removeExtras(ExtraRow::Kind::Brief);
+    rearrange();
+}
+
+void LockTableModel::Private::recount()
+{
+    if (isFrozen || isArranging)
+        return;
+    // The groups that filled the table of numbers may be gone, like the workers of earlier deployments.
+    const bool hasStaleNumbers
+        = view.grouper() && view.grouper()->isFull() && rows.sections().sections().size() < LockGrouper::mostGroups / 2;
+    if (hasStaleNumbers && !isStill)
+        return rearrange();
+
+    const QList<ListSection> missing = rows.countWaiting(clock.now());
+    const bool isLastPart = rows.count() == rows.sections().rowCount();
+    appendRows(isStill && isLastPart ? missing.size() : 0, [&] {
+        for (const ListSection& section : missing)
+            rows.sections().append(section);
+    });
+    announceValues(0, q->rowCount() - 1);
     Q_EMIT q->countsChanged();
 }
 
@@ -161,9 +296,9 @@ void LockTableModel::Private::announceValues(int first, int last)
 
 void LockTableModel::Private::rearrange()
 {
-    LockArrangement job = view.beginArrangement(filter, sort, clock.now());
+    LockArrangement job = view.beginArrangement(filter, sort, clock.now(), grouping);
     const quint64 mine = ++generation;
-    if (view.totalCount() <= workerLimit) {
+    if (view.totalCount() <= (grouping == ListGrouping::None ? workerLimit : groupedWorkerLimit)) {
         arrange(job);
         arrangementFinished(mine, std::move(job));
         return;
@@ -218,29 +353,28 @@ void LockTableModel::Private::reviewBrief()
     if (isFrozen)
         return;
     view.reviewBrief(clock.now());
-    showBrief(filter.isEmpty() ? view.brief().groups() : std::vector<BriefLocks::Group>());
+    QList<ExtraRow> brief;
+    for (const BriefLocks::Group& group : filter.isEmpty() ? view.brief().groups() : std::vector<BriefLocks::Group>())
+        brief.append({ .kind = ExtraRow::Kind::Brief, .brief = group });
+    showExtras(ExtraRow::Kind::Brief, brief);
     structureSoon();
 }
 
-// They come and go at the end, and seldom: what changes is mostly their figures.
-void LockTableModel::Private::showBrief(std::vector<BriefLocks::Group> groups)
+void LockTableModel::Private::showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras)
 {
-    if (groups == brief)
-        return;
-    const auto first = int(view.rowCount());
-    const auto before = int(brief.size());
-    const auto after = int(groups.size());
-    if (after < before) {
-        q->beginRemoveRows({}, first + after, first + before - 1);
-        brief.resize(size_t(after));
-        q->endRemoveRows();
-    } else if (after > before) {
-        q->beginInsertRows({}, first + before, first + after - 1);
-        brief.resize(size_t(after));
-        q->endInsertRows();
-    }
-    brief = std::move(groups);
-    announceValues(first, first + after - 1);
+    if (!isStill && !rows.hasSameExtras(kind, extras))
+        return relayOut(extras.size(), [&] { rows.setExtras(kind, extras); });
+
+    const QList<ExtraRow> added = rows.refreshExtras(kind, extras);
+    appendRows(added.size(), [&] { rows.append(added); });
+    if (!extras.isEmpty() || isStill)
+        announceValues(int(rows.sections().rowCount()), q->rowCount() - 1);
+}
+
+void LockTableModel::Private::removeExtras(ExtraRow::Kind kind)
+{
+    if (!rows.hasSameExtras(kind, {}))
+        relayOut(0, [&] { rows.setExtras(kind, {}); });
 }
 
 LockTableModel::LockTableModel(const Clock& clock, QObject* parent)
@@ -264,15 +398,18 @@ void LockTableModel::apply(LockDelta&& delta)
         beginResetModel();
         d->structureTimer.stop();
         d->view.clear();
-        d->brief.clear();
+        d->rows.clear();
         ++d->generation;
         d->setArranging(false);
         endResetModel();
         d->reviewSlot = 0;
     }
-    const auto rows = d->view.absorb(std::move(delta), d->clock.now());
-    if (rows)
-        d->announceValues(rows->first, rows->second);
+    const LockView::ChangedRows changed = d->view.absorb(std::move(delta), d->clock.now());
+    const ListSections& sections = d->rows.sections();
+    if (changed && !sections.isGrouped())
+        d->announceValues(changed->first, changed->second);
+    else if (changed && sections.rowCount() > sections.sections().size()) // a group is expanded
+        d->announceValues(0, rowCount() - 1);
     if (d->view.ghostCount() > 0 && !d->ghostTimer.isActive())
         d->ghostTimer.start();
     if (mustArrange)
@@ -287,10 +424,33 @@ void LockTableModel::apply(LockDelta&& delta)
 
 void LockTableModel::setStill(bool still)
 {
-    const bool wasStill = d->isStill;
-    d->isStill = still;
-    if (wasStill && !still)
+    const bool wasStill = std::exchange(d->isStill, still);
+    d->scheduleRecounts();
+    if (wasStill && !still) {
         d->changeStructure();
+        (void)d->rows.countWaiting(now());
+        Q_EMIT countsChanged();
+    }
+}
+
+void LockTableModel::admitWaiting(const ListRows::Vacancies& vacancies, bool mayAppend)
+{
+    const qsizetype waiting = d->isStill && !d->isFrozen ? d->rows.waitingCount() : 0;
+    if (waiting == 0)
+        return;
+
+    Q_EMIT structureAboutToChange();
+    const QList<ExtraRow> appended = d->rows.admitWaiting(vacancies, mayAppend, now());
+    d->appendRows(appended.size(), [&] { d->rows.append(appended); });
+    d->announceValues(0, rowCount() - 1);
+    Q_EMIT structureChanged();
+    Q_EMIT countsChanged();
+}
+
+void LockTableModel::settle()
+{
+    if (!d->isFrozen)
+        d->changeStructure(true);
 }
 
 bool LockTableModel::isStill() const { return d->isStill; }
@@ -311,27 +471,78 @@ qsizetype LockTableModel::heldBackCount() const { return d->view.pendingCount();
 
 void LockTableModel::setFilter(const LockFilter& filter)
 {
-    d->filter = filter;
+    if (std::exchange(d->filter, filter).isEmpty() != filter.isEmpty())
+        d->rows.sections().forgetExpansions();
+    d->removeExtras(ExtraRow::Kind::Match);
     if (!filter.isEmpty())
-        d->showBrief({});
+        d->removeExtras(ExtraRow::Kind::Brief);
     d->rearrange();
 }
 
 void LockTableModel::foldBrief(bool fold)
 {
-    d->view.foldBrief(fold);
-    if (fold)
-        d->briefTimer.start();
-    else
-        d->briefTimer.stop();
-    d->showBrief({});
-    d->rearrange();
+    d->foldsBrief = fold;
+    d->applyBriefFolding();
 }
+
+void LockTableModel::setGrouping(ListGrouping grouping)
+{
+    if (std::exchange(d->grouping, grouping) == grouping)
+        return;
+    d->rows.sections().forgetExpansions();
+    d->scheduleRecounts();
+    d->applyBriefFolding();
+}
+
+ListGrouping LockTableModel::grouping() const { return d->grouping; }
+
+void LockTableModel::setExpanded(const ListGroup& group, bool isExpanded)
+{
+    const ListGroup wanted = group; // the reference may be into a row
+    if (isExpanded)
+        settle(); // or the group would open without the locks that it counts
+    const ListSection* section = d->rows.sections().sectionOf(wanted);
+    if (!section || section->isExpanded == isExpanded)
+        return;
+    d->relayOut((isExpanded ? section->lockRows : 0) + d->rows.sections().mostIdleRows(), [&] {
+        d->rows.sections().setExpanded(wanted, isExpanded);
+        d->rows.update();
+    });
+}
+
+void LockTableModel::reveal(const QList<LockId>& ids)
+{
+    if (std::ranges::all_of(ids, [this](LockId id) { return rowOf(id) >= 0; }))
+        return;
+    settle();
+    if (!d->rows.sections().isGrouped())
+        return;
+    d->relayOut(d->view.rowCount() + d->rows.sections().mostIdleRows(), [&] {
+        d->expandGroupsOf(ids);
+        d->rows.update();
+    });
+}
+
+void LockTableModel::setKeptVisible(std::function<QList<LockId>()> ids) { d->keptVisible = std::move(ids); }
+
+void LockTableModel::setKnownGroups(const QList<ListGroup>& groups)
+{
+    if (!d->rows.sections().setKnownGroups(groups) || d->grouping != ListGrouping::LockGroup)
+        return;
+    d->hasNewGroups = true;
+    d->structureSoon();
+}
+
+void LockTableModel::setMatches(const QList<ExtraRow>& matches) { d->showExtras(ExtraRow::Kind::Match, matches); }
+
+const ListRows& LockTableModel::rows() const { return d->rows; }
+
+GroupRows& LockTableModel::groupRows() const { return d->groupRows; }
 
 const BriefLocks::Group* LockTableModel::briefAt(int row) const
 {
-    const qsizetype index = row - d->view.rowCount();
-    return index >= 0 && index < qsizetype(d->brief.size()) ? &d->brief[size_t(index)] : nullptr;
+    const ExtraRow* extra = d->rows.extraAt(row);
+    return extra && extra->kind == ExtraRow::Kind::Brief ? &extra->brief : nullptr;
 }
 
 bool LockTableModel::isArranging() const { return d->isArranging; }
@@ -349,23 +560,23 @@ void LockTableModel::sort(int column, Qt::SortOrder order)
     d->rearrange();
 }
 
-const LockRecord* LockTableModel::recordAt(int row) const { return d->view.recordAt(row); }
+const LockRecord* LockTableModel::recordAt(int row) const { return d->rows.recordAt(row); }
 
 const LockRecord* LockTableModel::record(LockId id) const { return d->view.record(id); }
 
-int LockTableModel::rowOf(LockId id) const { return int(d->view.rowOf(id)); }
+int LockTableModel::rowOf(LockId id) const { return int(d->rows.rowOf(id)); }
 
 qsizetype LockTableModel::totalCount() const { return d->view.totalCount(); }
 
 qsizetype LockTableModel::stuckCount() const { return d->view.stuckCount(); }
 
-bool LockTableModel::isGhost(int row) const { return d->view.isGhost(row); }
+bool LockTableModel::isGhost(int row) const { return d->rows.isGhost(row); }
 
-const LockEnding* LockTableModel::ending(int row) const { return d->view.ending(row); }
+const LockEnding* LockTableModel::ending(int row) const { return d->rows.ending(row); }
 
-RecentChange LockTableModel::cue(int row) const { return d->view.cue(row, now()); }
+RecentChange LockTableModel::cue(int row) const { return d->rows.cue(row, now()); }
 
-qsizetype LockTableModel::liveRowCount() const { return d->view.rowCount() - d->view.ghostCount(); }
+qsizetype LockTableModel::liveRowCount() const { return d->rows.heldCount(); }
 
 void LockTableModel::setGhostTime(Milliseconds time)
 {
@@ -404,7 +615,7 @@ SteadyTime LockTableModel::now() const { return d->clock.now(); }
 
 int LockTableModel::rowCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : int(d->view.rowCount()) + int(d->brief.size());
+    return parent.isValid() ? 0 : int(d->paddedCount.value_or(d->rows.count()));
 }
 
 int LockTableModel::columnCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : lockColumnCount; }
@@ -416,7 +627,11 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
     const auto column = LockColumn(index.column());
     if (const BriefLocks::Group* group = briefAt(index.row()))
         return LockCells::ofBrief(*group, column, role);
+    if (const ListSection* section = d->rows.groupAt(index.row()))
+        return d->groupRows.data(*section, column, role);
     const LockRecord* lock = recordAt(index.row());
+    if (const ExtraRow* extra = d->rows.extraAt(index.row()); extra && !lock)
+        return LockCells::ofMatch(*extra, column, role);
     if (!lock)
         return {};
     const LockEnding* end = ending(index.row());
@@ -426,8 +641,10 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
 Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
 {
     const Qt::ItemFlags flags = QAbstractTableModel::flags(index);
-    const bool isLock = index.isValid() && recordAt(index.row()) && !isGhost(index.row());
-    return isLock ? flags : flags & ~Qt::ItemIsSelectable;
+    const int row = index.row();
+    const bool isSelectable
+        = (recordAt(row) || d->rows.groupAt(row) || d->rows.extraAt(row)) && !isGhost(row) && !briefAt(row);
+    return isSelectable ? flags : flags & ~Qt::ItemIsSelectable;
 }
 
 QVariant LockTableModel::headerData(int section, Qt::Orientation orientation, int role) const

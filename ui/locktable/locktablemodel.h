@@ -2,24 +2,26 @@
 #pragma once
 
 #include "locks/changes/lockdelta.h"
-#include "table/brieflocks.h"
+#include "table/listrows.h"
 #include "table/lockcolumn.h"
 #include "table/lockfilter.h"
-#include "table/lockgroups.h"
 #include "table/locksearch.h"
 #include "table/recentchanges.h"
 
 #include <QAbstractTableModel>
 #include <QSet>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
 
 namespace lockscope {
 
-/// The lock table for views: a thin adapter over LockView (core/table), which owns rows, order and filter. Locks that
-/// come and go within seconds have one row a pattern of names, behind all others. GUI thread.
+class GroupRows;
+
+/// The lock list for views: an adapter over LockView and ListRows (core/table), which own rows, order, filter and
+/// groups. Short-lived locks share one row for each pattern, below all others. GUI thread.
 class LockTableModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -32,6 +34,11 @@ public:
     /// Holds structure still (rows neither come, go nor move) while something is aimed at; values go on.
     void setStill(bool still);
     [[nodiscard]] bool isStill() const;
+    /// While the rows are still, shows new locks without moving any row. The next hold of a key takes that key's row.
+    /// With `mayAppend`, other locks take the free rows, or are appended.
+    void admitWaiting(const ListRows::Vacancies& vacancies, bool mayAppend);
+    /// Puts all rows in their places now, even while they are still. Does nothing while frozen.
+    void settle();
 
     /// Holds values still, too: changes are taken in behind the rows, merged by lock. Time goes on, and a lock that
     /// ends is a ghost at once. A new filter or sort shows the present, and so does the end, at once.
@@ -45,10 +52,24 @@ public:
     [[nodiscard]] LockSort sortSpec() const;
     void sort(int column, Qt::SortOrder order = Qt::AscendingOrder) override;
 
-    /// Valid until the next apply(); null beyond the end, and for a row of brief locks.
+    void setGrouping(ListGrouping grouping); ///< arranged like a filter
+    [[nodiscard]] ListGrouping grouping() const;
+    void setExpanded(const ListGroup& group, bool isExpanded);
+    /// Expands the groups of these locks.
+    void reveal(const QList<LockId>& ids);
+    /// A new filter or grouping expands the groups of the locks that this function returns.
+    void setKeptVisible(std::function<QList<LockId>()> ids);
+    /// Lock groups that have a row even while none of their locks is held.
+    void setKnownGroups(const QList<ListGroup>& groups);
+    /// Results of the search that the filter does not list, as rows below the locks.
+    void setMatches(const QList<ExtraRow>& matches);
+    [[nodiscard]] const ListRows& rows() const;
+    [[nodiscard]] GroupRows& groupRows() const;
+
+    /// Valid until the next apply(); null beyond the end, and for a row that is not a lock.
     [[nodiscard]] const LockRecord* recordAt(int row) const;
     [[nodiscard]] const LockRecord* record(LockId id) const; ///< null when it is gone; also of filtered rows
-    [[nodiscard]] int rowOf(LockId id) const; ///< -1 when gone or filtered
+    [[nodiscard]] int rowOf(LockId id) const; ///< -1 when gone, filtered or in a collapsed group
     [[nodiscard]] qsizetype totalCount() const; ///< before the filter
     [[nodiscard]] qsizetype stuckCount() const; ///< that may be stuck, before the filter
     /// Whether brief locks share rows, while there is no filter. Off at first.
@@ -58,7 +79,7 @@ public:
     [[nodiscard]] bool isGhost(int row) const;
     [[nodiscard]] const LockEnding* ending(int row) const; ///< of a ghost; else null. Valid until the next apply()
     [[nodiscard]] RecentChange cue(int row) const; ///< what has happened to it last
-    [[nodiscard]] qsizetype liveRowCount() const; ///< rows of locks that have not ended
+    [[nodiscard]] qsizetype liveRowCount() const; ///< held locks that pass the filter
     /// How long the row of a lock that ended stays; zero (the default): until the next change of structure.
     void setGhostTime(Milliseconds time);
     /// The lock of this key was or is being released by us with force.

@@ -10,14 +10,20 @@
 #include "locktable/frameclock.h"
 #include "locktable/locktablelayout.h"
 #include "locktable/locktablemodel.h"
+#include "locktable/periodpicker.h"
+#include "locktable/pointerguard.h"
 #include "locktable/recentchangepaint.h"
+#include "locktable/selectedholds.h"
 #include "locktable/statedelegate.h"
 #include "locktable/tablefreeze.h"
 #include "locktable/tablescrollbar.h"
+#include "locktable/widerowpaint.h"
 
 #include <QContextMenuEvent>
 #include <QHeaderView>
 #include <QPainter>
+#include <QPointer>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 
 #include <algorithm>
@@ -28,7 +34,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int selectionLimit = 10'000;
+constexpr int selectionLimit = SelectedHolds::mostLocks;
 constexpr auto visibleLocksInterval = 250ms;
 constexpr auto cueInterval = 50ms;
 constexpr auto stillCueFrame = 250ms; // where motion is reduced: only their ends matter
@@ -44,6 +50,10 @@ public:
     void setUpView();
     void connectModel();
     bool activate(int row); ///< whether there is something
+    bool toggleGroup(int row); ///< whether the row is a group
+    bool moveInGroups(int key); ///< whether the key is one for groups
+    void takeUserChoice();
+    void paintWideRows();
     void setRowHeight();
     void tick();
     void structureAboutToChange();
@@ -63,7 +73,8 @@ public:
     LockTableView* q;
     LockTableModel* model;
     FrameClock* clock;
-    TableFreeze* tablefreeze;
+    PointerGuard* guard = nullptr;
+    std::unique_ptr<SelectedHolds> holds;
     LockTableLayout* layout = nullptr;
     QTimer visibleTimer;
     QString emptyTitle;
@@ -82,7 +93,7 @@ LockTableView::Private::Private(LockTableView* view, LockTableModel* model_)
     : q(view)
     , model(model_)
     , clock(new FrameClock(view))
-    , tablefreeze(new TableFreeze(view))
+
 {
 }
 
@@ -93,7 +104,13 @@ void LockTableView::Private::setUpView()
     // QAbstractItemView connects this slot only to its original scroll bar.
     connect(bar, &QScrollBar::valueChanged, q, &LockTableView::verticalScrollbarValueChanged);
     q->setVerticalHeader(new EvenRowHeader(q));
-    q->setModel(model);
+    {
+        const QScopedValueRollback changing(isChanging, true); // there is no selection to remember yet
+        q->setModel(model);
+    }
+    holds = std::make_unique<SelectedHolds>(*model, *q->selectionModel());
+    new PeriodPicker(*q, *model);
+    guard = new PointerGuard(*q, *model); // last, so that it sees the events that the picker consumes
     q->setAccessibleName(tr("Locks"));
     q->setItemDelegate(new LockCellDelegate(q));
     q->setItemDelegateForColumn(int(LockColumn::State), new StateDelegate(q));
@@ -118,14 +135,18 @@ void LockTableView::Private::connectModel()
 {
     connect(model, &LockTableModel::structureAboutToChange, q, [this] { structureAboutToChange(); });
     connect(model, &LockTableModel::structureChanged, q, [this] { structureChanged(); });
+    connect(model, &QAbstractItemModel::modelAboutToBeReset, q, [this] { isChanging = true; });
     connect(model, &QAbstractItemModel::modelReset, q, [this] { structureChanged(); });
     connect(clock, &FrameClock::ticked, q, [this] { tick(); });
     // What has changed may have to be marked: the next frame comes soon, and then finds out what is needed.
     const auto frameSoon = [this] { clock->setPeriod(cueFrameTime()); };
     connect(model, &QAbstractItemModel::dataChanged, q, frameSoon);
     connect(model, &LockTableModel::structureChanged, q, frameSoon);
-    connect(tablefreeze, &TableFreeze::changed, model, &LockTableModel::setStill);
-    connect(q, &QAbstractItemView::doubleClicked, q, [this](const QModelIndex& index) { activate(index.row()); });
+    model->setKeptVisible([view = QPointer(q)] { return view ? view->selectedHolds().lockRows() : QList<LockId>(); });
+    connect(q, &QAbstractItemView::doubleClicked, q, [this](const QModelIndex& index) {
+        if (!toggleGroup(index.row()))
+            activate(index.row());
+    });
     visibleTimer.setSingleShot(true);
     visibleTimer.setInterval(visibleLocksInterval);
     connect(&visibleTimer, &QTimer::timeout, q, &LockTableView::visibleLocksChanged);
@@ -137,9 +158,59 @@ bool LockTableView::Private::activate(int row)
         Q_EMIT q->lockActivated(lock->id);
     else if (const BriefLocks::Group* group = model->briefAt(row))
         Q_EMIT q->briefActivated(QByteArray(group->pattern));
+    else if (model->rows().extraAt(row))
+        Q_EMIT q->matchActivated(row);
+    else if (model->rows().groupAt(row))
+        Q_EMIT q->groupActivated();
     else
         return false;
     return true;
+}
+
+bool LockTableView::Private::toggleGroup(int row)
+{
+    const ListSection* section = model->rows().groupAt(row);
+    if (!section)
+        return false;
+    model->setExpanded(section->group, !section->isExpanded);
+    takeUserChoice(); // a selected group stands for its locks only while it is collapsed
+    return true;
+}
+
+bool LockTableView::Private::moveInGroups(int key)
+{
+    const bool opens = key == Qt::Key_Right || key == Qt::Key_Plus;
+    const int row = q->currentIndex().row();
+    const ListSection* section = model->rows().sections().sectionAt(row);
+    if (!section || (!opens && key != Qt::Key_Left && key != Qt::Key_Minus))
+        return false;
+
+    if (section->row == row && section->isExpanded != opens)
+        toggleGroup(row);
+    else if (!opens)
+        q->setCurrentIndex(model->index(int(section->row), firstColumn()));
+    return true;
+}
+
+void LockTableView::Private::takeUserChoice()
+{
+    // One large group can be selected to read its details.
+    if (!holds->takeUserChoice() && holds->rows().size() > 1)
+        Q_EMIT q->selectionRefused(selectionLimit);
+    Q_EMIT q->selectedLocksChanged();
+}
+
+void LockTableView::Private::paintWideRows()
+{
+    QPainter painter(q->viewport());
+    const auto [first, last] = visibleRows();
+    for (int row = first; row <= last; ++row) {
+        if (model->recordAt(row))
+            continue;
+        const bool isSelected = q->selectionModel()->isSelected(model->index(row, firstColumn()));
+        paintWideRow(painter, { 0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row) }, *model,
+            row, isSelected ? q->palette().color(QPalette::HighlightedText) : QColor());
+    }
 }
 
 void LockTableView::Private::setRowHeight()
@@ -228,6 +299,7 @@ void LockTableView::Private::structureChanged()
 {
     isChanging = false;
     keepScrolled();
+    holds->followRows();
     selectionMayHaveChanged();
     currentMayHaveChanged();
     if (!visibleTimer.isActive())
@@ -317,34 +389,13 @@ LockTableView::~LockTableView() = default;
 
 QList<LockRecord> LockTableView::selectedLocks() const
 {
-    QList<int> rows;
-    const QItemSelection selection = selectionModel()->selection();
-    for (const QItemSelectionRange& range : selection) {
-        for (int row = range.top(); row <= range.bottom(); ++row)
-            rows.append(row);
-    }
-    std::sort(rows.begin(), rows.end());
-    rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
-    QList<LockRecord> locks;
-    for (const int row : std::as_const(rows)) {
-        const LockRecord* lock = d->model->recordAt(row);
-        if (lock && !d->model->isGhost(row))
-            locks.append(*lock);
-    }
-    return locks;
+    const QList<SharedLock> holds = d->holds->holds();
+    return { holds.cbegin(), holds.cend() };
 }
 
-bool LockTableView::hasLiveSelection() const
-{
-    const QItemSelection selection = selectionModel()->selection();
-    return std::any_of(selection.begin(), selection.end(), [this](const QItemSelectionRange& range) {
-        for (int row = range.top(); row <= range.bottom(); ++row) {
-            if (d->model->recordAt(row) && !d->model->isGhost(row))
-                return true;
-        }
-        return false;
-    });
-}
+SelectedHolds& LockTableView::selectedHolds() const { return *d->holds; }
+
+bool LockTableView::hasLiveSelection() const { return d->holds->hasHeldLock(); }
 
 LockId LockTableView::currentLock() const
 {
@@ -354,13 +405,69 @@ LockId LockTableView::currentLock() const
 
 void LockTableView::selectLock(LockId id)
 {
-    const int row = d->model->rowOf(id);
-    if (row < 0)
-        return;
-    const QModelIndex index = d->model->index(row, d->firstColumn());
-    selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    scrollTo(index);
+    if (const LockRecord* lock = d->model->recordAt(d->model->rowOf(id)))
+        selectHolds({ *lock });
 }
+
+void LockTableView::selectHolds(const QList<SharedLock>& holds)
+{
+    QList<LockId> ids;
+    for (const SharedLock& hold : holds.mid(0, selectionLimit))
+        ids += hold->id;
+    d->model->reveal(ids);
+
+    QList<int> rows;
+    for (const LockId& id : std::as_const(ids)) {
+        if (const int row = d->model->rowOf(id); row >= 0)
+            rows += row;
+    }
+    const QModelIndex first = d->model->index(rows.value(0, -1), d->firstColumn());
+    std::ranges::sort(rows);
+    QItemSelection selection;
+    for (qsizetype start = 0, end = 1; start < rows.size(); start = end++) {
+        while (end < rows.size() && rows.at(end) <= rows.at(end - 1) + 1)
+            ++end;
+        selection.select(d->model->index(rows.at(start), 0), d->model->index(rows.at(end - 1), lockColumnCount - 1));
+    }
+
+    {
+        const QScopedValueRollback changing(d->isChanging, true);
+        selectionModel()->setCurrentIndex(first, QItemSelectionModel::NoUpdate);
+        selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
+    }
+    d->holds->forgetAll();
+    (void)d->holds->takeUserChoice();
+    for (const SharedLock& hold : holds)
+        d->holds->replace(hold->id, hold);
+    scrollTo(first);
+    d->selectionMayHaveChanged();
+    d->currentMayHaveChanged();
+    Q_EMIT selectedLocksChanged();
+    Q_EMIT rowChosen();
+}
+
+void LockTableView::followLock(LockId id)
+{
+    const QModelIndex index = d->model->index(d->model->rowOf(id), d->firstColumn());
+    const LockRecord* lock = d->model->record(id);
+    const SharedLock selected = lock && index.isValid() ? d->holds->holdOfKey(*lock) : SharedLock();
+    if (!selected)
+        return;
+
+    // Scrolling would move the rows under the pointer.
+    setAutoScroll(!d->model->isStill());
+    {
+        const QScopedValueRollback changing(d->isChanging, true);
+        selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    }
+    setAutoScroll(true);
+    (void)d->holds->takeUserChoice();
+    d->holds->replace(id, selected);
+    d->selectionMayHaveChanged();
+    d->currentMayHaveChanged();
+}
+
+void LockTableView::releasePointer() { d->guard->release(); }
 
 std::vector<LockId> LockTableView::visibleLocks() const
 {
@@ -421,10 +528,16 @@ void LockTableView::copyKeys() const
 
 void LockTableView::selectAll()
 {
-    if (d->model->rowCount() <= selectionLimit)
-        QTableView::selectAll();
-    else
+    releasePointer();
+    d->model->settle();
+    if (d->model->liveRowCount() > selectionLimit) {
         Q_EMIT selectionRefused(selectionLimit);
+        return;
+    }
+    d->holds->forgetAll(); // a new choice, of the current holders
+    QTableView::selectAll();
+    d->takeUserChoice();
+    Q_EMIT rowChosen();
 }
 
 void LockTableView::setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command)
@@ -437,14 +550,18 @@ void LockTableView::setSelection(const QRect& rect, QItemSelectionModel::Selecti
         QTableView::setSelection(rect, command);
 }
 
-void LockTableView::keyboardSearch(const QString&) { }
+void LockTableView::keyboardSearch(const QString& search)
+{
+    if (!search.trimmed().isEmpty() && search.front().isPrint())
+        Q_EMIT typed(search);
+}
 
 void LockTableView::keyPressEvent(QKeyEvent* event)
 {
     const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier) {
         setPaused(!d->isPaused);
-    } else if (isReturn && d->activate(currentIndex().row())) {
+    } else if ((isReturn && d->activate(currentIndex().row())) || d->moveInGroups(event->key())) {
         event->accept();
     } else if (event->key() == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier) {
         const QPoint at = visualRect(currentIndex()).center();
@@ -453,30 +570,32 @@ void LockTableView::keyPressEvent(QKeyEvent* event)
     } else if (event->matches(QKeySequence::Copy)) {
         copyKeys();
     } else {
-        d->tablefreeze->keyPressed(event->key());
+        d->guard->freeze().keyPressed(event->key());
         QTableView::keyPressEvent(event);
     }
 }
 
-bool LockTableView::viewportEvent(QEvent* event)
-{
-    if (event->type() == QEvent::MouseMove && indexAt(static_cast<QMouseEvent*>(event)->pos()).isValid())
-        d->tablefreeze->pointerMoved();
-    else if (event->type() == QEvent::Leave)
-        d->tablefreeze->pointerLeft();
-    return QTableView::viewportEvent(event);
-}
-
 void LockTableView::mousePressEvent(QMouseEvent* event)
 {
-    d->tablefreeze->hold();
+    const QPoint point = event->position().toPoint();
+    const int row = rowAt(point.y());
+    const bool isPlainClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
+    d->guard->freeze().hold();
     QTableView::mousePressEvent(event);
+    if (!isPlainClick)
+        return;
+
+    // A click on a selected row chooses its current holder.
+    d->holds->forget(row);
+    if (!groupArrowRect(viewport()->rect()).contains(point) || !d->toggleGroup(row))
+        d->takeUserChoice();
+    Q_EMIT rowChosen();
 }
 
 void LockTableView::mouseReleaseEvent(QMouseEvent* event)
 {
     QTableView::mouseReleaseEvent(event);
-    d->tablefreeze->review();
+    d->guard->freeze().review();
 }
 
 void LockTableView::contextMenuEvent(QContextMenuEvent* event)
@@ -486,14 +605,17 @@ void LockTableView::contextMenuEvent(QContextMenuEvent* event)
         scrollTo(currentIndex());
         at = viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft());
     }
-    d->tablefreeze->hold();
+    d->guard->freeze().hold();
     event->accept();
     Q_EMIT lockMenuRequested(at);
 }
 
 void LockTableView::paintEvent(QPaintEvent* event)
 {
+    static_cast<LockCellDelegate*>(itemDelegate())->forgetVisibleTexts();
     QTableView::paintEvent(event);
+    if (d->model->rows().sections().isGrouped() || d->model->rowCount() > d->model->rows().sections().rowCount())
+        d->paintWideRows();
     if (d->model->rowCount() == 0) {
         if (!d->emptyTitle.isEmpty())
             d->paintEmptyText();
@@ -534,9 +656,9 @@ void LockTableView::rowsAboutToBeRemoved(const QModelIndex& parent, int start, i
 void LockTableView::selectionChanged(const QItemSelection& selected, const QItemSelection& deselected)
 {
     QTableView::selectionChanged(selected, deselected);
-    d->selectionMayHaveChanged();
     if (!d->isChanging)
-        Q_EMIT selectedLocksChanged();
+        d->takeUserChoice();
+    d->selectionMayHaveChanged();
 }
 
 void LockTableView::currentChanged(const QModelIndex& current, const QModelIndex& previous)
@@ -547,6 +669,8 @@ void LockTableView::currentChanged(const QModelIndex& current, const QModelIndex
         selectionModel()->select(current, QItemSelectionModel::Select | QItemSelectionModel::Rows);
     viewport()->update();
     d->currentMayHaveChanged();
+    if (!d->isChanging && current.row() != previous.row())
+        Q_EMIT rowChosen();
 }
 
 QModelIndex LockTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)

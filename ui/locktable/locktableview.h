@@ -12,8 +12,9 @@
 namespace lockscope {
 
 class LockTableModel;
+class SelectedHolds;
 
-/// The table of live locks: countdown bars from a frame clock, selection kept by lock and not by row, still while the
+/// The list of live locks: countdown bars from a frame clock, selection kept by lock and not by row, still while the
 /// operator aims. Does no operation itself: it says what was asked for.
 class LockTableView final : public QTableView {
     Q_OBJECT
@@ -21,10 +22,18 @@ public:
     explicit LockTableView(LockTableModel* model, QWidget* parent = nullptr);
     ~LockTableView() override;
 
-    [[nodiscard]] QList<LockRecord> selectedLocks() const; ///< as on screen at this moment, tokens included
+    [[nodiscard]] QList<LockRecord>
+    selectedLocks() const; ///< those still held, with the holders they had when selected
     [[nodiscard]] bool hasLiveSelection() const; ///< whether selectedLocks() has any; cheap
     [[nodiscard]] LockId currentLock() const; ///< invalid: none
+    [[nodiscard]] SelectedHolds& selectedHolds() const;
     void selectLock(LockId id);
+    /// Selects the rows of these locks, and remembers these very holds. The first one becomes current.
+    void selectHolds(const QList<SharedLock>& holds);
+    /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected.
+    void followLock(LockId id);
+    /// Lets the rows move although the pointer is over them, because the user has asked for other rows.
+    void releasePointer();
     [[nodiscard]] std::vector<LockId> visibleLocks() const;
     /// Holds rows and values still (Space); time and the watch go on.
     void setPaused(bool paused);
@@ -47,11 +56,15 @@ public:
 
 Q_SIGNALS:
     void currentLockChanged(lockscope::LockId id);
+    void rowChosen(); ///< the current row or the selection is another one, and not because rows have moved
     void selectionCountChanged(int count);
     void selectedLocksChanged(); ///< others are selected, as many or not
+    void typed(const QString& text); ///< for the search field
     void selectionRefused(int limit); ///< more rows than that were to be selected
     void lockActivated(lockscope::LockId id); ///< double click or Enter
     void briefActivated(const QByteArray& pattern); ///< the same on a row of brief locks
+    void matchActivated(int row); ///< the same on a match without a lock
+    void groupActivated(); ///< Enter on the current row, which is a group
     void lockMenuRequested(const QPoint& globalPosition);
     void visibleLocksChanged(); ///< at most a few times a second
     void pausedChanged(bool paused);
@@ -66,7 +79,6 @@ protected:
     void keyboardSearch(const QString& search) override;
     void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override;
     void keyPressEvent(QKeyEvent* event) override;
-    bool viewportEvent(QEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr auto longest = 5s;
 constexpr auto afterKey = 1500ms;
-constexpr auto afterMove = 3s;
+constexpr auto restingTime = 2s;
 constexpr auto stillnessInterval = 100ms;
 
 bool movesCursor(int key) { return key >= Qt::Key_Home && key <= Qt::Key_PageDown; }
@@ -40,6 +40,7 @@ void TableFreeze::keyPressed(int key)
     if (!movesCursor(key))
         return;
     m_sinceKey.start();
+    pointerLeft();
     hold();
 }
 
@@ -50,11 +51,21 @@ void TableFreeze::pointerMoved()
     m_since.start();
 }
 
-void TableFreeze::pointerLeft() { m_sinceMove.invalidate(); }
+void TableFreeze::pointerLeft()
+{
+    if (m_sinceMove.isValid())
+        m_since.start(); // a menu that opens takes the pointer
+    m_sinceMove.invalidate();
+}
+
+bool TableFreeze::isPointerResting() const
+{
+    return m_sinceMove.isValid() && Milliseconds(m_sinceMove.elapsed()) >= restingTime;
+}
 
 void TableFreeze::review()
 {
-    if (!m_isStill || (m_sinceMove.isValid() && Milliseconds(m_sinceMove.elapsed()) < afterMove))
+    if (!m_isStill || m_sinceMove.isValid())
         return;
     const bool isAiming = QGuiApplication::mouseButtons() != Qt::NoButton || QApplication::activePopupWidget()
         || (m_sinceKey.isValid() && Milliseconds(m_sinceKey.elapsed()) < afterKey);

@@ -9,9 +9,8 @@
 
 namespace lockscope {
 
-/// Whether the table has to hold still because a lock is being aimed at: while a mouse button is down, a menu is open,
-/// or the keyboard has just moved the cursor; for five seconds at most. It also holds still while the pointer moves
-/// over it.
+/// Whether a list has to hold still because the user aims at a row. It does so for as long as the pointer is over it.
+/// A pressed button, an open menu or a cursor key hold it for at most five seconds.
 class TableFreeze final : public QObject {
     Q_OBJECT
 public:
@@ -19,10 +18,13 @@ public:
 
     /// From now on, as long as a button is down or a popup is open.
     void hold();
-    /// A key that may have moved the cursor.
+    /// A key that may have moved the cursor. The user then no longer aims with the pointer.
     void keyPressed(int key);
     void pointerMoved();
     void pointerLeft();
+    /// Whether the pointer has been over the list without moving for a few seconds.
+    [[nodiscard]] bool isPointerResting() const;
+    [[nodiscard]] bool isStill() const { return m_isStill; }
     /// Looks whether it is over.
     void review();
 

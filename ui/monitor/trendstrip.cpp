@@ -8,7 +8,6 @@
 #include "monitor/trendpaint.h"
 
 #include <QHBoxLayout>
-#include <QLocale>
 #include <QPainter>
 
 namespace lockscope {
@@ -76,7 +75,7 @@ private:
             return { float(m_trends.activity().rate(1, ago).value_or(-1)), Tone::Info };
         const float value = totals[totals.size() - 1 - size_t(ago)].*m_member;
         const Tone worst = value > 0 ? urgencyTone(m_trends.activity().secondAgo(ago)->urgency) : Tone::Neutral;
-        return { value, m_member == &DeploymentSecond::held ? Tone::Info : worst };
+        return { value, worst };
     }
     [[nodiscard]] QFont valueFont() const
     {
@@ -104,26 +103,22 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     , m_trends(trends)
     , m_problems(new TrendFigure("trendProblems", tr("Problems"), trends, &DeploymentSecond::problems, this))
     , m_blocked(new TrendFigure("trendBlocked", tr("Blocked clients"), trends, &DeploymentSecond::blocked, this))
-    , m_held(new TrendFigure("trendHeld", tr("Locks held"), trends, &DeploymentSecond::held, this))
     , m_rate(new TrendFigure("trendRate", tr("Acquisitions"), trends, nullptr, this))
 {
     setAccessibleName(tr("Trends"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 12, 0);
     row->setSpacing(18);
-    for (QWidget* figure : { m_problems, m_blocked, m_held, m_rate })
+    for (QWidget* figure : { m_problems, m_blocked, m_rate })
         row->addWidget(figure);
 }
 
-void TrendStrip::refresh(const ProblemTally& tally, const WatchStatus& status, bool isRateExact)
+void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
 {
     const QString soFar = tally.state == ProblemTally::State::Incomplete ? tr("so far") : QString();
     m_problems->setValue(problemCountText(tally), urgencyTone(tally.worst), soFar);
     m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral,
         tally.isBlockedExact ? soFar : QString());
-    const Health health = healthOf(status);
-    m_held->setValue(isCurrent(health) ? QLocale().toString(status.locks) : unknownFigure(), Tone::Neutral,
-        isCurrent(health) && health != Health::Live ? tr("so far") : QString());
     showRate(isRateExact);
 }
 

@@ -9,7 +9,7 @@ namespace lockscope {
 
 class TrendFigure;
 
-/// The problems, the blocked clients, the held locks and the acquisition rate, each with its trend. GUI thread.
+/// The problems, the blocked clients and the acquisition rate, each with its trend. GUI thread.
 class TrendStrip final : public QWidget {
     Q_OBJECT
 public:
@@ -17,7 +17,7 @@ public:
     TrendStrip(const LockTrends& trends, QWidget* parent);
 
     /// `isRateExact`: no acquisition can have been missed.
-    void refresh(const ProblemTally& tally, const WatchStatus& status, bool isRateExact);
+    void refresh(const ProblemTally& tally, bool isRateExact);
 
 private:
     void showRate(bool isExact);
@@ -25,7 +25,6 @@ private:
     const LockTrends& m_trends;
     TrendFigure* m_problems;
     TrendFigure* m_blocked;
-    TrendFigure* m_held;
     TrendFigure* m_rate;
 };
 

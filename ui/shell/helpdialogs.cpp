@@ -54,7 +54,10 @@ void addTableKeys(QTreeWidget* tree)
     QTreeWidgetItem* group = tree->topLevelItem(tree->topLevelItemCount() - 1);
     const std::pair<const char*, QString> keys[] = {
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Pause or resume the table"), QStringLiteral("Space") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Show details of the selected lock"), QStringLiteral("Enter") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Open the history of the selected lock or group"),
+            QStringLiteral("Enter") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Select all listed locks"), QStringLiteral("Ctrl+A") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Expand or collapse a group"), QStringLiteral("Right, Left") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Open the lock's menu"), QStringLiteral("Shift+F10") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Clear the filter"), QStringLiteral("Esc") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Switch to saved views 1 to 9"),

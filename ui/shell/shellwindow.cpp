@@ -419,15 +419,18 @@ JumpScope ShellWindow::jumpScope()
     JumpScope scope;
     scope.openLink = [this](const LockLink& link) { openLink(link); };
     for (DeploymentTab* tab : std::as_const(m_tabs)) {
+        const auto search = [this, guarded = QPointer(tab)](const QString& text) {
+            if (!guarded)
+                return;
+            setCurrentTab(guarded);
+            guarded->search(text);
+        };
+        scope.tabs.insert(tab == currentTab() ? 0 : scope.tabs.size(), { tab->summary().name, search });
         if (tab == currentTab())
             continue;
         const auto show = [this, guarded = QPointer(tab)] { setCurrentTab(guarded); };
         scope.places.append(
             { tab->summary().name, tr("switch to this tab"), {}, themedIcon(QStringLiteral("connect")), true, show });
-        scope.tabs.append({ tab->summary().name, tab, tab->model(), [tab, show](LockId id) {
-                               show();
-                               tab->showLock(id);
-                           } });
     }
     const Result<SavedConnections> book = m_book.load();
     if (!book || Presentation::isOn())
@@ -442,14 +445,8 @@ void ShellWindow::showGoTo()
     const JumpScope scope = jumpScope();
     if (DeploymentTab* tab = currentTab())
         return tab->openGoTo(scope);
-    // The Overview has no deployment of its own to search.
-    auto* session = new Session(this);
-    auto* model = new LockTableModel(SystemClock::instance(), session);
-    auto* dialog
-        = new JumpDialog(*session, *model, scope.places + placesInMenus(m_overview->menus(), *m_registry), this);
-    dialog->setOtherTabs(scope.tabs);
+    auto* dialog = new JumpDialog(scope.places + placesInMenus(m_overview->menus(), *m_registry), scope.tabs, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QObject::destroyed, session, &QObject::deleteLater);
     connect(dialog, &JumpDialog::linkChosen, m_overview, &OverviewPage::linkChosen);
     dialog->open();
 }

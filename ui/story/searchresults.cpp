@@ -2,7 +2,6 @@
 #include "story/searchresults.h"
 
 #include "base/async/workerpool.h"
-#include "base/text/bytetext.h"
 #include "common/session.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
@@ -10,31 +9,31 @@
 #include "locktable/locktablemodel.h"
 
 #include <QLabel>
-#include <QListWidget>
+#include <QToolButton>
 
 namespace lockscope {
 
-SearchResults::SearchResults(const Session& session, const LockTableModel& table, QWidget* parent)
+SearchResults::SearchResults(const Session& session, LockTableModel& table, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_table(table)
-    , m_list(new QListWidget(this))
     , m_places(textLabel({}, this))
+    , m_holders(new QToolButton(this))
 {
-    m_list->setObjectName(QStringLiteral("searchResults"));
-    m_list->setAccessibleName(tr("Other matches"));
-    m_list->setToolTip(tr("Click a match to see what happened to it"));
-    m_list->setTextElideMode(Qt::ElideMiddle);
-    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->viewport()->setCursor(Qt::PointingHandCursor);
+    m_holders->setObjectName(QStringLiteral("searchHolders"));
+    m_holders->setText(tr("Search the recorded holders"));
+    m_holders->setIcon(themedIcon(QStringLiteral("holder")));
+    m_holders->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_places->setForegroundRole(QPalette::PlaceholderText);
-    addParts(paddedLayout<QVBoxLayout>(this, { 8, 0, 8, 4 }, 2), { m_list, m_places });
+    addParts(paddedLayout<QHBoxLayout>(this, { 8, 4, 8, 4 }, 8), { { m_places, 1 }, m_holders });
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &SearchResults::readTable);
     connect(&session, &Session::deploymentChanged, this, [this] { setText(m_text); });
     connect(&m_progress, &QTimer::timeout, this, &SearchResults::refresh);
-    for (const auto chosen : { &QListWidget::clicked, &QListWidget::activated })
-        connect(m_list, chosen, this, [this](const QModelIndex& index) { choose(index.row()); });
+    connect(m_holders, &QToolButton::clicked, this, [this] {
+        if (m_query)
+            Q_EMIT holderChosen(QString::fromUtf8(m_query->text()));
+    });
     hide();
 }
 
@@ -49,7 +48,7 @@ void SearchResults::setText(const QString& text)
     m_text = text;
     m_query = queryOfFilter(text);
     ++m_latestRead;
-    Q_EMIT matchesChanged(0, 0);
+    Q_EMIT heldMatchesChanged(0);
     m_choosesFirst = false;
     m_search.reset();
     m_progress.stop();
@@ -76,12 +75,13 @@ void SearchResults::readTable()
     m_next.stop();
     if (!m_query)
         return;
-    // A list that changes its height would move the rows that the user aims at.
-    if (m_table.isArranging() || (m_search && m_table.isStill()))
+    if (m_table.isArranging())
         return m_next.start();
     QList<LockRecord> listed;
     for (int row = 0; row < std::min(m_table.rowCount(), mostListedRows); ++row) {
-        if (const LockRecord* lock = m_table.recordAt(row); lock && !m_table.isGhost(row))
+        const ExtraRow* extra = m_table.rows().extraAt(row);
+        const bool isMatch = extra && extra->kind == ExtraRow::Kind::Match;
+        if (const LockRecord* lock = m_table.recordAt(row); lock && !m_table.isGhost(row) && !isMatch)
             listed += *lock;
     }
     m_choosesFirst = m_choosesFirst && listed.isEmpty();
@@ -92,6 +92,7 @@ void SearchResults::readTable()
             if (!m_search)
                 m_search = std::make_unique<FilterSearch>(m_session.deployment(), job.query, m_recording, listed);
             m_search->setHeld(listed, job.found);
+            m_excluded = job.found;
             m_progress.start(Milliseconds(150));
             m_next.start(Milliseconds(500 + m_table.totalCount() / locksPerRestMs));
         });
@@ -99,47 +100,39 @@ void SearchResults::readTable()
 
 void SearchResults::refresh()
 {
-    constexpr int mostVisibleMatches = 3;
     if (!m_search || !m_query)
         return;
     const bool isFinal = !m_search->isRunning();
     const WatchStatus& status = m_session.shownStatus();
     const FilterSearch::Answer answer
         = m_search->answer(status.databases.isEmpty() ? QList { status.database } : status.databases);
-    const bool hasRows = m_table.rowCount() > 0;
-    m_matches = answer.matches;
-    Q_EMIT matchesChanged(m_matches.size(), std::ranges::count(answer.matches, true, &LockMatch::isHeld));
-    QStringList lines = answer.lines;
-    if (isFinal && lines.isEmpty() && !hasRows && !m_recording.isEmpty() && m_query->mayBeName())
-        lines += tr("Search the recorded holders for \"%1\"").arg(displayText(m_query->text()));
-    // The rows stay, and with them the selection, the scroll position and a click in progress.
-    while (m_list->count() > lines.size())
-        delete m_list->takeItem(m_list->count() - 1);
-    for (int row = 0; row < lines.size(); ++row) {
-        QListWidgetItem* item = row < m_list->count() ? m_list->item(row) : new QListWidgetItem(m_list);
-        item->setIcon(themedIcon(m_matches.isEmpty() ? QStringLiteral("holder") : QStringLiteral("history")));
-        item->setText(lines.at(row));
+
+    QList<ExtraRow> rows;
+    for (qsizetype i = 0; i < answer.matches.size(); ++i) {
+        const LockMatch& match = answer.matches.at(i);
+        const auto held = std::find_if(m_excluded.cbegin(), m_excluded.cend(),
+            [&match](const LockRecord& lock) { return lock.key == match.key && lock.database == match.database; });
+        rows.append({ .kind = ExtraRow::Kind::Match, .match = match, .text = answer.lines.at(i) });
+        if (held != m_excluded.cend())
+            rows.last().lock = { *held, LockEnd::Unknown, m_table.now() };
     }
-    m_list->setFixedHeight(
-        std::min(m_list->count(), mostVisibleMatches) * m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() + 2);
-    m_list->setHidden(lines.isEmpty());
+    m_table.setMatches(rows);
+    Q_EMIT heldMatchesChanged(std::ranges::count(answer.matches, true, &LockMatch::isHeld));
+
     m_places->setText(answer.places);
-    m_places->setHidden(hasRows);
-    setHidden(hasRows && lines.isEmpty());
+    m_holders->setVisible(isFinal && rows.isEmpty() && !m_recording.isEmpty() && m_query->mayBeName());
+    setHidden(m_table.liveRowCount() > 0);
     if (!isFinal)
         return;
     m_progress.stop();
-    if (std::exchange(m_choosesFirst, false) && !m_matches.isEmpty())
-        choose(0);
+    if (std::exchange(m_choosesFirst, false) && !answer.matches.isEmpty())
+        choose(answer.matches.constFirst());
 }
 
-void SearchResults::choose(int row)
+void SearchResults::choose(const LockMatch& match)
 {
     // A held lock is selected like any row. A key that was never recorded has no history, but the details can read it.
-    if (const LockMatch match = m_matches.value(row); row < m_matches.size())
-        Q_EMIT keyChosen(match.key, match.database, match.isHeld || match.lastHeldMs == 0);
-    else if (m_query)
-        Q_EMIT holderChosen(QString::fromUtf8(m_query->text()));
+    Q_EMIT keyChosen(QByteArray(match.key), match.database, match.isHeld || match.lastHeldMs == 0);
 }
 
 } // namespace lockscope

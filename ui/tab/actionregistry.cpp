@@ -156,15 +156,13 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::FocusTable, Group::Table, "focusTable", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Locks"),
         "lock", "Ctrl+T", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show the problems and locks") },
     { ActionId::GoTo, Group::Table, "goTo", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Go to…"), "search",
-        "Ctrl+K",
-        QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Search for a key, holder, host, command, saved connection or view") },
+        "Ctrl+K", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Find a command, saved connection or view") },
     { ActionId::ShowDetails, Group::View, "showDetails", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Details"),
         "details", "Ctrl+D",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the details of the selected lock"), true },
-    { ActionId::ShowMonitor, Group::View, "showMonitor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Lock t&ree"),
+    { ActionId::ShowMonitor, Group::View, "showMonitor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "G&roup locks"),
         "groups", "Ctrl+G, Ctrl+Alt+G",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Switch between the lock tree and the table"), true },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Group the list by lock group or by holder"), true },
     { ActionId::ShowServer, Group::View, "showServer", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Ser&ver"),
         "server", "Ctrl+Shift+I",
         QT_TRANSLATE_NOOP(

@@ -25,13 +25,13 @@
 #include "locktable/locktableview.h"
 #include "locktable/viewsmenu.h"
 #include "monitor/groupdeclarer.h"
-#include "monitor/locktree.h"
 #include "monitor/trendsampler.h"
 #include "monitor/trendstrip.h"
 #include "operations/heldlocksquestion.h"
 #include "operations/holdingspanel.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
+#include "problems/problemlist.h"
 #include "problems/problempanel.h"
 #include "story/searchresults.h"
 #include "tab/announcementstrip.h"
@@ -49,15 +49,16 @@
 #include "tab/presentationswitch.h"
 #include "tab/problemcontrol.h"
 #include "tab/requestcontrol.h"
+#include "tab/rows/rowcontrol.h"
 #include "tab/serverwindows.h"
 #include "tab/statuspanel.h"
 #include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
-#include "tab/tree/treecontrol.h"
 
 #include <QCloseEvent>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QStackedWidget>
 #include <QStatusBar>
@@ -184,6 +185,15 @@ void DeploymentTab::showLock(LockId id)
     m_guide->showLock(id);
 }
 
+void DeploymentTab::search(const QString& text)
+{
+    m_pages->open(ActionId::FocusTable);
+    filterBar()->focusSearch();
+    filterBar()->setText(text);
+    m_story->results()->chooseFirst();
+    m_guide->showTyped();
+}
+
 void DeploymentTab::openGoTo(JumpScope scope)
 {
     scope.places += placesInMenus(m_menus, *m_registry);
@@ -194,32 +204,23 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
 {
     m_monitor = new MonitorControl(context, *m_table);
     m_problems = new ProblemControl(context, connector(), *m_table, m_monitor->strip());
-    LockTree* tree = m_monitor->tree();
-    auto* control = new TreeControl(context, { *tree, *m_table, *details(), m_monitor->declarer(), connector() });
+    ProblemList* problems = m_monitor->problems();
+    auto* rows = new RowControl(
+        context, { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector() });
     auto* page = new LocksPage(context,
-        { m_problems->panel(), filterBar(), m_connection->completeness(), tree, view(), details(),
-            m_operations->holdings(), m_story->results(), control->menu() });
-    // Open details stay while the selection passes a group, so that the columns do not jump.
-    connect(details(), &LockDetailsPanel::lockChanged, page, [this, page, tree] {
-        page->setHasLock(
-            details()->lock() || details()->hasFinding() || (details()->isVisible() && tree->selectedRow()));
-    });
-    connect(m_table, &TableControl::tableWanted, page, &LocksPage::showTable);
-    connect(page, &LocksPage::viewChanged, control, &TreeControl::followDetails);
-    connect(control, &TreeControl::lockShown, this, [this](const LockRecord& lock) {
-        m_past->setLock(LockName { lock.key, lock.database });
-    });
-    const auto followTree = [this, tree] {
-        m_problems->panel()->setWithheldProblem(tree->withheldProblem());
-        tellVisibleLocks();
-    };
-    connect(tree, &LockTree::refreshed, this, followTree);
-    connect(page, &LocksPage::viewChanged, this, followTree);
-    connect(page, &LocksPage::detailsClosed, this, [this, tree] {
+        { m_problems->panel(), filterBar(), m_connection->completeness(), problems, view(), details(),
+            m_operations->holdings(), m_story->results(), rows->menu(), rows->normalAction() });
+
+    model()->setGrouping(page->grouping());
+    connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
+    connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
+    connect(details(), &LockDetailsPanel::lockChanged, page,
+        [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
+    connect(problems, &ProblemList::refreshed, this,
+        [this, problems] { m_problems->panel()->setWithheldProblem(problems->withheldProblem()); });
+    connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
-        tree->clearSelection();
-        view()->selectionModel()->clear();
-        details()->showNothing();
+        rows->clear();
     });
     leaveCopyKeyToText(*this);
 }
@@ -273,11 +274,8 @@ void DeploymentTab::buildStatusBar()
 void DeploymentTab::orderFocus()
 {
     QList<QWidget*> stops = tabStops(layout());
-    for (QWidget* stop :
-        { filterBar()->searchBox(), m_story->results()->findChild<QWidget*>(QStringLiteral("searchResults")) }) {
-        stops.removeAll(stop);
-        stops.insert(stops.indexOf(view()), stop);
-    }
+    stops.removeAll(filterBar()->searchBox());
+    stops.insert(stops.indexOf(view()), filterBar()->searchBox());
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
     // A page that is created later joins the end of the chain, behind the status bar.
@@ -292,15 +290,6 @@ void DeploymentTab::orderFocus()
 
 void DeploymentTab::buildMenus()
 {
-    auto* lockMenu = new QMenu(this);
-    for (const ActionId id : { ActionId::ForceRelease, ActionId::Acquire, ActionId::Trace, ActionId::Look,
-             ActionId::Why, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowLockHistory })
-        lockMenu->addAction(m_registry->action(id));
-    lockMenu->addSeparator();
-    lockMenu->addMenu(m_details->copyMenu());
-    lockMenu->addMenu(m_table->markMenu());
-    connect(view(), &LockTableView::lockMenuRequested, lockMenu, [lockMenu](const QPoint& at) { lockMenu->popup(at); });
-    findChild<TreeControl*>()->setLockMenu(lockMenu);
     m_menus = makeMainMenus(
         *m_registry, { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() }, this);
 }
@@ -325,6 +314,8 @@ void DeploymentTab::wireTable()
 {
     connect(view(), &LockTableView::currentLockChanged, this, &DeploymentTab::showCurrentLock);
     connect(view(), &LockTableView::lockActivated, this, [this] {
+        if (details()->isVisible())
+            return m_registry->action(ActionId::ShowLockHistory)->trigger();
         m_pages->open(ActionId::ShowDetails);
         details()->look();
     });
@@ -337,7 +328,7 @@ void DeploymentTab::wireTable()
 void DeploymentTab::wireGuide()
 {
     connect(m_guide, &Guide::led, this, [this] { m_pages->open(ActionId::ShowDetails); });
-    connect(m_guide, &Guide::tableWanted, this, [this] { m_pages->open(ActionId::FocusTable); });
+    connect(static_cast<QLineEdit*>(filterBar()->searchBox()), &QLineEdit::returnPressed, m_guide, &Guide::showTyped);
 }
 
 void DeploymentTab::wireAlerts()
@@ -501,7 +492,7 @@ void DeploymentTab::showLocks(LockDelta&& delta)
     m_table->apply(std::move(delta));
     details()->updateLock(found ? &*found : nullptr);
     if (found)
-        view()->selectLock(found->id);
+        m_guide->follow(found->id);
 }
 
 void DeploymentTab::showPaused()
@@ -539,7 +530,7 @@ void DeploymentTab::tellVisibleLocks()
 {
     if (!deployment() || m_session->past())
         return;
-    std::vector<LockId> ids = view()->isHidden() ? m_monitor->tree()->visibleLocks() : view()->visibleLocks();
+    std::vector<LockId> ids = view()->visibleLocks();
     const std::optional<LockRecord>& shown = details()->lock();
     if (shown && shown->id.isValid() && !details()->isGone()
         && std::find(ids.begin(), ids.end(), shown->id) == ids.end())
@@ -585,8 +576,10 @@ bool DeploymentTab::event(QEvent* event)
     }
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
-        && view()->hasFocus() && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
-        m_operations->release(m_operations->selection());
+        && (view()->hasFocus() || m_monitor->problems()->hasFocus())
+        && (m_table->hasLiveSelection() || details()->unlisted())
+        && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
+        sendLockRequest(*m_table, LockRequest::Action::Release, m_operations->selection());
         event->accept();
         return true;
     }

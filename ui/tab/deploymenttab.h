@@ -87,6 +87,8 @@ public:
 
     /// Shows the Locks page and selects this lock.
     void showLock(LockId id);
+    /// Shows the Locks page, enters this text into its search field, and selects the first match.
+    void search(const QString& text);
     /// Opens Go to with the commands of this tab and whatever `scope` adds.
     void openGoTo(JumpScope scope);
     /// Applies the settings that Preferences can change. Without `withBudget`, a budget from the command line stays.

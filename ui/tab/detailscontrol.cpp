@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/detailscontrol.h"
 
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
+#include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/session.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/plaindialog.h"
 #include "lockdetails/lockcopy.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "lockdetails/valueviewer.h"
@@ -15,6 +19,9 @@
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLayout>
 #include <QMenu>
 
 namespace lockscope {
@@ -64,11 +71,7 @@ template <typename Function> void DetailsControl::withLock(ActionId id, Function
 void DetailsControl::wireActions()
 {
     connect(m_context.registry.action(ActionId::Look), &QAction::triggered, m_panel, &LockDetailsPanel::look);
-    connect(m_context.registry.action(ActionId::Why), &QAction::triggered, this, [this] {
-        m_context.pages.open(ActionId::ShowDetails);
-        m_panel->look();
-        m_panel->showExplanation();
-    });
+    withLock(ActionId::Why, [this](const LockRecord& lock) { explain(lock); });
     connect(m_context.registry.action(ActionId::ShowValue), &QAction::triggered, this, &DetailsControl::openValue);
     withLock(ActionId::ShowHolder, [this](const LockRecord& lock) {
         if (lock.hasToken)
@@ -79,7 +82,7 @@ void DetailsControl::wireActions()
 void DetailsControl::wireCopying()
 {
     withLock(ActionId::CopyKey, [this](const LockRecord& lock) {
-        if (!m_table.view()->isHidden() && m_table.selectedLocks().size() > 1)
+        if (m_table.selectedLocks().size() > 1)
             m_table.view()->copyKeys();
         else
             copyBytes(lock.key);
@@ -118,6 +121,29 @@ void DetailsControl::updateActions()
     enable({ ActionId::ShowLockHistory }, lock.has_value());
     enable({ ActionId::CopyToken, ActionId::ShowHolder }, isShown && lock->hasToken);
     enable({ ActionId::Look, ActionId::ShowValue }, isPresent && m_context.session.status().link == LinkState::Ready);
+}
+
+void DetailsControl::explain(const LockRecord& record)
+{
+    constexpr int longestKey = 200;
+    const LockRecord lock = presentable(record);
+    const SteadyTime now = m_context.session.clock().now();
+    const QString state = m_panel->isGone() ? tr("The lock is no longer held. This was its last state.") : QString();
+    QStringList paragraphs { displayText(lock.key, longestKey), state };
+    paragraphs += lockWhyText(lock, m_context.session.shownStatus().link, now).split(u'\n');
+    paragraphs += suspicionText(lock, now).split(u'\n');
+    paragraphs.removeAll(QString());
+    paragraphs.removeDuplicates();
+
+    QDialog* dialog = makePlainDialog(QStringLiteral("whyDialog"), tr("Why this state?"), m_context.window);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    dialog->layout()->addWidget(headingLabel(tr("State: %1").arg(lockStanding(lock).word), dialog));
+    dialog->layout()->addWidget(textLabel(paragraphs.join(u"\n\n"), dialog));
+    dialog->layout()->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(&Presentation::instance(), &Presentation::changed, dialog, &QDialog::reject);
+    dialog->resize(480, dialog->layout()->totalHeightForWidth(480));
+    dialog->open();
 }
 
 void DetailsControl::openValue()

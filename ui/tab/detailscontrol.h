@@ -32,6 +32,7 @@ private:
     void wireActions();
     void wireCopying();
     void updateActions();
+    void explain(const LockRecord& record);
     void openValue();
     /// `text` gets the shown lock: it is on screen, tokens included, even where its row has just gone.
     template <typename Function> void withLock(ActionId id, Function text);

@@ -9,11 +9,13 @@
 #include "connections/connector.h"
 #include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
+#include "deployment/search/filtersearch.h"
 #include "jump/jumpdialog.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/selectedholds.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "tab/tablecontrol.h"
 #include "table/filterterms.h"
@@ -72,21 +74,22 @@ Guide::Guide(const Session& session, Connector& connector, TableControl& table, 
             m_wanted = {};
     });
     connect(table.model(), &LockTableModel::structureChanged, this, &Guide::selectWanted);
+    // The answer for an earlier text or row must not replace what the user has chosen since.
+    const auto abandon = [this] {
+        m_sought.clear();
+        endSearch();
+    };
+    connect(table.view(), &LockTableView::rowChosen, this, abandon);
+    connect(table.filterBar(), &FilterBar::filterChanged, this, [this, abandon] {
+        if (m_mayBeName)
+            abandon();
+    });
 }
 
 void Guide::ask(const JumpScope& scope)
 {
-    auto* dialog = new JumpDialog(m_session, *m_table.model(), scope.places, m_window);
-    dialog->setOtherTabs(scope.tabs);
+    auto* dialog = new JumpDialog(scope.places, scope.tabs, m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &JumpDialog::lockChosen, this, [this](const SharedLock& lock) { showLock(lock->id); });
-    connect(
-        dialog, &JumpDialog::keyChosen, this, [this](const QString& typed) { showKey(readingsOf(typed.toUtf8())); });
-    connect(dialog, &JumpDialog::ownerChosen, this, [this](const QString& owner, bool isPart) {
-        Q_EMIT tableWanted();
-        m_table.showOwner(owner, isPart);
-        m_table.view()->setFocus(Qt::OtherFocusReason);
-    });
     connect(dialog, &JumpDialog::linkChosen, this, [this, openElsewhere = scope.openLink](const QString& text) {
         const Result<LockLink> link = parseLockLink(text);
         if (!link)
@@ -95,6 +98,23 @@ void Guide::ask(const JumpScope& scope)
             openElsewhere(*link);
     });
     dialog->open();
+}
+
+void Guide::showTyped()
+{
+    const LockTableModel* model = m_table.model();
+    const QString typed = m_table.filterBar()->text().trimmed();
+    const int firstRow = model->rows().groupAt(0) ? 1 : 0;
+    if (typed.isEmpty())
+        return;
+    if (const LockRecord* first = model->recordAt(firstRow);
+        first && !model->isGhost(firstRow) && !model->isArranging())
+        return m_table.hasLiveSelection() ? m_table.view()->setFocus(Qt::OtherFocusReason) : showLock(first->id);
+
+    if (queryOfFilter(typed) || !LockFilter::parse(typed).errors().isEmpty()) {
+        showKey(readingsOf(typed.toUtf8()));
+        m_mayBeName = true;
+    }
 }
 
 void Guide::showLock(LockId id)
@@ -107,15 +127,17 @@ void Guide::showLock(LockId id)
     m_wanted = id;
     m_isFollowing = false;
     // A filter hides it, or it shares a row with others that come and go: its own word shows it.
+    const QByteArray key = lock->key;
+    m_table.model()->reveal({ id });
     if (m_table.model()->rowOf(id) < 0)
-        m_table.filterBar()->setText(exactKeyTerm(lock->key));
+        m_table.filterBar()->setText(exactKeyTerm(key));
     selectWanted();
 }
 
 LockId Guide::nextHold(const std::vector<SharedLock>& changed) const
 {
     const std::optional<LockRecord>& shown = m_details.lock();
-    if (!shown || changed.size() > mostSearched || m_table.selectedLocks().size() > 1)
+    if (!shown || changed.size() > mostSearched || m_table.view()->selectedHolds().lockRows().size() > 1)
         return {};
     const auto next = std::ranges::find_if(changed, [&shown](const SharedLock& lock) {
         return lock->id != shown->id && lock->key == shown->key && lock->database == shown->database;
@@ -134,16 +156,16 @@ void Guide::selectWanted()
 {
     if (!m_wanted.isValid() || m_table.model()->rowOf(m_wanted) < 0)
         return;
-    // The tree can select another lock without the table.
+    // The user may have chosen something else meanwhile.
     const std::optional<LockRecord>& shown = m_details.lock();
     if (const LockRecord* next = m_table.model()->record(m_wanted);
         m_isFollowing && (!next || !shown || shown->key != next->key)) {
         m_wanted = {};
         return;
     }
-    m_table.view()->selectLock(std::exchange(m_wanted, {}));
     if (std::exchange(m_isFollowing, false))
-        return;
+        return m_table.view()->followLock(std::exchange(m_wanted, {}));
+    m_table.view()->selectLock(std::exchange(m_wanted, {}));
     m_table.view()->setFocus(Qt::OtherFocusReason);
     Q_EMIT led();
 }
@@ -152,6 +174,7 @@ void Guide::showKey(const QByteArrayList& readings, int database)
 {
     m_sought = readings;
     m_database = database;
+    m_mayBeName = false;
     m_wanted = {};
     ++m_visit;
     goOn();
@@ -220,20 +243,25 @@ void Guide::look(const QByteArrayList& readings)
             if (seen && seen->exists)
                 return showUnlisted(*seen);
             const QString key = displayText(readings.first(), longestGuideText);
-            if (seen)
+            if (!seen)
+                m_notice.showError(seen.error());
+            else if (!m_mayBeName)
                 m_notice.showMessage(
                     Tone::Neutral, tr("%1 is not held.").arg(key), tr("The key does not exist on the server."));
-            else
-                m_notice.showError(seen.error());
         });
 }
 
 void Guide::showUnlisted(const LockInspection& seen)
 {
     // What is selected is what is acted on: it must not be another lock than the one that is shown.
-    m_table.view()->clearSelection();
-    m_table.view()->setCurrentIndex({});
-    m_details.showLock(recordOf(seen));
+    const LockRecord lock = recordOf(seen);
+    LockTableView* view = m_table.view();
+    const ExtraRow* row = m_table.model()->rows().extraAt(view->currentIndex().row());
+    if (!row || row->match.key != lock.key || row->match.database != lock.database)
+        view->selectionModel()->clear();
+    if (!view->hasLiveSelection())
+        view->selectedHolds().setRowless(lock);
+    m_details.showLock(lock);
     m_isListRead = false;
     m_refresh.start();
     Q_EMIT led();

@@ -17,7 +17,7 @@ class LockDetailsPanel;
 class MessageStrip;
 class TableControl;
 
-/// Leads the operator to a lock, from a few letters (Ctrl+K) or from a link: to its row, whatever hides it, or, where
+/// Leads the operator to a lock, from the search field or from a link: to its row, whatever hides it, or, where
 /// no list has it, to what the server says of its key, read anew each second.
 class Guide final : public QObject {
     Q_OBJECT
@@ -28,6 +28,8 @@ public:
 
     /// Opens Go to.
     void ask(const JumpScope& scope);
+    /// Selects the first lock that the search field's text matches. If there is none, looks the text up as a key.
+    void showTyped();
     void showLock(LockId id);
     /// The next hold of the lock that the details show, which has a row of its own; invalid: none of these.
     [[nodiscard]] LockId nextHold(const std::vector<SharedLock>& changed) const;
@@ -40,7 +42,6 @@ public:
     void openLink(const LockLink& link, Environment environment = Environment::Unspecified);
 
 Q_SIGNALS:
-    void tableWanted(); ///< the table is about to be filtered
     void led(); ///< the details show what was wanted
 
 private:
@@ -67,6 +68,7 @@ private:
     QByteArrayList m_sought; // as soon as the server answers; none: nothing is
     int m_database = -1;
     int m_visit = 0; // answers for an earlier one come too late
+    bool m_mayBeName = false; // so it is no news that no such key exists
     bool m_isWaitingTold = false; // the notice says that the server is waited for
     LockId m_wanted; // to be selected once it has a row
     bool m_isFollowing = false; // nobody has asked for it

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/lockspage.h"
 
-#include "common/session.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
-#include "monitor/locktree.h"
 #include "tab/pagelist.h"
 
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QFocusEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -37,7 +36,7 @@ struct StoredPanel {
     bool isShownByDefault;
 };
 constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
-    StoredPanel { ActionId::ShowMonitor, "monitor", true } };
+    StoredPanel { ActionId::ShowMonitor, "monitor", false } };
 
 /// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
 /// "visible".
@@ -75,65 +74,47 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(buildToolBar());
-    layout->addWidget(parts.problems);
+    layout->addWidget(parts.totals);
     layout->addWidget(separatorLine(this));
+    layout->addWidget(parts.problems);
     buildSplitters();
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
-    context.pages.addPanel(ActionId::ShowMonitor, parts.tree);
     restorePanels();
     for (const ActionId id : { ActionId::ShowDetails, ActionId::ShowHoldings })
         connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
-    QAction* treeChoice = context.registry.action(ActionId::ShowMonitor);
-    connect(treeChoice, &QAction::toggled, this, &LocksPage::showView);
-    connect(treeChoice, &QAction::triggered, this, [this] {
-        if (m_isFiltered || m_isTableWanted)
-            showTree();
-    });
-    connect(context.registry.action(ActionId::FocusProblems), &QAction::triggered, this, [this] {
-        m_context.pages.open(ActionId::FocusTable);
-        showTree();
-        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
-        if (!m_parts.tree->isHidden())
-            m_parts.tree->setCurrentItem(m_parts.tree->topLevelItem(0));
-        m_parts.tree->setFocus(Qt::ShortcutFocusReason);
-    });
-    connect(parts.filter, &FilterBar::filterChanged, this, [this] {
-        m_isFiltered = !m_parts.filter->text().trimmed().isEmpty();
-        showView();
-    });
-    connect(parts.filter, &FilterBar::possibleToggled, this, [this](bool isShown) {
-        m_isTableWanted = isShown;
-        showView();
-    });
-    connect(parts.tree, &LockTree::refreshed, this, &LocksPage::showView);
-    connect(&context.session, &Session::momentChanged, this, &LocksPage::showView);
-    showView();
+    connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::showGrouping);
+    showGrouping();
     showPanels();
+    colorReleaseButton();
 }
 
-QLayout* LocksPage::buildViewSwitch()
+QWidget* LocksPage::buildGrouping()
 {
-    auto* row = new QHBoxLayout;
-    row->setSpacing(0);
-    const auto add = [this, row](const char* name, const QString& text) {
-        auto* button = new QToolButton(this);
-        button->setObjectName(QString::fromLatin1(name));
-        button->setText(text);
-        button->setToolTip(m_context.registry.action(ActionId::ShowMonitor)->toolTip());
-        button->setCheckable(true);
-        button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-        row->addWidget(button);
-        return button;
-    };
-    m_treeButton = add("treeButton", tr("Tree"));
-    m_tableButton = add("tableButton", tr("Table"));
-    connect(m_treeButton, &QToolButton::clicked, this, &LocksPage::showTree);
-    connect(m_tableButton, &QToolButton::clicked, this, [this] {
-        m_context.registry.action(ActionId::ShowMonitor)->setChecked(false);
-        showView();
+    m_grouping = new QComboBox(this);
+    m_grouping->setObjectName(QStringLiteral("grouping"));
+    m_grouping->setAccessibleName(tr("Grouping"));
+    m_grouping->addItems({ tr("No grouping"), tr("By lock group"), tr("By holder") }); // in the order of ListGrouping
+    QAction* action = m_context.registry.action(ActionId::ShowMonitor);
+    m_grouping->setToolTip(action->toolTip());
+
+    connect(m_grouping, &QComboBox::currentIndexChanged, this, [this, action] {
+        const ListGrouping chosen = grouping();
+        if (chosen != ListGrouping::None)
+            m_lastGrouping = chosen;
+        action->setChecked(chosen != ListGrouping::None);
+        savePanels();
+        Q_EMIT groupingChanged(chosen);
     });
-    return row;
+    return m_grouping;
+}
+
+ListGrouping LocksPage::grouping() const { return ListGrouping(m_grouping->currentIndex()); }
+
+void LocksPage::showGrouping()
+{
+    const bool isGrouped = m_context.registry.action(ActionId::ShowMonitor)->isChecked();
+    m_grouping->setCurrentIndex(int(isGrouped ? m_lastGrouping : ListGrouping::None));
 }
 
 QLayout* LocksPage::buildToolBar()
@@ -143,7 +124,7 @@ QLayout* LocksPage::buildToolBar()
     actions->setSpacing(6);
     actions->addWidget(m_parts.completeness);
     actions->addStretch();
-    actions->addLayout(buildViewSwitch());
+    actions->addWidget(buildGrouping());
     for (const ActionId id : { ActionId::ShowHistory, ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
@@ -180,18 +161,20 @@ void LocksPage::buildSplitters()
 {
     m_details = buildPanel(ActionId::ShowDetails, m_parts.details);
     m_holdings = buildPanel(ActionId::ShowHoldings, m_parts.holdings);
-    m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
+
     auto* locks = new QWidget;
     auto* column = new QVBoxLayout(locks);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(m_parts.filter->remarks());
+    column->addWidget(m_parts.table, 1);
     column->addWidget(m_parts.matches);
-    for (QWidget* list : std::initializer_list<QWidget*> { m_parts.table, m_parts.tree }) {
-        list->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
-        column->addWidget(list, 1);
-    }
-    m_tableAndSide = splitterOf(Qt::Horizontal, { locks, m_side }, 0);
+    m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
+
+    // My locks goes below the list, so that the details keep their height.
+    QSplitter* locksAndHoldings = splitterOf(Qt::Vertical, { locks, m_holdings }, 0);
+    locksAndHoldings->setSizes({ sidePanelWidth, 1 });
+    m_tableAndSide = splitterOf(Qt::Horizontal, { locksAndHoldings, m_details }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
@@ -222,14 +205,8 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
         connect(close, &QToolButton::clicked, action, [action] { action->setChecked(false); });
     auto* header = new QHBoxLayout;
     header->addWidget(title, 1);
-    if (id == ActionId::ShowDetails) {
-        m_rowActions = new QToolButton(panel);
-        m_rowActions->setText(tr("Actions"));
-        m_rowActions->setAutoRaise(true);
-        m_rowActions->setPopupMode(QToolButton::InstantPopup);
-        m_rowActions->setMenu(m_parts.rowMenu);
-        header->addWidget(m_rowActions);
-    }
+    if (id == ActionId::ShowDetails)
+        header->addLayout(buildRowActions(panel));
     header->addWidget(close);
     auto* layout = new QVBoxLayout(panel);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -240,9 +217,32 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
     return panel;
 }
 
+QLayout* LocksPage::buildRowActions(QWidget* panel)
+{
+    auto* normal = new QToolButton(panel);
+    normal->setObjectName(QStringLiteral("normalButton"));
+    normal->setDefaultAction(m_parts.normalAction);
+    normal->setVisible(m_parts.normalAction->isVisible());
+    connect(m_parts.normalAction, &QAction::changed, normal,
+        [normal] { normal->setVisible(normal->defaultAction()->isVisible()); });
+
+    auto* actions = new QToolButton(panel);
+    actions->setText(tr("Actions"));
+    actions->setAutoRaise(true);
+    actions->setPopupMode(QToolButton::InstantPopup);
+    actions->setMenu(m_parts.rowMenu);
+
+    auto* row = new QHBoxLayout;
+    row->addWidget(normal);
+    row->addWidget(actions);
+    return row;
+}
+
 void LocksPage::restorePanels()
 {
     const QJsonObject stored = QJsonDocument::fromJson(m_context.settings.bytes(Setting::Panels)).object();
+    if (stored.value(u"groupBy").toString() == u"holder")
+        m_lastGrouping = ListGrouping::Holder;
     const QByteArray docks = m_context.settings.bytes(Setting::WindowState);
     for (const StoredPanel& panel : storedPanels) {
         QAction* action = m_context.registry.action(panel.id);
@@ -256,6 +256,8 @@ void LocksPage::savePanels()
     QJsonObject stored;
     for (const StoredPanel& panel : storedPanels)
         stored.insert(QLatin1StringView(panel.name), m_context.registry.action(panel.id)->isChecked());
+    if (m_lastGrouping == ListGrouping::Holder)
+        stored.insert(u"groupBy", QStringLiteral("holder"));
     m_context.settings.setValue(Setting::Panels, QJsonDocument(stored).toJson(QJsonDocument::Compact));
 }
 
@@ -270,62 +272,14 @@ void LocksPage::showPanels()
     const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
     m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
-    m_side->setVisible(!m_details->isHidden() || !m_holdings->isHidden());
 }
 
-void LocksPage::showTable()
+void LocksPage::colorReleaseButton()
 {
-    m_isTableWanted = true;
-    showView();
-}
-
-void LocksPage::showTree()
-{
-    m_isTableWanted = false;
-    if (m_isFiltered)
-        m_parts.filter->setText({});
-    m_context.registry.action(ActionId::ShowMonitor)->setChecked(true);
-    showView();
-}
-
-// Problems and groups are those of the present. An empty table says why there are no locks.
-void LocksPage::showView()
-{
-    const bool wantsTree = m_context.registry.action(ActionId::ShowMonitor)->isChecked() && !m_isFiltered
-        && !m_isTableWanted && !m_context.session.past();
-    m_treeButton->setEnabled(!m_context.session.past());
-    m_treeButton->setChecked(wantsTree);
-    m_tableButton->setChecked(!wantsTree);
-    colorButtons();
-    const bool isTree = wantsTree && m_parts.tree->topLevelItemCount() > 0;
-    QWidget* shown = isTree ? m_parts.tree : m_parts.table;
-    QWidget* hidden = isTree ? m_parts.table : m_parts.tree;
-    if (hidden->focusProxy() == shown)
-        return;
-    shown->setFocusProxy(nullptr);
-    shown->show();
-    if (window()->focusWidget() == hidden)
-        shown->setFocus(Qt::MouseFocusReason); // selects no row
-    hidden->setFocusProxy(shown); // for everything that leads to the locks
-    hidden->hide();
-    m_rowActions->setVisible(isTree);
-    Q_EMIT viewChanged();
-}
-
-// The style alone hardly marks a checked button in the dark theme.
-void LocksPage::colorButtons()
-{
-    for (QToolButton* button : { m_treeButton, m_tableButton, m_releaseButton }) {
-        QPalette colors;
-        for (const QPalette::ColorGroup group : { QPalette::Active, QPalette::Inactive }) {
-            if (button->isChecked())
-                colors.setColor(group, QPalette::Button, currentColors().infoGround);
-            if (button->isChecked() || button == m_releaseButton)
-                colors.setColor(
-                    group, QPalette::ButtonText, currentColors().tone(button->isChecked() ? Tone::Info : Tone::Danger));
-        }
-        button->setPalette(colors);
-    }
+    QPalette colors;
+    for (const QPalette::ColorGroup group : { QPalette::Active, QPalette::Inactive })
+        colors.setColor(group, QPalette::ButtonText, currentColors().danger);
+    m_releaseButton->setPalette(colors);
 }
 
 // The parts must not widen the window when bad news adds badges to the toolbar.
@@ -336,7 +290,7 @@ bool LocksPage::event(QEvent* event)
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
         adaptToWidth();
     if (event->type() == QEvent::PaletteChange && m_tableAndSide)
-        colorButtons();
+        colorReleaseButton();
     return QWidget::event(event);
 }
 
@@ -368,7 +322,6 @@ void LocksPage::adaptToWidth()
     if (orientation == m_tableAndSide->orientation())
         return;
     m_tableAndSide->setOrientation(orientation);
-    m_side->setOrientation(isNarrow ? Qt::Horizontal : Qt::Vertical);
     // Stacked details share the height with the table, so that both shrink when problems or banners appear.
     m_tableAndSide->setStretchFactor(1, isNarrow ? 1 : 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });

@@ -32,10 +32,9 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
     withActions(view->addMenu(DeploymentTab::tr("&Page")), registry,
         { { Id::FocusTable, Id::ShowHistory }, { Id::ShowIncidents, Id::ShowAlerts, Id::ShowAudit },
             { Id::ShowServer, Id::ShowDoctor }, { Id::ShowStressLab }, { Id::NextTab, Id::PreviousTab } });
-    withActions(view->addMenu(DeploymentTab::tr("Pa&nels")), registry,
-        { { Id::ShowMonitor, Id::ShowDetails, Id::ShowHoldings } });
-    QMenu* table = withActions(
-        view->addMenu(DeploymentTab::tr("Ta&ble")), registry, { { Id::PauseTable, Id::FoldBrief, Id::ShowEnded } });
+    withActions(view->addMenu(DeploymentTab::tr("Pa&nels")), registry, { { Id::ShowDetails, Id::ShowHoldings } });
+    QMenu* table = withActions(view->addMenu(DeploymentTab::tr("Ta&ble")), registry,
+        { { Id::ShowMonitor, Id::PauseTable, Id::FoldBrief, Id::ShowEnded } });
     if (shared.columns) {
         table->addSeparator();
         shared.columns->setTitle(DeploymentTab::tr("&Columns shown"));

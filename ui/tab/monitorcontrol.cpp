@@ -4,11 +4,14 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "locktable/grouprows.h"
+#include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/periodpicker.h"
 #include "monitor/groupdeclarer.h"
-#include "monitor/locktree.h"
 #include "monitor/trendsampler.h"
 #include "monitor/trendstrip.h"
+#include "problems/problemlist.h"
 #include "tab/tablecontrol.h"
 
 #include <QPushButton>
@@ -18,30 +21,28 @@ namespace lockscope {
 MonitorControl::MonitorControl(const WindowContext& context, TableControl& table)
     : QObject(context.window)
     , m_context(context)
+    , m_table(table)
     , m_sampler(new TrendSampler(context.session, *table.model(), this))
     , m_strip(new TrendStrip(m_sampler->trends(), context.window))
-    , m_tree(new LockTree(
-          { context.session.trace().problems().diagnosis(), *table.model(), m_sampler->trends() }, context.window))
+    , m_problems(new ProblemList(
+          context.session.trace().problems().diagnosis(), *table.model(), m_sampler->trends(), context.window))
     , m_periodStrip(new MessageStrip(context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
-    // The table holds the past while the tab shows it.
-    const auto refreshTree = [this, view = table.view()] {
-        if (!m_context.session.past() && !view->isPaused())
-            m_tree->refresh();
-    };
-    connect(m_sampler, &TrendSampler::sampled, this, refreshTree);
+    connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
     // The brief holds of the latest sample have ended by now, and others have begun.
     connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);
-    connect(&context.session.trace().problems(), &ProblemWatch::changed, this, refreshTree);
+    connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &MonitorControl::refreshRows);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);
     connect(m_sampler, &TrendSampler::sampled, this,
         [this] { m_context.session.trace().setQuietSince(m_sampler->trends().activity().quietSinceMs()); });
     connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshStrip);
-    connect(m_tree, &LockTree::periodSelected, this, &MonitorControl::selectPeriod);
+    connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
+    connect(
+        table.view()->findChild<PeriodPicker*>(), &PeriodPicker::periodSelected, this, &MonitorControl::selectPeriod);
     connect(&context.session, &Session::deploymentChanged, this, [this] {
-        m_tree->forget();
-        m_tree->refresh();
+        m_problems->forget();
+        refreshRows();
         selectPeriod({});
     });
     QPushButton* clear = m_periodStrip->addButton(tr("Clear period"));
@@ -49,16 +50,28 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     connect(clear, &QPushButton::clicked, this, [this] { selectPeriod({}); });
 }
 
-const SelectedPeriod& MonitorControl::period() const { return m_tree->period(); }
+const SelectedPeriod& MonitorControl::period() const { return m_table.model()->groupRows().period(); }
 
-void MonitorControl::refreshStrip()
+void MonitorControl::refreshRows()
 {
-    m_strip->refresh(m_context.session.trace().tally(), m_context.session.status(), m_sampler->isRateExact());
+    // Problems and trends are those of the present.
+    const bool showsPast = m_context.session.past().has_value();
+    m_problems->setShowsPast(showsPast);
+    if (m_table.view()->isPaused() && !showsPast)
+        return;
+
+    LockTableModel* model = m_table.model();
+    model->setKnownGroups(
+        model->groupRows().setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys()));
+    if (!showsPast)
+        m_problems->refresh();
 }
+
+void MonitorControl::refreshStrip() { m_strip->refresh(m_context.session.trace().tally(), m_sampler->isRateExact()); }
 
 void MonitorControl::selectPeriod(const SelectedPeriod& period)
 {
-    m_tree->setPeriod(period);
+    m_table.model()->groupRows().setPeriod(period);
     if (period.isSet())
         m_periodStrip->showMessage(
             Tone::Info, tr("Group rates, the history and the Incidents page show %1.").arg(period.text()));

@@ -7,12 +7,14 @@
 namespace lockscope {
 
 class GroupDeclarer;
-class LockTree;
+
+class ProblemList;
 class TableControl;
 class TrendSampler;
 class TrendStrip;
 
-/// Connects the trend strip and the lock tree to the session, and owns the selected period. GUI thread.
+/// Connects the trend strip, the problem lines and the group rows to the session, and owns the selected period. GUI
+/// thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
@@ -21,7 +23,7 @@ public:
 
     // Widgets for the tab to place.
     [[nodiscard]] TrendStrip* strip() const { return m_strip; }
-    [[nodiscard]] LockTree* tree() const { return m_tree; }
+    [[nodiscard]] ProblemList* problems() const { return m_problems; }
     [[nodiscard]] MessageStrip* periodStrip() const { return m_periodStrip; }
 
     [[nodiscard]] TrendSampler& sampler() const { return *m_sampler; }
@@ -33,12 +35,14 @@ Q_SIGNALS:
 
 private:
     void refreshStrip();
+    void refreshRows();
     void selectPeriod(const SelectedPeriod& period);
 
     const WindowContext m_context;
+    TableControl& m_table;
     TrendSampler* m_sampler;
     TrendStrip* m_strip;
-    LockTree* m_tree;
+    ProblemList* m_problems;
     MessageStrip* m_periodStrip;
     GroupDeclarer* m_declarer;
 };

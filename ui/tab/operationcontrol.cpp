@@ -68,9 +68,7 @@ void OperationControl::wireReleases()
         [this] { sendLockRequest(*this, LockRequest::Action::Release, selection()); });
     connect(&m_context.pages, &PageList::currentChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
-    connect(m_table.view(), &LockTableView::selectionCountChanged, this, &OperationControl::updateActions);
-    connect(m_table.view(), &LockTableView::selectedLocksChanged, this, &OperationControl::updateActions);
-    connect(&m_table, &TableControl::treeSelectionChanged, this, &OperationControl::updateActions);
+    connect(&m_table, &TableControl::selectionChanged, this, &OperationControl::updateActions);
     connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
         [this](const QList<ForceReleaseResult>& results) {
@@ -184,16 +182,10 @@ LockSubject OperationControl::selection() const
         return bar ? bar->subject() : LockSubject();
     }
 
-    if (m_table.hasLiveSelection()) {
-        const QList<LockRecord> rows = m_table.selectedLocks();
-        LockSubject subject = selectionOf(*this, { rows.begin(), rows.end() });
-        subject.filter = m_table.filterBar()->text();
+    if (LockSubject subject = m_table.selection(); !subject.locks.isEmpty())
         return subject;
-    }
 
-    // Details can show a lock that has no row, such as one in another database.
-    if (const std::optional<LockRecord> unlisted = m_details.unlisted())
-        return selectionOf(*this, { *unlisted });
+    // Acquire proposes the key of a lock that has ended.
     const std::optional<LockRecord>& shown = m_details.lock();
     return shown ? LockSubject { .locks = { { shown->key, shown->database } } } : LockSubject();
 }

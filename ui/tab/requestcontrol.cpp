@@ -9,6 +9,7 @@
 #include "tab/guide.h"
 #include "tab/operationcontrol.h"
 #include "tab/pagelist.h"
+#include "tab/serverwindows.h"
 #include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
 #include "table/lockrows.h"
@@ -66,6 +67,9 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
     case LockRequest::Action::Acquire:
         m_operations.acquire(request->subject);
         break;
+    case LockRequest::Action::Test:
+        m_context.window->findChild<ServerWindows*>()->testLock(request->subject);
+        break;
     case LockRequest::Action::NoteSelection:
         // Queued, because a page also reports this while the tab is being destroyed.
         QMetaObject::invokeMethod(
@@ -120,17 +124,9 @@ void RequestControl::show(const LockSubject& subject)
         return m_table.filterBar()->setText(subject.filter);
     if (locks.isEmpty())
         return m_guide.showKey({ subject.locks.constFirst().key }, subject.locks.constFirst().database);
-    Q_EMIT m_table.tableWanted();
-    if (locks.size() > 1
-        && std::ranges::any_of(locks, [model](const LockRecord& lock) { return model->rowOf(lock.id) < 0; }))
-        m_table.filterBar()->setText({});
+
     m_guide.showLock(locks.constFirst().id);
-    QItemSelection rows;
-    for (const LockRecord& lock : std::as_const(locks)) {
-        if (const QModelIndex row = model->index(model->rowOf(lock.id), 0); row.isValid())
-            rows.select(row, row);
-    }
-    m_table.view()->selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_table.showHolds({ locks.cbegin(), locks.cend() });
 }
 
 /// A trace knows its holders only by their token IDs, so their records come from the list. False if one has changed.

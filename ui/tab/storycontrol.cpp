@@ -65,7 +65,9 @@ void StoryControl::wireSearch()
             sendLockRequest(*m_results, showsDetails ? LockRequest::Action::Show : LockRequest::Action::History,
                 { { { key, database } } });
         });
-    connect(m_results, &SearchResults::matchesChanged, &m_table, &TableControl::setOtherMatches);
+    connect(m_results, &SearchResults::heldMatchesChanged, &m_table, &TableControl::setHeldMatches);
+    connect(m_table.view(), &LockTableView::matchActivated, m_results,
+        [this](int row) { m_results->choose(m_table.model()->rows().extraAt(row)->match); });
     connect(m_results, &SearchResults::holderChosen, this,
         [this](const QString& holder) { show({})->showHoldsOf(holder); });
 }

@@ -13,6 +13,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/recentchangepaint.h"
+#include "locktable/selectedholds.h"
 #include "locktable/unknownagecounter.h"
 #include "locktable/viewsmenu.h"
 #include "tab/pagelist.h"
@@ -21,6 +22,7 @@
 #include "table/holdermatch.h"
 
 #include <QBoxLayout>
+#include <QLineEdit>
 #include <QMenu>
 #include <QScrollBar>
 #include <QToolButton>
@@ -54,12 +56,15 @@ TableControl::TableControl(const WindowContext& context)
     wireFilter();
     wireViews();
     wireLooks();
+    wireSelection();
     fillMarkMenu();
     connect(&m_session, &Session::deploymentChanged, this, [this] {
         m_view->setPaused(false);
         LockDelta nothing;
         nothing.reset = true;
         m_model->apply(std::move(nothing));
+        m_view->selectedHolds().forgetAll();
+        m_wantedHolds.clear();
         if (m_session.deployment()) {
             m_session.deployment()->showPossible(m_filterBar->showsPossible());
             m_session.deployment()->lookFor(LockFilter::parse(m_filterBar->text()).soughtKeys());
@@ -95,6 +100,7 @@ void TableControl::wireFilter()
     auto* unknownAges = new UnknownAgeCounter(*m_model, m_model);
     connect(m_filterBar, &FilterBar::filterChanged, unknownAges, &UnknownAgeCounter::setFilter);
     connect(unknownAges, &UnknownAgeCounter::counted, m_filterBar, &FilterBar::setUnknownAges);
+    connect(m_filterBar, &FilterBar::filterChanged, m_view, &LockTableView::releasePointer);
     connect(m_filterBar, &FilterBar::filterChanged, m_model, &LockTableModel::setFilter);
     connect(m_filterBar, &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
         if (m_session.deployment())
@@ -129,8 +135,9 @@ void TableControl::selectFirstMatch()
 {
     if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->searchBox()->hasFocus())
         return;
-    const LockRecord* first = m_model->recordAt(0);
-    if (first && !m_model->isGhost(0) && m_model->rowOf(m_view->currentLock()) < 0)
+    const int row = m_model->rows().groupAt(0) ? 1 : 0;
+    const LockRecord* first = m_model->recordAt(row);
+    if (first && !m_model->isGhost(row) && m_model->rowOf(m_view->currentLock()) < 0)
         m_view->selectLock(first->id);
 }
 
@@ -143,10 +150,8 @@ void TableControl::wireViews()
     });
     connect(
         m_context.registry.action(ActionId::OpenViews), &QAction::triggered, m_filterBar, &FilterBar::openViewsMenu);
-    connect(m_context.registry.action(ActionId::ChooseColumns), &QAction::triggered, this, [this] {
-        Q_EMIT tableWanted();
-        m_view->columnMenu()->popup(m_view->mapToGlobal(QPoint(0, m_view->height() / 8)));
-    });
+    connect(m_context.registry.action(ActionId::ChooseColumns), &QAction::triggered, this,
+        [this] { m_view->columnMenu()->popup(m_view->mapToGlobal(QPoint(0, m_view->height() / 8))); });
     connect(&m_savedViews, &SavedViews::notKept, this, [this](const Error& error) {
         m_context.notice.showMessage(Tone::Danger, tr("The change to your views was not saved."), error.detail);
     });
@@ -196,37 +201,75 @@ void TableControl::applyView(const SavedView& view)
     if (view.rankBy)
         m_view->rankBy(*view.rankBy);
     m_filterBar->setText(upgradedFilter(view.filter));
-    if (view.filter.isEmpty() && (view.rankBy || !view.layout.isEmpty()))
-        Q_EMIT tableWanted();
 }
 
 // The rest of the filter would hide some of the holder's locks, so the term replaces it.
 void TableControl::showAllOf(const LockRecord& holder) { m_filterBar->setText(sameHolderTerm(holder)); }
 
-void TableControl::showOwner(const QString& owner, bool isPart)
+void TableControl::wireSelection()
 {
-    m_filterBar->setText(isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8()));
+    connect(m_view, &LockTableView::selectedLocksChanged, this, [this] { m_mostReleased = -1; });
+    connect(m_view, &LockTableView::selectedLocksChanged, this, &TableControl::selectionChanged);
+    connect(m_view, &LockTableView::selectionCountChanged, this, &TableControl::selectionChanged);
+    connect(m_model, &LockTableModel::countsChanged, this, [this, wasLive = false]() mutable {
+        if (std::exchange(wasLive, hasLiveSelection()) != wasLive)
+            Q_EMIT selectionChanged();
+    });
+    connect(m_model, &LockTableModel::arrangingChanged, this, [this](bool isArranging) {
+        if (!isArranging && !m_wantedHolds.isEmpty())
+            showHolds(std::exchange(m_wantedHolds, {}), m_mostReleased);
+    });
+    connect(m_view, &LockTableView::typed, this, [this](const QString& text) {
+        m_filterBar->focusSearch();
+        static_cast<QLineEdit*>(m_filterBar->searchBox())->insert(text);
+    });
 }
 
-QList<LockRecord> TableControl::selectedLocks() const
+void TableControl::showHolds(const QList<SharedLock>& holds, qsizetype mostReleased)
 {
-    return m_view->isHidden() ? m_treeSelection : m_view->selectedLocks();
+    const LockFilter filter = LockFilter::parse(m_filterBar->text());
+    const auto isHidden = [&](const SharedLock& hold) {
+        const LockRecord* lock = m_model->record(hold->id);
+        return lock && m_model->rowOf(lock->id) < 0 && !filter.accepts(*lock, m_model->now());
+    };
+    if (std::ranges::any_of(holds, isHidden))
+        m_filterBar->setText({});
+
+    m_wantedHolds = m_model->isArranging() ? holds : QList<SharedLock>();
+    m_view->selectHolds(m_model->isArranging() ? QList<SharedLock>() : holds);
+    m_mostReleased = mostReleased;
 }
 
-bool TableControl::hasLiveSelection() const
+LockSubject TableControl::selection() const
 {
-    return m_view->isHidden() ? !m_treeSelection.isEmpty() : m_view->hasLiveSelection();
+    const SelectedHolds& selected = m_view->selectedHolds();
+    QList<SharedLock> holds = selected.holds();
+    if (holds.isEmpty() && selected.rowless())
+        holds += selected.rowless();
+    LockSubject subject = selectionOf(*this, holds);
+    subject.mostReleased = m_mostReleased;
+
+    // The filter narrows the holders of a shared lock, but it says nothing about a match that it excludes.
+    bool isFiltered = !selected.rowless();
+    for (const QList<int> rows = selected.rows(); const int row : rows) {
+        const ExtraRow* extra = m_model->rows().extraAt(row);
+        if (!extra || extra->kind != ExtraRow::Kind::Match)
+            continue;
+        isFiltered = false;
+        if (holds.isEmpty())
+            subject.locks.append({ extra->match.key, extra->match.database });
+    }
+    if (isFiltered && !subject.locks.isEmpty())
+        subject.filter = m_filterBar->text();
+    return subject;
 }
 
-void TableControl::setTreeSelection(const QList<LockRecord>& locks)
-{
-    m_treeSelection = locks;
-    Q_EMIT treeSelectionChanged();
-}
+QList<LockRecord> TableControl::selectedLocks() const { return m_view->selectedLocks(); }
 
-void TableControl::setOtherMatches(qsizetype matches, qsizetype held)
+bool TableControl::hasLiveSelection() const { return m_view->hasLiveSelection(); }
+
+void TableControl::setHeldMatches(qsizetype held)
 {
-    m_hasOtherMatches = matches > 0;
     m_otherHeldMatches = held;
     refresh();
 }
@@ -297,10 +340,9 @@ void TableControl::showEmptyText()
     const bool isSandbox = m_session.deployment() && m_session.deployment()->isSandbox();
     const bool isPast = m_session.past() && reason == EmptyReason::NoLocks;
     EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
-    if (m_hasOtherMatches)
-        text = { tr("The matches are listed above"), tr("Click a match to open it.") };
+
     m_view->setEmptyText(text.title, text.detail);
-    const bool isEmpty = m_model->totalCount() == 0 && !m_session.past();
+    const bool isEmpty = m_model->totalCount() == 0 && m_model->rowCount() == 0 && !m_session.past();
     const bool isReached = status.link == LinkState::Ready;
     const bool isNowhere = status.link == LinkState::Closed || (status.link == LinkState::Lost && !status.wasReached());
     m_offers[0]->setVisible(isEmpty && isReached && status.completeness.complete);

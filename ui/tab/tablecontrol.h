@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/lockrequest.h"
 #include "locks/lockrecord.h"
 #include "locks/names/keymarks.h"
 #include "locktable/savedviews.h"
@@ -34,24 +35,27 @@ public:
     /// Shows what has changed. Where all is told anew, the table stays where it was scrolled to.
     void apply(LockDelta&& delta);
     void showAllOf(const LockRecord& holder);
-    void showOwner(const QString& owner, bool isPart); ///< all that it has, or all whose owner has that in it
     /// The account of the connection; empty for the default one.
     void setUser(const QString& user) { m_user = user; }
-    /// What the lock actions act on: the selection of the table, or of the tree while the table is hidden.
+    /// Selects these holds, and clears a filter that hides one. A release takes the first `mostReleased`; -1: all.
+    void showHolds(const QList<SharedLock>& holds, qsizetype mostReleased = -1);
+    /// The target of every action: the selected locks with the holders that they had when they were selected. Without a
+    /// held lock, it has the selected keys that are not held or not listed.
+    [[nodiscard]] LockSubject selection() const;
+    /// The held locks among them.
     [[nodiscard]] QList<LockRecord> selectedLocks() const;
     [[nodiscard]] bool hasLiveSelection() const; ///< whether selectedLocks() has any; cheap
-    void setTreeSelection(const QList<LockRecord>& locks);
-    void setOtherMatches(qsizetype matches, qsizetype held); ///< that the search lists above the table
+    void setHeldMatches(qsizetype held); ///< that the search lists although the filter excludes them
 
 Q_SIGNALS:
-    void treeSelectionChanged();
-    void tableWanted(); ///< in place of the tree, until the user switches back
+    void selectionChanged();
 
 private:
     void buildOffers();
     void wireFilter();
     void wireViews();
     void wireLooks();
+    void wireSelection();
     void fillMarkMenu();
     void markSelected(std::optional<KeyMark> mark) const;
     void applyView(const SavedView& view);
@@ -69,10 +73,10 @@ private:
     ViewsMenu* m_viewsMenu;
     QMenu* m_markMenu;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
-    QList<LockRecord> m_treeSelection;
     QString m_user;
+    QList<SharedLock> m_wantedHolds; // until a worker has arranged their rows
+    qsizetype m_mostReleased = -1;
     qsizetype m_otherHeldMatches = 0;
-    bool m_hasOtherMatches = false;
     bool m_isNewFilter = false; // and its rows are not there yet
 };
 

@@ -145,6 +145,21 @@ std::optional<qint64> unixTimeMs(QByteArrayView text)
     return ms >= 1'500'000'000'000 && ms < 2'200'000'000'000 ? std::optional(ms) : std::nullopt;
 }
 
+/// Thread names are words with at most a number at the end. Thread IDs are decimal, without leading zeros, and have
+/// either up to seven digits or as many as an address.
+static bool isRandomTokenPart(QByteArrayView part)
+{
+    constexpr qsizetype shortestRandomPart = 6;
+    constexpr qsizetype randomDigits = 8; // a 32-bit number in hexadecimal that happens to have no letters
+    if (part.size() < shortestRandomPart
+        || !std::ranges::all_of(part, [](char c) { return isDigit(c) || isLetter(c); }))
+        return false;
+    if (std::ranges::all_of(part, isDigit))
+        return part.size() == randomDigits || part.front() == '0';
+    const auto* firstDigit = std::ranges::find_if(part, isDigit);
+    return isHex(part) || std::any_of(firstDigit, part.end(), isLetter);
+}
+
 std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)
 {
     if (token.size() > maximumShapeBytes)
@@ -169,7 +184,7 @@ std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)
     if (const qsizetype end = thread.indexOf(':'); end >= 0)
         thread = thread.first(end);
     // What follows the process may be its thread or just random: only a short, readable word is worth showing.
-    const bool random = tokenShape(thread) != TokenShape::None || thread.size() > 40;
+    const bool random = tokenShape(thread) != TokenShape::None || thread.size() > 40 || isRandomTokenPart(thread);
     result.timeMs = unixTimeMs(thread).value_or(0);
     if (!random && result.timeMs == 0 && isThreadWord(thread))
         result.thread = thread.toByteArray();

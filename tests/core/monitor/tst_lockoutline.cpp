@@ -36,14 +36,14 @@ struct OutlinedWatch {
         problem.verdict.liveness = Liveness::Alive;
         return report.problems.emplace_back(problem);
     }
-    const QList<OutlineRow>& pass(std::chrono::seconds time = 1s, const QByteArray& selectedId = {})
+    const QList<OutlineRow>& pass(std::chrono::seconds time = 1s)
     {
         clock.advance(time);
         GroupCensus census { locks, clock.now() };
         countGroupHolds(census);
         trends.sample({ account, census.groups, report, {}, locks->count(), Health::Live, clock.now(),
             clock.wallNow().toMSecsSinceEpoch() });
-        outline.update({ report, trends.groups(), *locks, clock.now(), selectedId });
+        outline.update({ report, trends.groups(), *locks });
         return outline.rows();
     }
 
@@ -59,8 +59,8 @@ struct OutlinedWatch {
 QByteArrayList outlinedKeys(const OutlineRow& row)
 {
     QByteArrayList keys;
-    for (const OutlineRow& child : row.children)
-        keys += child.lock ? child.lock->key : QByteArray::number(child.count);
+    for (const SharedLock& lock : row.locks)
+        keys += lock->key;
     return keys;
 }
 
@@ -71,10 +71,7 @@ class LockOutlineTest final : public QObject {
 private Q_SLOTS:
     void problemsComeFirstAndAppearOnce();
     void aLeaderIsAGroup();
-    void childrenAreBounded();
-    void aNewLockTakesAVacantRow();
     void anIdFollowsTheLocksOfItsProblem();
-    void problemsHaveTheFirstClaimToRoom();
     void onlyAStuckLockSuggestsARelease();
     void theAnswerDoesNotRepeatTheCount();
     void aLaneKeepsAShortProblem();
@@ -90,62 +87,27 @@ void LockOutlineTest::problemsComeFirstAndAppearOnce()
     watch.pass();
     watch.hold("lock:apple");
     watch.hold("lock:order:2");
+    watch.addProblem(watch.hold("lock:remark"), TraceSeverity::Info);
     watch.addProblem(watch.hold("lock:order:1"));
     watch.addProblem(watch.hold("lock:billing"));
     watch.report.groups
         = { { .pattern = "lock:yak", .glob = groupPatternOf("lock:yak"), .result = GroupResult::Unverified } };
+    watch.report.groups.first().keys = { "lock:yak" };
     const QList<OutlineRow> rows = watch.pass();
-    QCOMPARE(rows.size(), 6);
+    QCOMPARE(rows.size(), 4);
     QCOMPARE(outlinedKeys(rows[0]), QByteArrayList { "lock:order:1" });
     QCOMPARE(outlinedKeys(rows[1]), QByteArrayList { "lock:billing" });
-    QVERIFY(rows[2].lead && rows[2].mainLock()->key == "lock:yak");
-    QCOMPARE(rows[3].lock->key, "lock:apple");
-    QCOMPARE(outlinedKeys(rows[4]), QByteArrayList { "lock:order:2" });
-    QVERIFY(rows[4].hasProblemRow && !rows[4].mainLock());
-    QCOMPARE(rows[5].lock->key, "lock:zebra");
+    QVERIFY(rows[1].isProblem() && !rows[2].isProblem() && rows[3].lead);
+    QCOMPARE(outlinedKeys(rows[3]), QByteArrayList { "lock:yak" });
 }
 
 void LockOutlineTest::aLeaderIsAGroup()
 {
     OutlinedWatch watch;
     watch.addProblem(watch.hold("cron:leader"), TraceSeverity::Info);
-    const QList<OutlineRow> rows = watch.pass();
-    QCOMPARE(rows.size(), 1);
-    QCOMPARE(rows[0].kind, OutlineRow::Kind::Group);
-    QVERIFY(groupRowStatus(rows[0], *rows[0].groupIn(watch.trends), {}, {}).startsWith(leaderText(1)));
-}
-
-void LockOutlineTest::childrenAreBounded()
-{
-    OutlinedWatch watch;
-    watch.hold("lock:order:999");
-    watch.pass();
-    for (int i = 0; i < 500; ++i)
-        watch.hold("lock:order:" + QByteArray::number(i));
-    const QByteArrayList keys = outlinedKeys(watch.pass().at(0));
-    QCOMPARE(keys.size(), LockOutline::mostLockRows + 1);
-    QCOMPARE(keys.first(), "lock:order:999"); // the oldest
-    QCOMPARE(keys.last().toInt(), 501 - LockOutline::mostLockRows);
-}
-
-void LockOutlineTest::aNewLockTakesAVacantRow()
-{
-    OutlinedWatch watch;
-    const SharedLock first = watch.hold("lock:order:1");
-    const SharedLock second = watch.hold("lock:order:2");
-    watch.hold("lock:order:3");
-    const QByteArray selected = watch.pass().at(0).children.at(0).id;
-    watch.locks->erase(first->id.slot);
-    watch.locks->erase(second->id.slot);
-    // The census still counts them, which must not add a More row.
-    watch.outline.update({ watch.report, watch.trends.groups(), *watch.locks, watch.clock.now() + 1ms });
-    QCOMPARE(watch.outline.rows().at(0).children.size(), 3);
-    QCOMPARE(watch.pass(1s, selected).at(0).children.size(), 3);
-    watch.hold("lock:order:4");
-    QCOMPARE(outlinedKeys(watch.pass(1min, selected).at(0)).constFirst(), "lock:order:1");
-    watch.locks->erase(2);
-    watch.hold("lock:order:5");
-    QCOMPARE(outlinedKeys(watch.pass().at(0)), (QByteArrayList { "lock:order:5", "lock:order:4" }));
+    QVERIFY(watch.pass().isEmpty());
+    const GroupTrend& group = watch.trends.groups().front();
+    QVERIFY(groupRowStatus(group, watch.outline.standbys().value(group.place), {}, {}).startsWith(leaderText(1)));
 }
 
 void LockOutlineTest::anIdFollowsTheLocksOfItsProblem()
@@ -161,19 +123,6 @@ void LockOutlineTest::anIdFollowsTheLocksOfItsProblem()
     QVERIFY(after[1].id != before[0].id && after[1].id != before[1].id);
 }
 
-void LockOutlineTest::problemsHaveTheFirstClaimToRoom()
-{
-    OutlinedWatch watch;
-    for (const char* key : { "lock:a:1", "lock:a:2", "lock:a:3", "lock:b:1", "lock:b:2" })
-        watch.hold(key);
-    watch.addProblem(watch.hold("lock:billing"));
-    const QList<OutlineRow> rows = watch.pass();
-    QCOMPARE(watch.outline.fit(0).size(), 0);
-    QCOMPARE(watch.outline.fit(3), (QSet { rows[0].id, rows[2].id }));
-    QCOMPARE(watch.outline.fit(4), (QSet { rows[0].id, rows[2].id })); // an open group stays open
-    QCOMPARE(watch.outline.fit(6).size(), 3);
-}
-
 void LockOutlineTest::onlyAStuckLockSuggestsARelease()
 {
     OutlinedWatch watch;
@@ -186,8 +135,8 @@ void LockOutlineTest::onlyAStuckLockSuggestsARelease()
     QStringList actions;
     for (const OutlineRow& row : watch.pass())
         actions += findingRowText(row, watch.report, true).action;
-    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s, u"History"_s, u"Release…"_s }));
-    const QString remark = findingRowExplanation(watch.outline.rows().at(2), watch.report, true);
+    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s, u"Release…"_s, u"History"_s }));
+    const QString remark = findingRowExplanation(watch.outline.rows().at(4), watch.report, true);
     QVERIFY2(remark.startsWith(u"Worth checking") && remark.contains(u"lock:reindex"), qPrintable(remark));
 }
 

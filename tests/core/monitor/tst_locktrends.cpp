@@ -141,7 +141,7 @@ void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
         QCOMPARE(watch.trends.quietGroupCount(), 1);
     }
     QCOMPARE(quietGroupsText(watch.trends), u"lock:order:* is quiet");
-    // The last locks of the stopped workers have expired, so a lead has replaced the group's row.
+    // The last locks of the stopped workers have expired, so the group is a lead.
     const OutlineRow lead { .lead = std::make_shared<const GroupSummary>() };
     const QString facts = QStringLiteral("4 holds expired.");
     const QString text = withQuietSince(facts, lead, &watch.group(1));

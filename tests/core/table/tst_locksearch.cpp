@@ -83,9 +83,7 @@ void LockSearchTest::findsHolders()
     SearchedRows rows;
     rows.add("a", QStringLiteral("web-3:1")).add("b", QStringLiteral("web-3:1")).add("c", QStringLiteral("web-3:2"));
     const LockSearch found = rows.find(QStringLiteral("WEB-3"));
-    QCOMPARE(found.holders.size(), size_t(2));
-    QCOMPARE(found.holders[0].owner, QStringLiteral("web-3:1"));
-    QCOMPARE(found.holders[0].locks, 2U);
+    QCOMPARE(found.lockCount, 3U);
 }
 
 void LockSearchTest::findsANameInAnySpelling()

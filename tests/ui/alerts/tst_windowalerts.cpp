@@ -6,7 +6,7 @@
 #include "deployment/alertwatch.h"
 #include "deployment/recordingplace.h"
 #include "locktable/filterbar.h"
-#include "monitor/locktree.h"
+#include "locktable/periodpicker.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
@@ -144,7 +144,7 @@ void WindowAlertsTest::aLockInTroubleIsToldQuietly()
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     constexpr qint64 hourMs = 3'600'000;
     for (const qint64 fromMs : { nowMs - 2 * hourMs, nowMs - hourMs, nowMs + 1000 }) {
-        Q_EMIT part<LockTree>("lockTree")->periodSelected({ fromMs, fromMs + hourMs });
+        Q_EMIT m_fixture->window.findChild<PeriodPicker*>()->periodSelected({ fromMs, fromMs + hourMs });
         QCOMPARE(notices()->topLevelItemCount(), fromMs == nowMs - hourMs ? 1 : 0);
     }
 }

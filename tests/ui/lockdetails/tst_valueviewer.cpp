@@ -8,6 +8,7 @@
 
 #include <QSignalSpy>
 
+#include <QAbstractButton>
 #include <QClipboard>
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -222,13 +223,14 @@ void TestValueViewer::aSelectionInTheDetailsStays()
     fixture.fake->put("lock:selected", "token", 600s);
     fixture.fake->put("lock:other", "token2", 0s);
     QTRY_VERIFY(fixture.select("lock:selected"));
-    fixture.action(ActionId::Why)->trigger();
+    fixture.window.findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->setChecked(true);
     QLabel* reason = nullptr;
     for (QLabel* label : fixture.window.details()->findChildren<QLabel*>()) {
         if (label->accessibleName() == QStringLiteral("State explanation"))
             reason = label;
     }
-    QVERIFY(reason && reason->hasSelectedText());
+    QVERIFY(reason);
+    reason->setSelection(0, int(reason->text().size()));
     const QString selected = reason->selectedText();
     // The panel refreshes four times a second; each delta refreshes it, too.
     for (int i = 0; i < 5; ++i) {

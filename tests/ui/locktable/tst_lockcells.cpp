@@ -27,14 +27,14 @@ void LockCellsTest::cellsUseTheLastDeltaAndOwnTokens()
     QCOMPARE(shown(LockColumn::Node), QStringLiteral("redis-1:6379"));
 
     QVERIFY(cells.setOwnTokens({ { "lock:b", "secret" } }));
-    QCOMPARE(shown(LockColumn::Owner), QStringLiteral("secret"));
+    QCOMPARE(shown(LockColumn::Owner), QStringLiteral("–"));
     QVERIFY(cells.setOwnTokens({ { "lock:a", "secret" } }));
     QVERIFY(!cells.setOwnTokens({ { "lock:a", "secret" } }));
     QCOMPARE(shown(LockColumn::Owner), ownHolderText());
 
     const LockEnding ending { lock, LockEnd::Expired, {}, true };
     QCOMPARE(cells.ofEnded(ending, LockColumn::State, Qt::DisplayRole, {}).toString(), QStringLiteral("expired"));
-    QCOMPARE(cells.ofEnded(ending, LockColumn::Owner, Qt::DisplayRole, {}).toString(), QStringLiteral("secret"));
+    QCOMPARE(cells.ofEnded(ending, LockColumn::Token, Qt::DisplayRole, {}).toString(), QStringLiteral("secret"));
 }
 
 void LockCellsTest::severalLibrariesAreRememberedUntilAReset()

@@ -347,10 +347,10 @@ void TestLockTableModel::textsAndRoles()
     QCOMPARE(text(LockColumn::Key), QStringLiteral("orders:1"));
     QCOMPARE(text(LockColumn::Token), QStringLiteral("abc"));
     QCOMPARE(text(LockColumn::Remaining), QStringLiteral("12 s"));
-    QCOMPARE(text(LockColumn::Owner), QStringLiteral("abc"));
+    QCOMPARE(text(LockColumn::Owner), QStringLiteral("–"));
     QCOMPARE(text(LockColumn::Held), QStringLiteral("1 m 05 s"));
     QCOMPARE(text(LockColumn::State, Qt::AccessibleTextRole),
-        QStringLiteral("lock orders:1, held, holder abc, 12.3 s left, held for 1 m 05 s"));
+        QStringLiteral("lock orders:1, held, token abc, 12.3 s left, held for 1 m 05 s"));
     QCOMPARE(text(LockColumn::Held, Qt::AccessibleTextRole), QStringLiteral("Held for: 1 m 05 s"));
     QVERIFY(text(LockColumn::Key, Qt::ToolTipRole).contains(QStringLiteral("orders:1")));
     QCOMPARE(model.recordAt(0)->id, (LockId { 0, 1 }));

@@ -77,6 +77,9 @@ private Q_SLOTS:
     void layoutIsRemembered();
     void garbageIsNoLayout();
     void anUntouchedOldLayoutTakesTheNewOrder();
+    void aLayoutOfTheFormerTableGainsTheToken();
+    void shortenedKeysLookDifferent();
+    void aNarrowColumnKeepsTheHoldersName();
     void theWorstAndOldestComeFirst();
     void briefLocksAreOpenedByTheirRow();
     void keyColumnTakesTheRest();
@@ -464,7 +467,7 @@ void TestLockTableView::anUntouchedOldLayoutTakesTheNewOrder()
 {
     m_view->restoreLayout(layoutOfVersion1("remaining", 8));
     QCOMPARE(m_model->sortSpec(), usualLockSort);
-    QVERIFY(m_view->isColumnHidden(int(LockColumn::Token)));
+    QVERIFY(m_view->isColumnHidden(int(LockColumn::Renewals)));
     // What somebody has chosen stays.
     m_view->restoreLayout(layoutOfVersion1("key", 8));
     QCOMPARE(m_model->sortSpec(), (LockSort { LockColumn::Key, Qt::AscendingOrder }));
@@ -472,6 +475,60 @@ void TestLockTableView::anUntouchedOldLayoutTakesTheNewOrder()
     m_view->restoreLayout(layoutOfVersion1("remaining", 9));
     QCOMPARE(m_model->sortSpec(), (LockSort { LockColumn::Remaining, Qt::AscendingOrder }));
     QVERIFY(!m_view->isColumnHidden(int(LockColumn::Database)));
+}
+
+void TestLockTableView::aLayoutOfTheFormerTableGainsTheToken()
+{
+    m_view->setColumnHidden(int(LockColumn::Token), true);
+    m_view->setColumnWidth(int(LockColumn::Owner), 111);
+    const QByteArray saved = m_view->saveLayout();
+    m_view->restoreLayout(saved);
+    QVERIFY(m_view->isColumnHidden(int(LockColumn::Token)));
+
+    m_view->restoreLayout(saved.chopped(1)); // as version 0.5 wrote it
+    const QHeaderView* header = m_view->horizontalHeader();
+    QVERIFY(!m_view->isColumnHidden(int(LockColumn::Token)));
+    QCOMPARE(header->visualIndex(int(LockColumn::Token)), header->visualIndex(int(LockColumn::Owner)) + 1);
+    QCOMPARE(m_view->columnWidth(int(LockColumn::Owner)), 111);
+}
+
+void TestLockTableView::shortenedKeysLookDifferent()
+{
+    LockDelta delta;
+    for (quint32 i = 0; i < 2; ++i) {
+        LockRecord record = lock(i, m_clock->now() + 1h);
+        record.key = record.token = QByteArray(100, 'x') + char('a' + i) + QByteArray(100, 'x');
+        delta.changed.push_back(record);
+    }
+    m_model->apply(std::move(delta));
+    for (const LockColumn column : { LockColumn::Key, LockColumn::Token }) {
+        const auto picture = [&](int row) {
+            return m_view->viewport()
+                ->grab(m_view->visualRect(m_model->index(row, int(column))).adjusted(0, 2, 0, -2))
+                .toImage();
+        };
+        QVERIFY(!picture(1).isNull() && picture(0) != picture(1));
+    }
+}
+
+void TestLockTableView::aNarrowColumnKeepsTheHoldersName()
+{
+    LockDelta delta;
+    for (const char* owner : { "transfer-a (10.20.30.40:38800)", "transfer-a" }) {
+        LockRecord record = lock(quint32(delta.changed.size()), m_clock->now() + 1h);
+        record.extras.set(&LockExtras::owner, QString::fromLatin1(owner));
+        delta.changed.push_back(record);
+    }
+    m_model->apply(std::move(delta));
+    const auto picture = [&](int row) {
+        return m_view->viewport()
+            ->grab(m_view->visualRect(m_model->index(row, int(LockColumn::Owner))).adjusted(0, 2, 0, -2))
+            .toImage();
+    };
+    m_view->setColumnWidth(int(LockColumn::Owner), 300);
+    QVERIFY(picture(0) != picture(1));
+    m_view->setColumnWidth(int(LockColumn::Owner), 120);
+    QCOMPARE(picture(0), picture(1));
 }
 
 void TestLockTableView::theWorstAndOldestComeFirst()
@@ -717,6 +774,8 @@ void TestLockTableView::rowsStayUnderAMovingPointer()
     QMouseEvent move(QEvent::MouseMove, middleOf(2), middleOf(2), Qt::NoButton, {}, {});
     QCoreApplication::sendEvent(m_view->viewport(), &move);
     QVERIFY(m_model->isStill());
+    QEvent leave(QEvent::Leave);
+    QCoreApplication::sendEvent(m_view->viewport(), &leave);
     QTRY_VERIFY_WITH_TIMEOUT(!m_model->isStill(), 30'000);
 }
 

@@ -14,8 +14,8 @@ namespace lockscope {
 class NarrowTableTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void keyHolderAndTtlStayVisible_data();
-    void keyHolderAndTtlStayVisible();
+    void keyTokenAndTtlStayVisible_data();
+    void keyTokenAndTtlStayVisible();
     void theLongestTtlIsNotElided();
     void droppedColumnsAreNotSavedAsHidden();
     void aColumnChosenByHandStays();
@@ -42,14 +42,14 @@ void showAtWidth(LockTableView& view, int width)
 
 } // namespace
 
-void NarrowTableTest::keyHolderAndTtlStayVisible_data()
+void NarrowTableTest::keyTokenAndTtlStayVisible_data()
 {
     QTest::addColumn<int>("width");
     for (const int width : { 380, 480, 580, 700, 1000 })
         QTest::addRow("%d", width) << width;
 }
 
-void NarrowTableTest::keyHolderAndTtlStayVisible()
+void NarrowTableTest::keyTokenAndTtlStayVisible()
 {
     QFETCH(const int, width);
     LockTableModel model(SystemClock::instance());
@@ -61,7 +61,7 @@ void NarrowTableTest::keyHolderAndTtlStayVisible()
         showAtWidth(view, width);
         QTRY_VERIFY(view.horizontalHeader()->length() <= view.viewport()->width());
         QVERIFY(view.columnWidth(int(LockColumn::Key)) >= 100);
-        QVERIFY(view.columnWidth(int(LockColumn::Owner)) >= 70);
+        QVERIFY(view.columnWidth(int(LockColumn::Token)) >= 70);
         QVERIFY(view.columnWidth(int(LockColumn::Remaining))
             >= CountdownDelegate::labelWidth(view.fontMetrics()) + 2 * LockCellDelegate::margin);
         columns.append(shownColumnsOf(view));

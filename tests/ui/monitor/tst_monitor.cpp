@@ -14,9 +14,9 @@
 #include "shell/deploymenttabbar.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
-#include "ui/treerows.h"
 
 #include <QFileDialog>
 #include <QHeaderView>
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
     void groupsShowTheirActivity();
-    void theTableNamesTheWorstProblem();
+    void aProblemWithoutALineIsNamed();
     void aLeaderIsDeclaredAndTheDeclarationIsUndone();
     void everyViewHasTheSameCount();
     void stoppedWorkersAreObvious();
@@ -78,21 +78,12 @@ private Q_SLOTS:
 private:
     static constexpr int patience = 60'000;
 
-    [[nodiscard]] LockTree* groups() const { return treeOf(*m_tab); }
-    /// The row of a group, or of the lead that stands for it.
-    [[nodiscard]] const LockTreeItem* groupRow(const QByteArray& name) const
+    [[nodiscard]] QString status(const QString& group) const
     {
-        return treeRow(*m_tab, [&name](const LockTreeItem& item) {
-            return !item.row.problem && item.group() && item.group()->name() == name;
-        });
-    }
-    [[nodiscard]] QString status(const QByteArray& name) const
-    {
-        const LockTreeItem* item = groupRow(name);
-        return item ? item->text(LockTreeItem::Status) : QString();
+        return m_tab->model()->index(listRowOf(*m_tab->model(), group), int(LockColumn::State)).data().toString();
     }
     [[nodiscard]] QString figure(const char* name) const { return m_fixture->visible(name)->accessibleName(); }
-    [[nodiscard]] LockTreeItem* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
+    [[nodiscard]] ProblemLine* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
 
     std::unique_ptr<TraceFixture> m_server;
     std::unique_ptr<HungHolder> m_poller;
@@ -134,32 +125,36 @@ void MonitorTest::cleanupTestCase()
 
 void MonitorTest::groupsShowTheirActivity()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(status("lock:order:*").contains(u"/s \u00b7 usually "), patience);
+    groupList(*m_tab, ListGrouping::LockGroup);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:order:*"_s).contains(u"/s \u00b7 usually "), patience);
     QCOMPARE(figure("trendProblems"), u"Problems: Checking…"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(groupRow("lock:poller") && groupRow("lock:poller")->row.mainLock(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).contains(u"1 held"), patience);
 }
 
-void MonitorTest::theTableNamesTheWorstProblem()
+void MonitorTest::aProblemWithoutALineIsNamed()
 {
+    pointAt(*m_tab->view(), cellCenter(*m_tab->view(), 0));
     m_poller->startWaiter();
     m_importer->startWaiter();
     const auto* panel = m_tab->findChild<ProblemPanel*>();
     QTRY_VERIFY2_WITH_TIMEOUT(allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)), patience);
-    showTree(*m_tab);
-    QVERIFY2(!allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)));
+    pointAway(*m_tab->view());
+    QTRY_VERIFY2_WITH_TIMEOUT(!allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)), patience);
 }
 
 void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
 {
     QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
-    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"This is normal…"_s));
+    clickLine(rowOf("lock:poller"));
+    QVERIFY(m_fixture->click("normalButton"));
     auto* dialog = m_tab->findChild<NormalGroupDialog*>();
     QVERIFY(dialog && visibleText(*dialog).contains(u"[group lock-poller]\nkey = lock:poller\nrole = leader"));
     QVERIFY(!QFile::exists(m_families->path()));
     keepPicture(*dialog, u"monitor-normal"_s);
     buttonIn(*dialog, u"Declare"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(!rowOf("lock:poller"), patience);
-    QTRY_VERIFY_WITH_TIMEOUT(status("lock:poller").startsWith(u"leader, "), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).startsWith(u"leader, "), patience);
+    groupList(*m_tab, ListGrouping::None);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->recordAt(0)->key, "lock:import", patience);
     keepPicture(*m_fixture->shell, u"monitor-declared"_s);
     QVERIFY(m_fixture->click("undoDeclaration"));
@@ -201,7 +196,7 @@ void MonitorTest::stoppedWorkersAreObvious()
 {
     // The last lock of the stopped workers may have turned the group's row into a lead or a problem.
     const auto isQuiet = [](const GroupTrend& group) {
-        return group.name() == "lock:order:*" && groupRowStatus({}, group, {}, {}).startsWith(u"Quiet since ");
+        return group.name() == "lock:order:*" && groupRowStatus(group, {}, {}, {}).startsWith(u"Quiet since ");
     };
     const LockTrends& trends = m_tab->findChild<TrendSampler*>()->trends();
     QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(trends.groups(), isQuiet), patience);
@@ -275,16 +270,19 @@ void MonitorTest::draggingSelectsAPeriod()
     const auto* list = m_tab->findChild<QTreeWidget*>(u"incidents"_s);
     const int all = list->topLevelItemCount();
     QVERIFY(m_fixture->clickView(ActionId::FocusTable));
-    const QRect timeline = cellRect(groups()->topRow(0), LockTreeItem::Timeline);
-    QTest::mousePress(groups()->viewport(), Qt::LeftButton, {}, timeline.center());
-    QTest::mouseRelease(groups()->viewport(), Qt::LeftButton, {}, timeline.topRight());
-    const SelectedPeriod period = groups()->period();
+    groupList(*m_tab, ListGrouping::LockGroup);
+    QCoreApplication::processEvents(); // lays the page out
+    QWidget* rows = m_tab->view()->viewport();
+    const QRect timeline = groupLaneRect({ 0, 0, rows->width(), m_tab->view()->rowHeight(0) });
+    QTest::mousePress(rows, Qt::LeftButton, {}, timeline.center());
+    QTest::mouseRelease(rows, Qt::LeftButton, {}, timeline.topRight());
+    const SelectedPeriod period = m_tab->model()->groupRows().period();
     QVERIFY(period.untilMs - period.fromMs >= 25'000);
     QVERIFY(visibleText(*m_tab).contains(period.text()));
     keepPicture(*m_fixture->shell, u"monitor-period"_s);
 
     const qint64 longAgoMs = period.fromMs - 24 * 3'600'000LL;
-    Q_EMIT groups()->periodSelected({ longAgoMs, longAgoMs + 1000 });
+    Q_EMIT m_tab->findChild<PeriodPicker*>()->periodSelected({ longAgoMs, longAgoMs + 1000 });
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 0, patience);
     QVERIFY(m_fixture->clickView(ActionId::ShowAudit));
@@ -301,5 +299,8 @@ void MonitorTest::draggingSelectsAPeriod()
 } // namespace lockscope
 
 QTEST_MAIN(lockscope::MonitorTest)
+#include "locktable/grouprows.h"
+#include "locktable/periodpicker.h"
+#include "locktable/widerowpaint.h"
 #include "shell/deploymenttabbar.h"
 #include "tst_monitor.moc"

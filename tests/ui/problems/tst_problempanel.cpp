@@ -22,11 +22,11 @@
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
 #include "ui/tabinshell.h"
-#include "ui/treerows.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -143,9 +143,9 @@ private Q_SLOTS:
     void theDemoDiagnosesItself();
 
 private:
-    [[nodiscard]] LockTreeItem* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
+    [[nodiscard]] ProblemLine* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
     [[nodiscard]] Problem problem(ProblemKind kind) const { return row(kind) ? *row(kind)->row.problem : Problem(); }
-    void select(ProblemKind kind) const { clickCell(*m_tab, row(kind), LockTreeItem::Status); }
+    void select(ProblemKind kind) const { clickLine(row(kind)); }
     /// Only the menu offers to release the lock of a live holder.
     void release(ProblemKind kind) const
     {
@@ -180,7 +180,6 @@ void ProblemPanelTest::initTestCase()
     m_fixture = std::make_unique<ShellFixture>();
     m_tab = m_fixture->shell->openSaved(
         m_fixture->save(u"orders"_s, m_server->server->tcpSpec(), Environment::Production));
-    showTree(*m_tab);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), stagedChunks + 3, incidentPatience);
 }
 
@@ -189,7 +188,6 @@ void ProblemPanelTest::cleanup()
     Presentation::instance().setOn(false);
     (void)takeDialogKey();
     m_tab->pages().open(ActionId::FocusTable);
-    showTree(*m_tab);
 }
 
 void ProblemPanelTest::cleanupTestCase()
@@ -225,13 +223,13 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 {
     QTRY_VERIFY_WITH_TIMEOUT(row(ProblemKind::Abandoned), incidentPatience);
     QVERIFY(QTest::qWaitForWindowActive(m_fixture->shell.get()));
-    QTest::keyClick(treeOf(*m_tab), Qt::Key_F7);
+    QTest::keyClick(problemsOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QCOMPARE(QApplication::focusWidget(), m_fixture->visible("startTrace"));
     keepPicture(*m_fixture->shell, u"problems-consent"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
     QCOMPARE(flow().step(), TraceFlow::Step::Idle);
-    QTest::keyClick(treeOf(*m_tab), Qt::Key_F7);
+    QTest::keyClick(problemsOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return); // Cancel
@@ -268,10 +266,10 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         qPrintable(blocking));
     QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
     QVERIFY(blocking.startsWith(u"Blocks clients"));
-    QCOMPARE(row(ProblemKind::Blocking)->text(LockTreeItem::Ttl), u"History"_s);
+    QCOMPARE(row(ProblemKind::Blocking)->findingText().action, u"History"_s);
     QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
-    QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topRow(2), row(ProblemKind::Abandoned), incidentPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(treeOf(*m_tab)->topLevelItemCount(), 3, incidentPatience); // no group repeats a problem
+    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->line(2), row(ProblemKind::Abandoned), incidentPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->count(), 3, incidentPatience); // no lead repeats a problem
 }
 
 void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
@@ -283,7 +281,7 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     QCOMPARE(cell(3, LockColumn::State), u"abandoned"_s);
     QVERIFY(cell(2, LockColumn::Owner).startsWith(u"billing-worker-1"));
     QVERIFY(m_tab->view()->isColumnHidden(int(LockColumn::Family)));
-    QVERIFY(triggerRowAction(*m_tab, row(ProblemKind::Abandoned), u"Show in the table"_s));
+    select(ProblemKind::Abandoned);
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
     select(ProblemKind::Blocking);
     QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
@@ -411,7 +409,7 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QVERIFY(std::ranges::any_of(shown.story,
             [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
         keepPicture(*m_fixture->shell, u"story-"_s + problemKindName(kind));
-        QVERIFY(m_fixture->click("leaveStory") && treeOf(*m_tab)->isVisible());
+        QVERIFY(m_fixture->click("leaveStory") && problemsOf(*m_tab)->isVisible());
     }
     const QString page = visibleText(*openTrace(*m_tab));
     QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
@@ -482,10 +480,9 @@ void ProblemPanelTest::presentationModeHidesClients()
     Presentation::instance().setOn(true);
     QVERIFY(row(ProblemKind::Deadlock));
     QString shown = namesIn(*m_tab);
-    for (QTreeWidgetItemIterator item(treeOf(*m_tab)); *item; ++item) {
-        for (int column = 0; column < LockTreeItem::ColumnCount; ++column)
-            shown += u'\n' + (*item)->text(column) + u'\n' + (*item)->toolTip(column);
-    }
+    shown += spokenProblems(*m_tab);
+    for (int i = 0; const ProblemLine* line = problemsOf(*m_tab)->line(i); ++i)
+        shown += u'\n' + line->text() + u'\n' + line->toolTip();
     actionIn(m_tab, "moreDetails")->setChecked(false);
     const QStringList leaks
         = shown.split(u'\n').filter(QRegularExpression(uR"(transfer-|billing-worker|127\.0\.0\.1)"_s));
@@ -508,9 +505,8 @@ void ProblemPanelTest::nothingOverlaps()
             QTRY_VERIFY2(overlapsIn(shell).isEmpty(), qPrintable(overlapsIn(shell).join(u'\n')));
             keepPicture(shell, u"problems-%1-%2"_s.arg(size.width()).arg(int(isAsking)));
             QCOMPARE(shell.size(), size);
-            const QRect rows = treeOf(*m_tab)->viewport()->visibleRegion().boundingRect();
-            QVERIFY(isAsking
-                || rows.height() >= 2 * LockTreeItem::heightOf(OutlineRow::Kind::Problem, shell.fontMetrics()));
+            const QRect rows = m_tab->view()->viewport()->visibleRegion().boundingRect();
+            QVERIFY(isAsking || rows.height() >= 2 * m_tab->view()->rowHeight(0));
         }
         flow().cancel();
     }
@@ -518,7 +514,7 @@ void ProblemPanelTest::nothingOverlaps()
 
 void ProblemPanelTest::aBatchNeedsItsConfirmation()
 {
-    QCOMPARE(row(ProblemKind::Abandoned)->text(LockTreeItem::Ttl), u"Release 30…"_s);
+    QCOMPARE(row(ProblemKind::Abandoned)->findingText().action, u"Release 30…"_s);
     release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QCOMPARE(dialog()->review().count(), stagedChunks);
@@ -564,7 +560,7 @@ void ProblemPanelTest::theFocusFollowsItsProblem()
     m_incident.reset();
     m_server->client.run({ "DEL", "lock:billing:run" });
     QTRY_VERIFY_WITH_TIMEOUT(!row(ProblemKind::Blocking), incidentPatience);
-    QCOMPARE(treeOf(*m_tab)->selectedRow(), row(ProblemKind::Abandoned));
+    QCOMPARE(problemsOf(*m_tab)->selectedLine(), row(ProblemKind::Abandoned));
 }
 
 void ProblemPanelTest::anOldFindingSparesTheNextHolder()
@@ -611,10 +607,9 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10800" });
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
-    showTree(*tab);
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenTree(*tab).contains(u"Unverified\nlock:cron:export\nThe lock has been held for at least 3 h"),
-        qPrintable(spokenTree(*tab)), incidentPatience);
+        spokenProblems(*tab).contains(u"Unverified\nlock:cron:export\nThe lock has been held for at least 3 h"),
+        qPrintable(spokenProblems(*tab)), incidentPatience);
     QVERIFY(!namesIn(*tab).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
 
@@ -624,9 +619,8 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     const ShellFixture small;
     small.shell->resize(800, 480);
     tab = small.shell->openAddress({ unread.server->spec() });
-    showTree(*tab);
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenTree(*tab).contains(u"Unverified\nlock:www"), qPrintable(spokenTree(*tab)), incidentPatience);
+        spokenProblems(*tab).contains(u"Unverified\nlock:www"), qPrintable(spokenProblems(*tab)), incidentPatience);
     keepPicture(*small.shell, u"problems-lead-small"_s);
 }
 
@@ -642,7 +636,7 @@ void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
     server.client.run({ "SET", "lock:cron:export", "another", "NX" }); // a refusal resets the idle time
     const DeploymentTab* tab = other.shell->openAddress({ server.server->tcpSpec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenTree(*tab).contains(u"held for at least 3 h"), qPrintable(spokenTree(*tab)), incidentPatience);
+        spokenProblems(*tab).contains(u"held for at least 3 h"), qPrintable(spokenProblems(*tab)), incidentPatience);
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
@@ -651,9 +645,9 @@ void ProblemPanelTest::onlyAStuckLockOffersARelease()
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);
-    const LockTreeItem* failing = problemRowOf(*tab, ProblemKind::Failing);
+    const ProblemLine* failing = problemRowOf(*tab, ProblemKind::Failing);
     QVERIFY(spokenText(failing).contains(u"refuses writes"));
-    QCOMPARE(failing->text(LockTreeItem::Ttl), u"History"_s);
+    QCOMPARE(failing->findingText().action, u"History"_s);
 }
 
 void ProblemPanelTest::theDemoDiagnosesItself()
@@ -671,7 +665,6 @@ void ProblemPanelTest::theDemoDiagnosesItself()
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
         },
         settings);
-    showTree(host.window);
     host.window.connectTo({ *parseConnectionUri(u"sandbox:?workload=demo"_s), false, {} });
     const auto says = [&host](QStringView text) {
         return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);

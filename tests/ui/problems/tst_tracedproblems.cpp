@@ -7,9 +7,9 @@
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
-#include "ui/treerows.h"
 
 using namespace Qt::StringLiterals;
 
@@ -39,7 +39,7 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     const QString incidents = incidentFileOf(tab->findChild<RecordingKeeper*>()->file());
     QTRY_COMPARE_WITH_TIMEOUT(readIncidents(incidents).value().value(0).keys, QByteArrayList { "uploads" }, patience);
 
-    QVERIFY(triggerRowAction(*tab, row(), u"Show in the table"_s));
+    QVERIFY(triggerRowAction(*tab, row(), u"Look up the key"_s));
     QTRY_VERIFY_WITH_TIMEOUT(tab->details()->unlisted(), patience);
     server.client.run({ "SET", "lock:other", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
     QTRY_COMPARE_WITH_TIMEOUT(tab->model()->totalCount(), 1, patience);

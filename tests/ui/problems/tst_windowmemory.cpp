@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
+#include "ui/listrows.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
-#include "ui/treerows.h"
 
 #include <QTreeWidget>
 
@@ -21,16 +21,16 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
 {
     LiveWindow live(cliPath());
     QVERIFY(live.waitForScan());
-    const auto treeText = [&live] { return spokenTree(*live.window); };
+    const auto linesText = [&live] { return spokenProblems(*live.window); };
     const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
     live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "700" });
-    QTRY_VERIFY2_WITH_TIMEOUT(treeText().contains(lead), qPrintable(treeText()), LiveWindow::patienceMs);
+    QTRY_VERIFY2_WITH_TIMEOUT(linesText().contains(lead), qPrintable(linesText()), LiveWindow::patienceMs);
 
     ConnectionChoice choice;
     choice.spec = live.cli.server().spec();
     live.window->connectTo(choice);
-    QTRY_VERIFY(!treeText().contains(lead));
-    QTRY_VERIFY2_WITH_TIMEOUT(treeText().contains(lead), qPrintable(treeText()), LiveWindow::patienceMs);
+    QTRY_VERIFY(!linesText().contains(lead));
+    QTRY_VERIFY2_WITH_TIMEOUT(linesText().contains(lead), qPrintable(linesText()), LiveWindow::patienceMs);
     live.action(ActionId::ShowIncidents)->trigger();
     QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(3), u"unverified"_s);
 }

@@ -32,7 +32,6 @@ struct ShellFixture {
         qputenv("XDG_DATA_HOME", QFile::encodeName(folder.filePath(QStringLiteral("data"))));
         qputenv("LOCKSCOPE_ALERTS_FILE", QFile::encodeName(folder.filePath(QStringLiteral("alerts.conf"))));
         start();
-        settings.setValue(Setting::Panels, QByteArray(R"({"monitor":false})")); // most tests use the table
     }
 
     /// Closes the window if there is one, and opens another with the settings as the file has them.

@@ -101,7 +101,7 @@ QStringList layoutFaults(const QWidget& window)
 bool showsMainColumns(const LockTableView& view)
 {
     return std::ranges::all_of(
-        std::array { LockColumn::Key, LockColumn::Owner, LockColumn::Remaining }, [&view](LockColumn column) {
+        std::array { LockColumn::Key, LockColumn::Token, LockColumn::Remaining }, [&view](LockColumn column) {
             const int left = view.columnViewportPosition(int(column));
             return !view.isColumnHidden(int(column)) && left >= 0
                 && left + view.columnWidth(int(column)) <= view.viewport()->width();
@@ -232,11 +232,11 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     fixture.settings.setValue(Setting::Panels, QByteArray());
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
     fixture.openFake(QStringLiteral("orders"));
-    QVERIFY(fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
+    QVERIFY(!fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
     fixture.action(ActionId::ShowMonitor)->trigger();
     fixture.start();
     fixture.openFake(QStringLiteral("billing"));
-    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked() && !fixture.action(ActionId::ShowMonitor)->isChecked());
+    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked() && fixture.action(ActionId::ShowMonitor)->isChecked());
 }
 
 void ShellWindowTest::goToSearchesAllTabs()
@@ -246,17 +246,19 @@ void ShellWindowTest::goToSearchesAllTabs()
     DeploymentTab* second = fixture.openFake(QStringLiteral("billing"));
     const LockId id = fixture.fakes.first()->put("lock:zebra:42", "t", 600s);
     QTRY_VERIFY_WITH_TIMEOUT(first->model()->record(id), shellPatience);
-    const auto goTo = [&fixture](DeploymentTab* from, const QString& text) {
+    const auto goTo = [&fixture](DeploymentTab* from, const QString& text, bool takesSecondRow = false) {
         fixture.shell->setCurrentTab(from);
         fixture.action(ActionId::GoTo)->trigger();
         auto* edit = fixture.visible<QLineEdit>("jumpEdit");
         edit->setText(text);
+        if (takesSecondRow)
+            QTest::keyClick(edit, Qt::Key_Down);
         QTest::keyClick(edit, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.visible("jumpDialog"), shellPatience);
     };
     for (DeploymentTab* from : { second, static_cast<DeploymentTab*>(nullptr) }) {
         first->pages().open(ActionId::ShowIncidents);
-        goTo(from, QStringLiteral("zebra"));
+        goTo(from, QStringLiteral("zebra"), from != nullptr); // the current tab is offered first
         QCOMPARE(fixture.shell->currentTab(), first);
         QVERIFY(first->view()->isVisible());
         QCOMPARE(first->view()->currentLock(), id);

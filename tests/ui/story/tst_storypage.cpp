@@ -17,13 +17,12 @@
 #include "support/tracefixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
-#include "ui/treerows.h"
 
 #include <QAccessible>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QSignalSpy>
 #include <QTreeWidget>
 
@@ -139,8 +138,8 @@ void StoryPageTest::search(const QString& text) const
 
 QString StoryPageTest::found() const
 {
-    const auto* list = m_tab->findChild<QListWidget*>(u"searchResults"_s);
-    return list->isVisible() ? list->item(0)->text() : QString();
+    const ExtraRow* first = m_tab->model()->rows().extraAt(m_tab->model()->rows().sections().rowCount());
+    return first ? first->text : QString();
 }
 
 LockChronicle StoryPageTest::shown() const
@@ -242,7 +241,7 @@ void StoryPageTest::theSearchLooksBeyondTheTable()
     search(u"tax-sync"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(found().contains(u"not recognized as a lock"), qPrintable(found()), patience);
     search(u"no-such-job"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(found().contains(u"recorded holders"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("searchHolders"), patience);
     QVERIFY(visibleText(*m_tab->findChild<SearchResults*>()).contains(u"(databases: 0, 2)"));
     keepPictures(u"search-nothing"_s);
 }
@@ -259,8 +258,7 @@ void StoryPageTest::theSearchNeverContradictsItself()
     QCOMPARE(keyInDetails(), "lock:other");
     search(u"monthly-close"_s);
     QTRY_COMPARE_WITH_TIMEOUT(found(), QLatin1StringView(key) + u"  (held)"_s, patience);
-    QVERIFY2(m_tab->view()->accessibleDescription().contains(u"listed above"),
-        qPrintable(m_tab->view()->accessibleDescription()));
+    QCOMPARE(m_tab->model()->index(0, int(LockColumn::Token)).data().toString(), u"7f9c2ba4e88f827d616045507605853e"_s);
     QCOMPARE(keyInDetails(), QByteArray());
     keepPictures(u"search-held"_s);
     QTest::keyClick(m_tab->filterBar()->searchBox(), Qt::Key_Return);
@@ -289,9 +287,14 @@ void StoryPageTest::theSearchFollowsTheLocks()
         found().contains(u"last seen held") && found().contains(u"released"), qPrintable(found()), patience);
     QVERIFY2(counts().contains(u"0 of 1 lock"), qPrintable(counts()));
 
-    // A lock that the filter accepts moves between the table and the list.
+    // A lock that the filter accepts has one row, whether it is held or not.
     const auto listed = [this](const QString& start) {
-        return m_tab->findChild<QListWidget*>(u"searchResults"_s)->findItems(start, Qt::MatchStartsWith).size();
+        int matches = 0;
+        for (int row = 0; row < m_tab->model()->rowCount(); ++row) {
+            const ExtraRow* extra = m_tab->model()->rows().extraAt(row);
+            matches += extra && extra->text.startsWith(start) ? 1 : 0;
+        }
+        return matches;
     };
     for (int round = 0; round < 2; ++round) {
         hold("lock:monthly-close");
@@ -358,16 +361,15 @@ void StoryPageTest::detailsExplainAProblemWithoutALock()
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 1, patience);
     m_server->client.run({ "FLUSHALL" });
     const auto row = [this] {
-        return treeRow(*m_tab, [](const LockTreeItem& item) { return item.row.problem && !item.row.mainLock(); });
+        return findLine(*m_tab, [](const ProblemLine& line) { return line.row.problem && line.row.locks.isEmpty(); });
     };
-    showTree(*m_tab);
-    QTRY_VERIFY_WITH_TIMEOUT(row() && treeOf(*m_tab)->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(row() && problemsOf(*m_tab)->isVisible(), patience);
     const QString headline = row()->findingText().headline;
-    treeOf(*m_tab)->setCurrentItem(row());
+    clickLine(row());
     QVERIFY(m_tab->details()->isVisible());
     QVERIFY2(visibleText(*m_tab->details()).contains(headline), qPrintable(visibleText(*m_tab->details())));
     keepPictures(u"finding"_s);
-    treeOf(*m_tab)->clearSelection();
+    QVERIFY(m_window->click("showDetailsClose"));
     QVERIFY(!m_tab->details()->isVisible());
 }
 
@@ -386,7 +388,8 @@ void StoryPageTest::thePageWorksByKeyboard()
     QCOMPARE(unnamedIn(*m_tab->findChild<SearchResults*>()), QStringList());
     m_window->shell->activateWindow(); // the offscreen platform has activated the completer's popup
     QTRY_COMPARE_WITH_TIMEOUT(QApplication::activeWindow(), m_window->shell.get(), patience);
-    QVERIFY(tabTo(u"searchResults"_s));
+    press(Qt::Key_Tab);
+    QCOMPARE(QApplication::focusWidget(), m_tab->view());
     press(Qt::Key_Down);
     press(Qt::Key_Return);
     QTRY_COMPARE_WITH_TIMEOUT(shown().lanes.size(), 2, patience);

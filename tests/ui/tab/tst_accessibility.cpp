@@ -409,9 +409,11 @@ void AccessibilityTest::copyTakesSelectedText()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_C, Qt::ControlModifier);
         return QGuiApplication::clipboard()->text();
     };
-    fixture.action(ActionId::Why)->trigger();
-    const auto* reason = qobject_cast<QLabel*>(QApplication::focusWidget());
-    QVERIFY(reason && reason->hasSelectedText());
+    fixture.window.findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->setChecked(true);
+    const QList<QLabel*> labels = fixture.window.details()->findChildren<QLabel*>();
+    QLabel* reason = *std::ranges::find(labels, QStringLiteral("State explanation"), &QLabel::accessibleName);
+    reason->setFocus();
+    reason->setSelection(0, int(reason->text().size()));
     QCOMPARE(copied(), reason->text());
     // What says that it copies the key does so.
     fixture.action(ActionId::CopyKey)->trigger();

@@ -19,8 +19,8 @@
 #include "problems/problempanel.h"
 #include "server/serverpage.h"
 #include "support/testsupport.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
-#include "ui/treerows.h"
 #include "ui/windowfixture.h"
 
 #include <QClipboard>
@@ -67,7 +67,7 @@ private Q_SLOTS:
     void connectingEndsThePause();
     void pauseSaysHowMuchWaits();
     void endedLocksAreShownUnlessHidden();
-    void whyIsAnsweredInTheDetails();
+    void whyIsAnsweredInADialog();
     void theTableBeginsNearTheTop();
     void stuckLocksAreOneClickAway();
     void pagesAreMadeOnceAndEndWithTheWindow();
@@ -481,7 +481,7 @@ void DeploymentTabTest::marksWhatIsHeldAndSaysWhatIsLost()
     fixture.fake->put("lock:mine", "thief", std::chrono::seconds(20), LockEventKind::HolderChanged);
     held->extend(held->locks().front().id);
     QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("You have lost the lock lock:mine")));
-    QTRY_COMPARE(holderOfMine(), QStringLiteral("thief"));
+    QTRY_COMPARE(holderOfMine(), QStringLiteral("–"));
 }
 
 void DeploymentTabTest::neverReachedIsNotLost()
@@ -572,7 +572,7 @@ void DeploymentTabTest::endedLocksAreShownUnlessHidden()
     QVERIFY(!next.registry().action(ActionId::ShowEnded)->isChecked());
 }
 
-void DeploymentTabTest::whyIsAnsweredInTheDetails()
+void DeploymentTabTest::whyIsAnsweredInADialog()
 {
     WindowFixture fixture;
     QVERIFY(!fixture.action(ActionId::Why)->isEnabled());
@@ -583,12 +583,11 @@ void DeploymentTabTest::whyIsAnsweredInTheDetails()
     QVERIFY(state.data(Qt::ToolTipRole).toString().contains(QStringLiteral("has no TTL")));
     fixture.action(ActionId::ShowDetails)->setChecked(false);
     QTest::keyClick(fixture.window.view(), Qt::Key_I, Qt::ControlModifier);
-    QVERIFY(fixture.window.details()->isVisible());
-    const auto* reason = qobject_cast<QLabel*>(QApplication::focusWidget());
-    QVERIFY(reason);
-    QVERIFY2(reason->text().contains(QStringLiteral("never expires")), qPrintable(reason->text()));
-    QVERIFY(reason->text().contains(QStringLiteral("confirmed the token and TTL")));
-    QVERIFY(reason->hasSelectedText());
+    const auto* why = fixture.window.findChild<QDialog*>(QStringLiteral("whyDialog"));
+    QVERIFY(why && why->isVisible());
+    const QString reason = visibleText(*why);
+    QVERIFY2(reason.contains(QStringLiteral("never expires")), qPrintable(reason));
+    QVERIFY(reason.contains(QStringLiteral("confirmed the token and TTL")));
 }
 
 void DeploymentTabTest::theTableBeginsNearTheTop()
@@ -597,8 +596,9 @@ void DeploymentTabTest::theTableBeginsNearTheTop()
     QTRY_VERIFY(fixture.window.model()->rowCount() > 0);
     const LockTableView* view = fixture.window.view();
     const QPoint top = view->viewport()->mapTo(&fixture.window, QPoint(0, view->rowViewportPosition(0)));
-    QVERIFY2(
-        top.y() - fixture.window.findChild<ProblemPanel*>()->height() <= 130, qPrintable(QString::number(top.y())));
+    const int lines = problemsOf(fixture.window)->isVisible() ? problemsOf(fixture.window)->height() : 0;
+    QVERIFY2(top.y() - lines - fixture.window.findChild<ProblemPanel*>()->height() <= 130,
+        qPrintable(QString::number(top.y())));
 }
 
 void DeploymentTabTest::stuckLocksAreOneClickAway()
@@ -606,7 +606,7 @@ void DeploymentTabTest::stuckLocksAreOneClickAway()
     WindowFixture fixture;
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(fixture.window, "migrations:lock"), 30'000);
     QTRY_COMPARE(fixture.window.model()->recordAt(0)->key, QByteArray("migrations:lock")); // first, too
-    clickCell(fixture.window, problemRowOf(fixture.window, "migrations:lock"), LockTreeItem::Status);
+    clickLine(problemRowOf(fixture.window, "migrations:lock"));
     QCOMPARE(fixture.window.details()->lock()->key, QByteArray("migrations:lock"));
 }
 

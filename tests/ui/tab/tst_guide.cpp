@@ -41,7 +41,6 @@ private Q_SLOTS:
     void aLinkIsCopiedWithoutSecrets();
     void theNoteIsCopiedWithoutAServer();
     void aKeyIsFoundWhenTheServerIsBack();
-    void anAnswerFromBeforeTheSilenceIsNone();
 
 private:
     static JumpDialog* openJump(WindowFixture& fixture);
@@ -66,7 +65,6 @@ QTreeWidgetItem* GuideTest::rowOf(const JumpDialog* dialog, const QString& title
     return list->findItems(title, Qt::MatchExactly).value(0);
 }
 
-// Enter comes before the worker is through.
 void GuideTest::aKeyIsTwoStrokesAway()
 {
     WindowFixture fixture;
@@ -121,11 +119,11 @@ void GuideTest::aHolderIsFound()
     QTRY_VERIFY(fixture.window.model()->record(fixture.fake->lock("orders:2")->id));
     JumpDialog* dialog = openJump(fixture);
     type(dialog, QStringLiteral("zebra-7"));
-    QTRY_VERIFY(rowOf(dialog, QStringLiteral("zebra-7:4242")));
-    auto* list = dialog->findChild<QTreeWidget*>(QStringLiteral("jumpList"));
-    list->setCurrentItem(rowOf(dialog, QStringLiteral("zebra-7:4242")));
+    // Go to lists no locks or holders itself.
+    QCOMPARE(dialog->findChild<QTreeWidget*>(QStringLiteral("jumpList"))->topLevelItemCount(), 1);
     QTest::keyClick(dialog->findChild<QLineEdit*>(QStringLiteral("jumpEdit")), Qt::Key_Return);
     QTRY_COMPARE(fixture.window.model()->rowCount(), 2);
+    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("zebra-7"));
 }
 
 void GuideTest::aKeyInNoListIsAskedOfTheServer()
@@ -137,9 +135,8 @@ void GuideTest::aKeyInNoListIsAskedOfTheServer()
     JumpDialog* dialog = openJump(fixture);
     type(dialog, QStringLiteral("app:leader"));
     QTRY_VERIFY(rowOf(dialog, QStringLiteral("app:leader")));
-    QTRY_VERIFY(rowOf(dialog, QStringLiteral("app:leader"))->text(1).contains(QStringLiteral("node-1")));
     QTest::keyClick(dialog->findChild<QLineEdit*>(QStringLiteral("jumpEdit")), Qt::Key_Return);
-    QTRY_COMPARE(fixture.window.details()->lock()->key, QByteArray("app:leader"));
+    QTRY_COMPARE(fixture.window.details()->lock().value_or(LockRecord()).key, QByteArray("app:leader"));
     // It is what Del ends, and not the row that was selected before.
     QVERIFY(!fixture.window.view()->hasLiveSelection());
     QTRY_VERIFY(fixture.action(ActionId::ForceRelease)->isEnabled());
@@ -162,9 +159,7 @@ void GuideTest::aRowThatComesLaterIsSelected()
 void GuideTest::nobodyHoldsAMissingKey()
 {
     WindowFixture fixture;
-    JumpDialog* dialog = openJump(fixture);
-    type(dialog, QStringLiteral("no:such:key"));
-    QTest::keyClick(dialog->findChild<QLineEdit*>(QStringLiteral("jumpEdit")), Qt::Key_Return);
+    fixture.window.openLink(lockLink(fixture.lastChoice.masters(), 0, "no:such:key"));
     const auto isSaid = [&fixture] {
         const QList<MessageStrip*> strips = fixture.window.findChildren<MessageStrip*>();
         return std::any_of(strips.begin(), strips.end(),
@@ -291,23 +286,6 @@ void GuideTest::aKeyIsFoundWhenTheServerIsBack()
     fixture.fake->changeStatus([](WatchStatus& status) { status.eventsTotal += 1; });
     QTRY_VERIFY(fixture.window.details()->lock() && fixture.window.details()->lock()->key == "app:leader");
     QVERIFY(!isTold());
-}
-
-void GuideTest::anAnswerFromBeforeTheSilenceIsNone()
-{
-    WindowFixture fixture;
-    QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
-    JumpDialog* dialog = openJump(fixture);
-    type(dialog, QStringLiteral("app:leader"));
-    const auto says = [&](const QString& words) {
-        const QTreeWidgetItem* row = rowOf(dialog, QStringLiteral("app:leader"));
-        return row && row->text(1).contains(words);
-    };
-    QTRY_VERIFY(says(QStringLiteral("not held")));
-    fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now(); });
-    QTRY_VERIFY(says(QStringLiteral("when the server responds")));
-    fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince.reset(); });
-    QTRY_VERIFY(says(QStringLiteral("not held")));
 }
 
 } // namespace lockscope

@@ -327,7 +327,8 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
 
     lock.stop();
     ui.fixture.client.run({ "SET", key, "successor", "PX", "300000" });
-    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), u"successor", tracePatience);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Token), u"successor", tracePatience);
+    QCOMPARE(ui.cell(key, LockColumn::Owner), u"–");
     QCOMPARE(ui.cell(key, LockColumn::Waiters), u"–");
     QTRY_VERIFY_WITH_TIMEOUT(
         !dialog->findChild<MessageStrip*>(QStringLiteral("traceWarning"))->isVisible(), tracePatience);
@@ -394,8 +395,7 @@ void TracePanelTest::keepsAHolderUntilItsHoldEnds()
     // A notification that closely follows a read may be older than the read, so the watch confirms it with another.
     QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf("lock:a") < 0, tracePatience);
     lock.waiter.tryLock("lock:a", ContendedLock::token);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        ui.cell("lock:a", LockColumn::Owner), QString::fromLatin1(ContendedLock::token), tracePatience);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell("lock:a", LockColumn::Owner), u"–", tracePatience);
 }
 
 void TracePanelTest::theReleaseDialogFollowsTheOnlyDiagnoseCommand()
@@ -435,7 +435,7 @@ void TracePanelTest::stopsOnRequestAndWithTheConnection()
     QVERIFY(ui.fixture.waitUntilMonitored(false));
     QVERIFY(!ui.flow().report());
     QTRY_VERIFY(!ui.showsParties(lock));
-    QCOMPARE(ui.cell("lock:invoices", LockColumn::Owner), QString::fromLatin1(ContendedLock::token));
+    QCOMPARE(ui.cell("lock:invoices", LockColumn::Owner), u"–");
 }
 
 void TracePanelTest::hidesResultsInPresentationModeAndHistory()

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/distincttext.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace lockscope {
+
+namespace {
+
+/// The indexes of the characters, in the order in which they are kept.
+std::vector<qsizetype> charactersByImportance(qsizetype length, const QList<qsizetype>& positions)
+{
+    constexpr qsizetype endPenalty = 2;
+    std::vector<qsizetype> distances(size_t(length), 0);
+    for (qsizetype i = 0; i < length; ++i) {
+        qsizetype& distance = distances[size_t(i)];
+        distance = endPenalty + std::min(i, length - 1 - i);
+        // The differing part follows its position, so the characters before it are only context.
+        for (const qsizetype position : positions)
+            distance = std::min(distance, i >= position ? i - position : 2 * (position - i));
+    }
+
+    std::vector<qsizetype> indexes(distances.size());
+    std::iota(indexes.rbegin(), indexes.rend(), 0); // a later position separates more similar rows
+    std::ranges::stable_sort(indexes, {}, [&distances](qsizetype i) { return distances[size_t(i)]; });
+    return indexes;
+}
+
+QString withKeptCharacters(const QString& text, const std::vector<qsizetype>& importance, size_t count)
+{
+    std::vector<bool> isKept(importance.size());
+    for (size_t i = 0; i < count; ++i) {
+        const qsizetype at = importance[i];
+        isKept[size_t(at)] = true;
+        if (const qsizetype partner = text.at(at).isHighSurrogate() ? at + 1 : at - 1;
+            text.at(at).isSurrogate() && partner >= 0 && partner < text.size())
+            isKept[size_t(partner)] = true;
+    }
+
+    QString shown;
+    for (size_t i = 0; i < isKept.size(); ++i) {
+        const bool startsGap = i == 0 || isKept[i - 1];
+        const bool endsGap = i + 1 == isKept.size() || isKept[i + 1];
+        if (isKept[i] || (startsGap && endsGap))
+            shown += text.at(qsizetype(i));
+        else if (startsGap)
+            shown += u'\u2026';
+    }
+    return shown;
+}
+
+} // namespace
+
+QList<qsizetype> differingPositions(const QString& text, const QStringList& others)
+{
+    QList<qsizetype> positions;
+    for (const QString& other : others) {
+        const qsizetype position = std::ranges::mismatch(text, other).in1 - text.begin();
+        if (other != text && !other.isEmpty() && !positions.contains(position))
+            positions += position;
+    }
+    std::ranges::sort(positions);
+    return positions;
+}
+
+QString shortenedAround(
+    const QString& text, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits)
+{
+    if (fits(text))
+        return text;
+
+    const std::vector<qsizetype> importance = charactersByImportance(text.size(), positions);
+    size_t fitting = 0;
+    for (size_t tooMany = importance.size(); fitting + 1 < tooMany;) {
+        const size_t count = std::midpoint(fitting, tooMany);
+        (fits(withKeptCharacters(text, importance, count)) ? fitting : tooMany) = count;
+    }
+    return withKeptCharacters(text, importance, fitting);
+}
+
+} // namespace lockscope

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+#include <functional>
+
+// Shortens keys and tokens so that the rows of a list can still be told apart. Pure functions, for any thread.
+
+namespace lockscope {
+
+/// The positions at which `text` first differs from each of `others`, in ascending order and without duplicates.
+[[nodiscard]] QList<qsizetype> differingPositions(const QString& text, const QStringList& others);
+
+/// The longest form of `text` that `fits`, with an ellipsis for each omitted part. It keeps the characters around
+/// `positions` first, and then both ends.
+[[nodiscard]] QString shortenedAround(
+    const QString& text, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits);
+
+} // namespace lockscope

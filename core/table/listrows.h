@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/names/lockquery.h"
+#include "table/listsections.h"
+
+#include <QSet>
+
+namespace lockscope {
+
+/// A row that is not in the sort order. A value.
+struct ExtraRow {
+    enum class Kind : quint8 {
+        Brief, ///< the short-lived locks of one pattern
+        Match, ///< a result of the search that the filter does not list
+        Newcomer, ///< a lock that was acquired while the rows were held still
+    };
+
+    Kind kind = Kind::Newcomer;
+    LockEnding lock {}; ///< the latest reading; its id is invalid if the row has no lock
+    BriefLocks::Group brief {};
+    LockMatch match {};
+    QString text {}; ///< what is known about a match
+
+    [[nodiscard]] bool isAboutSame(const ExtraRow& other) const;
+};
+
+/// All rows of the lock list: the groups and locks of a LockView, followed by the extra rows. While no row may move,
+/// new locks take the rows of ended locks or are appended. One thread.
+class ListRows {
+public:
+    static constexpr qsizetype mostNewcomers = 500;
+
+    /// What a row is about, which stays the same when rows move.
+    struct Identity {
+        LockId lock {};
+        std::optional<ListGroup> group {};
+        std::optional<ExtraRow> extra {};
+    };
+    /// The rows of ended locks on screen.
+    struct Vacancies {
+        QList<qsizetype> ended {}; ///< for the next hold of the same key
+        QSet<qsizetype> free {}; ///< those of them that any lock may take
+    };
+
+    /// `view` outlives it.
+    explicit ListRows(const LockView& view)
+        : m_view(view)
+        , m_sections(view)
+    {
+    }
+
+    [[nodiscard]] ListSections& sections() { return m_sections; }
+    [[nodiscard]] const ListSections& sections() const { return m_sections; }
+    /// Call it after every plan that the view has carried out. The newcomers now have rows of their own.
+    void update();
+    void clear();
+
+    /// Whether setExtras() would change values only.
+    [[nodiscard]] bool hasSameExtras(ExtraRow::Kind kind, const QList<ExtraRow>& rows) const;
+    void setExtras(ExtraRow::Kind kind, const QList<ExtraRow>& rows);
+    /// Updates the extra rows in their places, and returns those of `rows` that have no place yet.
+    [[nodiscard]] QList<ExtraRow> refreshExtras(ExtraRow::Kind kind, const QList<ExtraRow>& rows);
+    void append(const QList<ExtraRow>& rows) { m_extras += rows; }
+
+    /// Finds the locks that have no row yet, and returns the groups that have none.
+    [[nodiscard]] QList<ListSection> countWaiting(SteadyTime now);
+    /// Gives vacant rows to waiting locks. With `mayAppend`, returns further ones for append().
+    [[nodiscard]] QList<ExtraRow> admitWaiting(const Vacancies& vacancies, bool mayAppend, SteadyTime now);
+    [[nodiscard]] qsizetype waitingCount() const; ///< without the locks of collapsed groups
+    [[nodiscard]] bool isWaitingCountExact() const { return m_pending.isComplete; }
+    [[nodiscard]] bool hasNewcomers() const;
+
+    [[nodiscard]] qsizetype count() const { return m_sections.rowCount() + m_extras.size(); }
+    /// The held locks that pass the filter, whether their rows are shown or not.
+    [[nodiscard]] qsizetype heldCount() const;
+    // The pointers are valid until the view or this object changes. They are null if the row is of another kind.
+    [[nodiscard]] const LockRecord* recordAt(qsizetype row) const;
+    [[nodiscard]] const LockEnding* ending(qsizetype row) const;
+    [[nodiscard]] const ListSection* groupAt(qsizetype row) const;
+    [[nodiscard]] const ExtraRow* extraAt(qsizetype row) const;
+    [[nodiscard]] bool isGhost(qsizetype row) const;
+    [[nodiscard]] RecentChange cue(qsizetype row, SteadyTime now) const;
+    [[nodiscard]] QList<SharedLock> locksOf(const ListSection& section) const; ///< the held ones
+
+    [[nodiscard]] Identity identityAt(qsizetype row) const;
+    [[nodiscard]] qsizetype rowOf(const Identity& identity) const; ///< -1: it has no row
+    [[nodiscard]] qsizetype rowOf(LockId id) const; ///< -1: it has no row
+
+private:
+    [[nodiscard]] QList<LockView::Pending::Lock> waitingLocks() const;
+
+    const LockView& m_view;
+    ListSections m_sections;
+    QList<ExtraRow> m_extras;
+    QHash<qsizetype, ExtraRow> m_tenants; // newcomers in the rows of ended locks, by row
+    LockView::Pending m_pending;
+};
+
+} // namespace lockscope

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/listsections.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace lockscope {
+
+qsizetype ListSections::endOfGroup(qsizetype first) const
+{
+    const quint16 number = m_view.groupAt(first);
+    const auto isInGroup = [&](qsizetype row) { return row < m_view.rowCount() && m_view.groupAt(row) == number; };
+    qsizetype step = 1;
+    while (isInGroup(first + step))
+        step *= 2;
+
+    qsizetype last = first;
+    for (step /= 2; step > 0; step /= 2)
+        last += isInGroup(last + step) ? step : 0;
+    return last + 1;
+}
+
+void ListSections::update()
+{
+    const LockGrouper* grouper = m_view.grouper();
+    m_isGrouped = grouper != nullptr;
+    m_sections.clear();
+    m_indexByNumber.clear();
+    m_rowCount = 0;
+    if (!grouper)
+        return;
+
+    const bool showsIdle = grouper->grouping() == ListGrouping::LockGroup && m_view.filter().isEmpty();
+    QSet<ListGroup> idle = showsIdle ? QSet<ListGroup>(m_known.cbegin(), m_known.cend()) : QSet<ListGroup>();
+    const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
+    QList<ListSection> sections;
+    for (qsizetype first = 0; first < m_view.rowCount(); first += sections.constLast().lockRows) {
+        const quint16 number = m_view.groupAt(first);
+        const qsizetype rows = endOfGroup(first) - first;
+        sections.append({ grouper->group(number), number, first, rows, rows - ghosts.value(number) });
+        idle.remove(sections.constLast().group);
+    }
+    for (const ListGroup& group : std::as_const(idle))
+        sections.append({ group });
+
+    std::ranges::sort(sections, isListedBefore, &ListSection::group);
+    for (ListSection& section : sections)
+        append(std::move(section));
+}
+
+void ListSections::append(ListSection section)
+{
+    section.isExpanded = m_expanded.value(section.group, !m_view.filter().isEmpty());
+    section.row = m_rowCount;
+    m_rowCount += 1 + (section.isExpanded ? section.lockRows : 0);
+    m_indexByNumber.insert(section.number, m_sections.size());
+    m_sections += std::move(section);
+}
+
+QList<ListSection> ListSections::recount(const LockView::Pending& pending)
+{
+    QList<ListSection> missing;
+    if (!m_isGrouped)
+        return missing;
+
+    for (auto growth = pending.growth.cbegin(); growth != pending.growth.cend(); ++growth) {
+        if (m_indexByNumber.contains(growth.key()) || *growth <= 0)
+            continue;
+        const ListGroup group = m_view.grouper()->group(growth.key());
+        if (const ListSection* idle = sectionOf(group)) {
+            const qsizetype index = idle - m_sections.constData();
+            m_sections[index].number = growth.key();
+            m_indexByNumber.insert(growth.key(), index);
+        } else {
+            missing.append({ .group = group, .number = growth.key(), .held = *growth });
+        }
+    }
+
+    const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
+    for (ListSection& section : m_sections) {
+        if (const auto number = quint16(section.number); section.number >= 0)
+            section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
+    }
+    return missing;
+}
+
+const ListSection* ListSections::sectionAt(qsizetype row) const
+{
+    if (!m_isGrouped || row < 0 || row >= m_rowCount)
+        return nullptr;
+    return &*std::prev(std::ranges::upper_bound(m_sections, row, {}, &ListSection::row));
+}
+
+const ListSection* ListSections::sectionOf(const ListGroup& group) const
+{
+    const auto found = std::ranges::find(m_sections, group, &ListSection::group);
+    return found == m_sections.end() ? nullptr : &*found;
+}
+
+qsizetype ListSections::lockAt(qsizetype row) const
+{
+    if (!m_isGrouped)
+        return row >= 0 && row < m_view.rowCount() ? row : -1;
+    const ListSection* section = sectionAt(row);
+    return section && row > section->row ? section->firstLock + row - section->row - 1 : -1;
+}
+
+qsizetype ListSections::rowOfLock(qsizetype lockRow) const
+{
+    if (!m_isGrouped || lockRow < 0)
+        return lockRow;
+    const ListSection& section = m_sections.at(m_indexByNumber.value(m_view.groupAt(lockRow)));
+    return section.isExpanded ? section.row + 1 + lockRow - section.firstLock : -1;
+}
+
+} // namespace lockscope

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "table/lockview.h"
+
+namespace lockscope {
+
+/// The row of one group, which is followed by the rows of its locks if it is expanded. A value.
+struct ListSection {
+    ListGroup group {};
+    int number = -1; ///< from the LockGrouper; -1: the group has had no lock yet
+    qsizetype firstLock = 0; ///< row of the LockView
+    qsizetype lockRows = 0; ///< in the LockView, including ended locks
+    qsizetype held = 0;
+    bool isExpanded = false;
+    qsizetype row = 0; ///< of the list
+};
+
+/// Maps the rows of the list to the groups and the rows of a LockView. Without groups, both have the same rows. The
+/// cost of an update depends on the number of groups, and not on the number of locks. One thread.
+class ListSections {
+public:
+    /// `view` outlives it.
+    explicit ListSections(const LockView& view)
+        : m_view(view)
+    {
+    }
+
+    /// Call it after every plan that the view has carried out.
+    void update();
+    /// Lock groups that get a row even while none of their locks is held, with the next update. Returns whether they
+    /// have changed.
+    bool setKnownGroups(const QList<ListGroup>& groups) { return std::exchange(m_known, groups) != groups; }
+    /// Brings the counts up to date between two plans. Returns the groups that have locks, but no row.
+    [[nodiscard]] QList<ListSection> recount(const LockView::Pending& pending);
+    void append(ListSection section); ///< moves no other row
+    /// Groups are collapsed at first, and expanded while there is a filter. Takes effect with the next update.
+    void setExpanded(const ListGroup& group, bool isExpanded) { m_expanded.insert(group, isExpanded); }
+    void forgetExpansions() { m_expanded.clear(); }
+
+    [[nodiscard]] bool isGrouped() const { return m_isGrouped; }
+    [[nodiscard]] const QList<ListSection>& sections() const { return m_sections; }
+    [[nodiscard]] qsizetype rowCount() const { return m_isGrouped ? m_rowCount : m_view.rowCount(); }
+    [[nodiscard]] qsizetype mostIdleRows() const { return m_known.size(); }
+    /// The section that contains the row; null without groups, and beyond the end.
+    [[nodiscard]] const ListSection* sectionAt(qsizetype row) const;
+    [[nodiscard]] const ListSection* sectionOf(const ListGroup& group) const;
+    [[nodiscard]] qsizetype lockAt(qsizetype row) const; ///< the view's row; -1 for a group, and beyond the end
+    [[nodiscard]] qsizetype rowOfLock(qsizetype lockRow) const; ///< -1 if that is -1, or in a collapsed group
+
+private:
+    [[nodiscard]] qsizetype endOfGroup(qsizetype first) const;
+
+    const LockView& m_view;
+    QList<ListSection> m_sections;
+    QHash<int, qsizetype> m_indexByNumber;
+    QList<ListGroup> m_known;
+    QHash<ListGroup, bool> m_expanded; // as the user has chosen
+    qsizetype m_rowCount = 0;
+    bool m_isGrouped = false;
+};
+
+} // namespace lockscope

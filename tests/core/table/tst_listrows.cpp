@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/listrows.h"
+
+#include "families/model/ownerhints.h"
+#include "support/randomlocks.h"
+#include "support/testseed.h"
+#include "table/distincttext.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace lockscope {
+
+constexpr auto plainFamily = FamilyId(1);
+
+class ListRowsTest final : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void groupsFollowRandomChanges_data();
+    void groupsFollowRandomChanges();
+    void aHolderIsAProcess();
+    void groupsAreBounded();
+    void shortenedTextsStayDistinct_data();
+    void shortenedTextsStayDistinct();
+};
+
+void ListRowsTest::groupsFollowRandomChanges_data()
+{
+    QTest::addColumn<bool>("isByHolder");
+    QTest::addColumn<int>("column");
+    for (const LockColumn column : { LockColumn::State, LockColumn::Key, LockColumn::Remaining, LockColumn::Token }) {
+        QTest::addRow("lock group, %d", int(column)) << false << int(column);
+        QTest::addRow("holder, %d", int(column)) << true << int(column);
+    }
+}
+
+void ListRowsTest::groupsFollowRandomChanges()
+{
+    QFETCH(const bool, isByHolder);
+    QFETCH(const int, column);
+    const ListGrouping grouping = isByHolder ? ListGrouping::Holder : ListGrouping::LockGroup;
+    const LockSort sort { LockColumn(column), column % 2 == 0 ? Qt::DescendingOrder : Qt::AscendingOrder };
+    RandomLocks traffic(testSeed());
+    LockView view;
+    ListRows rows(view);
+
+    for (int step = 0; step < 30; ++step) {
+        LockDelta delta = traffic.next(step % 5 == 0 ? 300 : 5);
+        for (SharedLock& changed : delta.changed) {
+            LockRecord lock = *changed;
+            lock.family = plainFamily;
+            lock.key.prepend(char('a' + lock.id.slot % 7) + QByteArray(":"));
+            lock.token = "web-" + QByteArray::number(qHash(lock.token) % 5) + ":77:" + lock.token.toHex();
+            changed = lock;
+        }
+        (void)view.absorb(std::move(delta), {});
+        if (step % 10 == 1) {
+            LockArrangement job = view.beginArrangement({}, sort, {}, grouping);
+            arrange(job);
+            view.carryOut(view.adopt(std::move(job), {}));
+        }
+        view.carryOut(view.plan({}));
+        rows.update();
+        for (const QList<ListSection> all = rows.sections().sections(); const ListSection& section : all)
+            rows.sections().setExpanded(section.group, true);
+        rows.update();
+        if (step == 0)
+            continue;
+
+        QCOMPARE(rows.count() - rows.sections().sections().size(), qsizetype(traffic.all().size()));
+        QVERIFY(std::ranges::adjacent_find(rows.sections().sections(), std::not_fn(isListedBefore), &ListSection::group)
+            == rows.sections().sections().end());
+        for (qsizetype row = 0; row < rows.count(); ++row) {
+            const LockRecord* lock = rows.recordAt(row);
+            QVERIFY(lock ? rows.rowOf(lock->id) == row : rows.groupAt(row)->held > 0);
+            QVERIFY(!lock || listGroupOf(*lock, grouping) == rows.sections().sectionAt(row)->group);
+            QVERIFY(!lock || rows.groupAt(row - 1) || LockOrder(sort).less(*rows.recordAt(row - 1), *lock));
+        }
+    }
+}
+
+void ListRowsTest::aHolderIsAProcess()
+{
+    const auto groupOf = [](const QByteArray& token) {
+        LockRecord lock;
+        lock.token = token;
+        lock.family = plainFamily;
+        return listGroupOf(lock, ListGrouping::Holder);
+    };
+    for (const QByteArray random : { "0a1b2c3d", "deadbeef", "12345678", "00000a", "Zk3pQ9xTb1", "7f9c2ba4e88f827d" }) {
+        QCOMPARE(groupOf("render-3:4121:" + random).name, "process/render-3:4121");
+        QCOMPARE(ownerText(ownerHintsByShape("render-3:4121:" + random)), u"render-3 \u00b7 pid 4121"_s);
+    }
+    for (const QByteArray thread : { "main", "Thread-12", "worker3", "31", "140230471186240" }) {
+        QCOMPARE(groupOf("render-3:4121:" + thread).name, "process/render-3:4121");
+        QVERIFY(ownerText(ownerHintsByShape("render-3:4121:" + thread)).endsWith(QLatin1StringView(thread)));
+    }
+    QVERIFY(groupOf("render-3:4122:0a1b2c3d") != groupOf("render-3:4121:0a1b2c3d"));
+    QCOMPARE(groupOf("c0e7e536-4886-4a7e-9d2b-5f1c0a9e7b31").kind, ListGroup::Kind::UnknownHolder);
+}
+
+void ListRowsTest::groupsAreBounded()
+{
+    LockGrouper grouper(ListGrouping::Holder);
+    const auto numberOf = [&grouper](qsizetype pid) {
+        LockRecord lock;
+        lock.family = plainFamily;
+        lock.token = "web-1:" + QByteArray::number(pid + 1);
+        return grouper.numberOf(lock);
+    };
+    for (qsizetype pid = 0; pid < LockGrouper::mostGroups; ++pid)
+        QCOMPARE(numberOf(pid), pid + 1);
+    QVERIFY(grouper.isFull());
+    QCOMPARE(grouper.group(numberOf(LockGrouper::mostGroups)).kind, ListGroup::Kind::Others);
+    QCOMPARE(numberOf(7), 8);
+}
+
+void ListRowsTest::shortenedTextsStayDistinct_data()
+{
+    QTest::addColumn<QStringList>("texts");
+    QTest::addColumn<QString>("kept");
+    QTest::newRow("at the end") << QStringList { u"job-lock:default:courseCleanup"_s,
+        u"job-lock:default:courseReconcile"_s }
+                                << u"Clean"_s;
+    QTest::newRow("in the middle") << QStringList { u"ADDED:2026-12-30T13:45:01.120Z@course-5ead6b3cb-9bde8"_s,
+        u"ADDED:2026-12-30T13:52:17.480Z@course-5ead6b3cb-9bde8"_s }
+                                   << u"45:01"_s;
+    QTest::newRow("in two places") << QStringList { u"app:prod:tenant:acme:orders:settlement:7:exclusive:lock"_s,
+        u"app:prod:tenant:acme:orders:settlement:8:exclusive:lock"_s,
+        u"app:prod:tenant:bolt:orders:settlement:7:exclusive:lock"_s }
+                                   << u"acme"_s;
+    QTest::newRow("a prefix") << QStringList { u"reports:nightly:consolidation:a"_s,
+        u"reports:nightly:consolidation:ab"_s }
+                              << u":a"_s;
+    QTest::newRow("emoji") << QStringList { u"lock:very:long:name:\U0001F600:with:a:long:tail"_s,
+        u"lock:very:long:name:\U0001F601:with:a:long:tail"_s }
+                           << u"\U0001F600"_s;
+}
+
+void ListRowsTest::shortenedTextsStayDistinct()
+{
+    QFETCH(const QStringList, texts);
+    QFETCH(const QString, kept);
+    for (qsizetype width = 8; width < 60; ++width) {
+        QStringList shown;
+        for (const QString& text : texts) {
+            shown += shortenedAround(
+                text, differingPositions(text, texts), [width](const QString& form) { return form.size() <= width; });
+            QVERIFY(shown.constLast().size() <= width && shown.constLast().isValidUtf16());
+            QVERIFY(text.size() > width || shown.constLast() == text);
+        }
+        QVERIFY2(width < 22 || shown.constFirst().contains(kept), qPrintable(shown.join(u' ')));
+        QVERIFY2(shown.removeDuplicates() == 0, qPrintable(shown.join(u' ')));
+    }
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::ListRowsTest)
+#include "tst_listrows.moc"

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "problems/problemlist.h"
+#include "tab/rows/rowcontrol.h"
+
+#include <QComboBox>
+#include <QMenu>
+#include <QTest>
+
+// Operates the problem lines and the lock list of a tab. A line is valid until the event loop runs again.
+
+namespace lockscope {
+
+inline ProblemList* problemsOf(const QWidget& tab) { return tab.findChild<ProblemList*>(); }
+
+/// The first line that `matches`; null if there is none.
+inline ProblemLine* findLine(const QWidget& tab, const std::function<bool(const ProblemLine&)>& matches)
+{
+    for (int i = 0; ProblemLine* line = problemsOf(tab)->line(i); ++i) {
+        if (!line->isOutdated && matches(*line))
+            return line;
+    }
+    return nullptr;
+}
+
+inline ProblemLine* problemRowOf(const QWidget& tab, ProblemKind kind)
+{
+    return findLine(
+        tab, [kind](const ProblemLine& line) { return line.row.problem && line.row.problem->kind == kind; });
+}
+
+inline ProblemLine* problemRowOf(const QWidget& tab, const QByteArray& key)
+{
+    return findLine(
+        tab, [&key](const ProblemLine& line) { return line.row.problem && line.row.problem->keys.contains(key); });
+}
+
+/// What a screen reader says of the line; empty for null.
+inline QString spokenText(const QListWidgetItem* line)
+{
+    return line ? line->data(Qt::AccessibleTextRole).toString() : QString();
+}
+
+/// The same for all lines, including the folded ones.
+inline QString spokenProblems(const QWidget& tab)
+{
+    QStringList lines;
+    for (int i = 0; const ProblemLine* line = problemsOf(tab)->line(i); ++i)
+        lines += spokenText(line);
+    return lines.join(u'\n');
+}
+
+/// Brings the line on screen.
+inline QRect lineRect(const ProblemLine* line)
+{
+    auto* list = static_cast<ProblemList*>(line->listWidget());
+    if (line->isHidden())
+        list->setLeadsExpanded(true);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    list->scrollToItem(line);
+    return list->visualItemRect(line);
+}
+
+inline void clickLine(const ProblemLine* line)
+{
+    QTest::mouseClick(line->listWidget()->viewport(), Qt::LeftButton, {}, lineRect(line).center());
+}
+
+inline void clickMainAction(const QWidget& tab, const ProblemLine* line)
+{
+    QTest::mouseClick(
+        problemsOf(tab)->viewport(), Qt::LeftButton, {}, line->buttons(lineRect(line)).constFirst().rect.center());
+}
+
+/// The visible entries of the selected row's menu.
+inline QList<QAction*> rowActions(const QWidget& tab)
+{
+    QMenu* menu = tab.findChild<RowControl*>()->menu();
+    Q_EMIT menu->aboutToShow();
+    QList<QAction*> actions = menu->actions();
+    actions.removeIf([](const QAction* action) { return !action->isVisible() || action->isSeparator(); });
+    return actions;
+}
+
+/// Selects the line, unless that is null, and triggers this entry of the menu; false if the menu lacks it.
+[[nodiscard]] inline bool triggerRowAction(const QWidget& tab, const ProblemLine* line, const QString& text)
+{
+    if (line)
+        clickLine(line);
+    const QList<QAction*> actions = rowActions(tab);
+    const auto found = std::ranges::find(actions, text, &QAction::text);
+    if (found != actions.end())
+        (*found)->trigger();
+    return found != actions.end();
+}
+
+inline void groupList(const QWidget& tab, ListGrouping grouping)
+{
+    tab.findChild<QComboBox*>(QStringLiteral("grouping"))->setCurrentIndex(int(grouping));
+}
+
+/// The row of the lock or group that shows this name; -1 if there is none.
+inline int listRowOf(const LockTableModel& model, const QString& name)
+{
+    for (int row = 0; row < model.rowCount(); ++row) {
+        if (!model.isGhost(row) && model.index(row, int(LockColumn::Key)).data().toString() == name)
+            return row;
+    }
+    return -1;
+}
+
+inline QPoint cellCenter(const LockTableView& view, int row, LockColumn column = LockColumn::Key)
+{
+    return view.visualRect(view.model()->index(row, int(column))).center();
+}
+
+/// Moves the pointer without moving that of the window system, which other windows share.
+inline void pointAt(const QAbstractScrollArea& view, const QPoint& point)
+{
+    QMouseEvent move(QEvent::MouseMove, point, view.viewport()->mapToGlobal(point), Qt::NoButton, Qt::NoButton, {});
+    QCoreApplication::sendEvent(view.viewport(), &move);
+}
+
+inline void pointAway(QAbstractScrollArea& view)
+{
+    QEvent leave(QEvent::Leave);
+    QCoreApplication::sendEvent(view.viewport(), &leave);
+    QCoreApplication::sendEvent(&view, &leave);
+}
+
+} // namespace lockscope

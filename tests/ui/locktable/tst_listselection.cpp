@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locktable/filterbar.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
+#include "support/testseed.h"
+#include "ui/listrows.h"
+#include "ui/windowfixture.h"
+
+#include <QAbstractItemModelTester>
+#include <QHeaderView>
+
+#include <random>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+using Holds = QMap<QByteArray, QByteArray>; ///< the token by key
+
+/// A user who clicks, types, sorts and groups at random while the locks change hands. The user remembers which token
+/// each row showed when it became highlighted, and reads nothing but the screen.
+class RandomUser {
+public:
+    explicit RandomUser(quint32 seed)
+        : m_random(seed)
+    {
+        m_ui.action(ActionId::FoldBrief)->setChecked(false);
+        for (int i = 0; i < keyCount; ++i)
+            acquire(keyOf(i));
+    }
+
+    [[nodiscard]] bool waitForRows() const
+    {
+        return QTest::qWaitFor([this] { return m_model->rowCount() == keyCount; }, 60'000);
+    }
+    [[nodiscard]] QString log() const { return m_log.mid(m_log.size() - 12).join(u", "); }
+    void step();
+    /// The remembered holds of the highlighted rows whose keys are held now.
+    [[nodiscard]] Holds expected() const;
+    /// What the release dialog is about after Del.
+    [[nodiscard]] Holds released();
+
+private:
+    static constexpr int keyCount = 14;
+
+    static QByteArray keyOf(int i) { return QByteArray("lock:") + "abc"[i % 3] + ':' + QByteArray::number(i); }
+    int below(int limit) { return int(m_random() % quint32(std::max(limit, 1))); }
+    void acquire(const QByteArray& key)
+    {
+        const QByteArray token
+            = "web-" + QByteArray::number(below(3)) + ":77:f00d" + QByteArray::number(++m_tokens + 1000);
+        m_ui.fake->put(key, token, 10min + below(600) * 1s);
+    }
+
+    [[nodiscard]] Holds highlighted(bool includesEnded = true) const;
+    void rememberChoice(bool isNewChoice);
+    void click();
+    void press();
+    void changeView();
+    void changeLocks();
+
+    WindowFixture m_ui { { .locks = 0 } };
+    LockTableModel* m_model = m_ui.window.model();
+    LockTableView* m_view = m_ui.window.view();
+    QAbstractItemModelTester m_tester { m_model, QAbstractItemModelTester::FailureReportingMode::Fatal };
+    std::mt19937 m_random;
+    Holds m_chosen;
+    QStringList m_log;
+    int m_tokens = 0;
+};
+
+Holds RandomUser::highlighted(bool includesEnded) const
+{
+    Holds holds;
+    for (const QItemSelection ranges = m_view->selectionModel()->selection();
+         const QItemSelectionRange& range : ranges) {
+        for (int row = range.top(); row <= range.bottom(); ++row) {
+            if (const LockRecord* lock = m_model->recordAt(row); lock && (includesEnded || !m_model->isGhost(row)))
+                holds.insert(lock->key, lock->token);
+        }
+    }
+    return holds;
+}
+
+void RandomUser::rememberChoice(bool isNewChoice)
+{
+    const Holds before = std::exchange(m_chosen, highlighted());
+    for (auto hold = m_chosen.begin(); !isNewChoice && hold != m_chosen.end(); ++hold)
+        *hold = before.value(hold.key(), *hold);
+}
+
+void RandomUser::click()
+{
+    const int row = below(m_model->rowCount());
+    if (!m_model->recordAt(row) || m_model->isGhost(row))
+        return;
+    int column = below(lockColumnCount);
+    while (m_view->isColumnHidden(column))
+        column = below(lockColumnCount);
+    const Qt::KeyboardModifiers modifiers = std::array<Qt::KeyboardModifiers, 4> { Qt::NoModifier, Qt::NoModifier,
+        Qt::ControlModifier, Qt::ShiftModifier }[size_t(below(4))];
+    m_log += u"click %1 %2"_s.arg(row).arg(modifiers.toInt(), 0, 16);
+
+    m_chosen.removeIf([shown = highlighted()](const auto& hold) { return !shown.contains(hold.key()); });
+    QTest::mouseClick(m_view->viewport(), Qt::LeftButton, modifiers, cellCenter(*m_view, row, LockColumn(column)));
+    rememberChoice(modifiers == Qt::NoModifier);
+}
+
+void RandomUser::press()
+{
+    m_chosen.removeIf([shown = highlighted()](const auto& hold) { return !shown.contains(hold.key()); });
+    const Qt::Key key = std::array { Qt::Key_Up, Qt::Key_Down, Qt::Key_Home, Qt::Key_End, Qt::Key_A }[size_t(below(5))];
+    const Qt::KeyboardModifiers modifiers = key == Qt::Key_A ? Qt::ControlModifier
+        : below(2)                                           ? Qt::ShiftModifier
+                                                             : Qt::NoModifier;
+    m_log += QKeySequence(QKeyCombination(modifiers, key)).toString();
+    QTest::keyClick(m_view, key, modifiers);
+    rememberChoice(key == Qt::Key_A);
+}
+
+void RandomUser::changeView()
+{
+    const int choice = below(4);
+    m_log += u"view %1"_s.arg(choice);
+    if (choice == 0)
+        m_view->sortByColumn(below(lockColumnCount), below(2) ? Qt::AscendingOrder : Qt::DescendingOrder);
+    else if (choice == 1)
+        groupList(m_ui.window, ListGrouping(below(3)));
+    else if (choice == 2)
+        m_ui.window.filterBar()->setText(
+            std::array { u""_s, u"ttl>1s"_s, u"-lock:a"_s, u"-web-1"_s }[size_t(below(4))]);
+    else if (below(2))
+        pointAt(*m_view, cellCenter(*m_view, 0));
+    else
+        pointAway(*m_view);
+}
+
+void RandomUser::changeLocks()
+{
+    // The selected locks are the interesting ones.
+    const QByteArray key = below(2) && !m_chosen.isEmpty() ? m_chosen.firstKey() : keyOf(below(keyCount));
+    const int choice = below(4);
+    m_log += u"change %1 %2"_s.arg(QLatin1StringView(key)).arg(choice);
+    if (choice < 2 && m_ui.fake->lock(key))
+        m_ui.fake->remove(key);
+    if (choice > 0)
+        acquire(key);
+
+    const auto hasArrived = [this, &key] {
+        const LockRecord* held = m_ui.fake->lock(key);
+        const LockRecord* listed = held ? m_model->record(held->id) : nullptr;
+        return m_model->totalCount() == m_ui.fake->lockCount() && (!held || (listed && listed->token == held->token));
+    };
+    QVERIFY(QTest::qWaitFor(hasArrived, 60'000));
+    if (below(2))
+        m_model->settle();
+}
+
+void RandomUser::step()
+{
+    constexpr std::array steps { &RandomUser::click, &RandomUser::press, &RandomUser::changeView,
+        &RandomUser::changeLocks };
+    (this->*steps[size_t(below(int(steps.size())))])();
+
+    // A collapsed group stands for locks that have no rows, so this user opens every group.
+    for (const QList<ListSection> sections = m_model->rows().sections().sections();
+         const ListSection& section : sections) {
+        if (!section.isExpanded)
+            m_model->setExpanded(section.group, true);
+    }
+}
+
+Holds RandomUser::expected() const
+{
+    Holds holds = highlighted(false);
+    for (auto hold = holds.begin(); hold != holds.end(); ++hold)
+        *hold = m_chosen.value(hold.key(), "never selected");
+    return holds;
+}
+
+Holds RandomUser::released()
+{
+    m_ui.action(ActionId::ForceRelease)->trigger();
+    ForceReleaseDialog* dialog = m_ui.window.forceRelease()->dialog();
+    Holds holds;
+    for (qsizetype i = 0; dialog && dialog->isVisible() && i < dialog->review().count(); ++i)
+        holds.insert(dialog->review().at(i).seen.key, dialog->review().at(i).seen.token);
+    if (dialog)
+        dialog->reject();
+    return holds;
+}
+
+QString holdsText(const Holds& holds)
+{
+    QStringList parts;
+    for (auto hold = holds.cbegin(); hold != holds.cend(); ++hold)
+        parts += QString::fromLatin1(hold.key() + '=' + *hold);
+    return parts.join(u' ');
+}
+
+} // namespace
+
+class ListSelectionTest final : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anActionTakesExactlyTheSelectedHolds();
+    void theSuccessorNeedsANewClick();
+    void aSelectionSurvivesRegrouping();
+};
+
+void ListSelectionTest::anActionTakesExactlyTheSelectedHolds()
+{
+    RandomUser user(testSeed());
+    QVERIFY(user.waitForRows());
+    int releases = 0;
+    for (int step = 0; step < 300; ++step) {
+        user.step();
+        const Holds expected = user.expected();
+        const Holds released = user.released();
+        QVERIFY2(released == expected,
+            qPrintable(u"%1\nreleased: %2\nselected: %3"_s.arg(user.log(), holdsText(released), holdsText(expected))));
+        releases += released.isEmpty() ? 0 : 1;
+    }
+    QVERIFY(releases > 50);
+}
+
+void ListSelectionTest::theSuccessorNeedsANewClick()
+{
+    const WindowFixture ui({ .locks = 0 });
+    LockTableView* view = ui.window.view();
+    const auto rowOf = [&ui] { return listRowOf(*ui.window.model(), u"lock:job"_s); };
+    ui.fake->put("lock:job", "first", 1h);
+    QTRY_COMPARE(rowOf(), 0);
+
+    // The watch sees either another token, or the end of the lock and a new one.
+    for (const bool isReleasedFirst : { false, true }) {
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, cellCenter(*view, rowOf(), LockColumn::Remaining));
+        const QByteArray selected = ui.fake->lock("lock:job")->token;
+        if (isReleasedFirst)
+            ui.fake->remove("lock:job");
+        const LockId id = ui.fake->put("lock:job", selected + "-next", 1h);
+        QTRY_VERIFY(view->currentLock() == id && ui.window.model()->record(id)->token != selected);
+        QCOMPARE(view->selectedLocks().value(0).token, selected);
+    }
+}
+
+void ListSelectionTest::aSelectionSurvivesRegrouping()
+{
+    WindowFixture ui({ .locks = 0 });
+    ui.fake->put("lock:a:1", "web-1:77:aa11aa11", 1h);
+    const LockId id = ui.fake->put("lock:b:1", "web-2:77:bb22bb22", 1h);
+    QTRY_VERIFY(ui.select("lock:b:1"));
+    ui.fake->put("lock:b:1", "web-1:77:cc33cc33", 1h);
+    QTRY_COMPARE(ui.window.model()->record(id)->token, "web-1:77:cc33cc33");
+
+    for (const ListGrouping grouping : { ListGrouping::Holder, ListGrouping::LockGroup, ListGrouping::None }) {
+        groupList(ui.window, grouping);
+        for (const QString& filter : { u"lock:b"_s, QString() }) {
+            ui.window.filterBar()->setText(filter);
+            QCOMPARE(ui.window.view()->currentLock(), id);
+            QCOMPARE(ui.window.view()->selectedLocks().value(0).token, "web-2:77:bb22bb22");
+        }
+    }
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::ListSelectionTest)
+#include "tst_listselection.moc"

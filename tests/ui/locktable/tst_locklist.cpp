@@ -1,0 +1,508 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/translations.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/lockcelldelegate.h"
+#include "locktable/widerowpaint.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
+#include "ui/listrows.h"
+#include "ui/onscreen.h"
+#include "ui/shell/overlaps.h"
+#include "ui/shell/shellfixture.h"
+#include "ui/windowfixture.h"
+
+#include <QApplication>
+#include <QHeaderView>
+#include <QUuid>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+constexpr int listPatience = 60'000;
+constexpr int listedLocks = 49;
+
+/// Three abandoned locks, 30 locks of one process, and eight groups of two locks, at 1280×720.
+struct ListWindow : WindowFixture {
+    ListWindow()
+        : WindowFixture({ .locks = 0 })
+    {
+        shell.resize(1280, 720);
+        for (const char* key : { "billing:lock", "export:lock", "import:lock" }) {
+            LockRecord lock;
+            lock.key = key;
+            lock.token = "7f9c2ba4e88f827d-" + lock.key;
+            lock.firstSeen = lock.acquiredAt = steadyNow() - 1h * (fake->lockCount() + 3);
+            fake->putRecord(lock);
+        }
+        for (int i = 10; i < 40; ++i)
+            fake->put("lock:order:" + QByteArray::number(i), "render-3:4121:" + uuid().first(8), 1h);
+        for (const char* name : { "cart", "email", "invoice", "refund", "search", "stock", "tax", "video" }) {
+            for (const char* number : { ":1", ":2" })
+                fake->put(QByteArray("lock:") + name + number, uuid(), 1h);
+        }
+    }
+
+    static QByteArray uuid() { return QUuid::createUuid().toByteArray(QUuid::WithoutBraces); }
+
+    [[nodiscard]] bool waitForRows() const
+    {
+        const bool hasRows = QTest::qWaitFor(
+            [this] { return model->rowCount() == listedLocks && problemsOf(window)->count() == 3; }, listPatience);
+        QCoreApplication::processEvents(); // lays the page out
+        return hasRows;
+    }
+
+    /// The keys in the release dialog that Del opens, which this closes.
+    [[nodiscard]] QByteArrayList releasedKeys(bool pressesDelete = true) const
+    {
+        if (pressesDelete)
+            action(ActionId::ForceRelease)->trigger();
+        ForceReleaseDialog* dialog = window.forceRelease()->dialog();
+        QByteArrayList keys;
+        for (qsizetype i = 0; dialog && dialog->isVisible() && i < dialog->review().count(); ++i)
+            keys += dialog->review().at(i).seen.key;
+        if (dialog)
+            dialog->reject();
+        return keys;
+    }
+
+    [[nodiscard]] int rowOf(const QString& name) const { return listRowOf(*model, name); }
+    [[nodiscard]] QString cell(int row, LockColumn column) const
+    {
+        return model->index(row, int(column)).data().toString();
+    }
+    void click(const QString& name) const
+    {
+        view->scrollTo(model->index(rowOf(name), 0));
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, cellCenter(*view, rowOf(name)));
+    }
+
+    /// Where each held lock is on the screen.
+    [[nodiscard]] QMap<QByteArray, int> places() const
+    {
+        QMap<QByteArray, int> all;
+        for (int row = 0; row < model->rowCount(); ++row) {
+            if (model->recordAt(row) && !model->isGhost(row))
+                all.insert(model->recordAt(row)->key, view->viewport()->mapToGlobal(cellCenter(*view, row)).y());
+        }
+        return all;
+    }
+
+    void keepPictures(const QString& name) const
+    {
+        for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+            applyTheme(mode);
+            QCoreApplication::processEvents();
+            keepPicture(shell, name + u'-' + themeModeName(mode));
+        }
+    }
+
+    LockTableModel* model = window.model();
+    LockTableView* view = window.view();
+};
+
+} // namespace
+
+class LockListTest final : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void threeProblemsLeaveRoomForFifteenLocks();
+    void aUuidIsWholeOnALargeScreen();
+    void aProblemSelectsItsLocks();
+    void leadsFoldIntoOneLine();
+    void allLocksAreTwoKeysAway();
+    void groupsKeepTheirRatesAndOpenOnlyOnRequest();
+    void aProcessIsOneHolder();
+    void rowsStayUnderARestingPointer();
+    void anUnattendedListShowsNewLocks();
+    void linesHoldStillAndTheSelectionFollows();
+    void theMenuHasEachActionOnce();
+    void myLocksLeaveTheDetailsTheirHeight();
+    void groupingAndColumnsAreRemembered();
+};
+
+void LockListTest::initTestCase()
+{
+    installTranslations(*qApp, QLocale(QLocale::English));
+    applyTheme(ThemeMode::Light);
+    QCOMPARE(leaderText(1), u"leader, 1 standby"_s);
+}
+
+void LockListTest::threeProblemsLeaveRoomForFifteenLocks()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    for (const bool hasDetails : { false, true }) {
+        if (hasDetails)
+            clickLine(problemsOf(ui.window)->line(0));
+        QCoreApplication::processEvents();
+        QCOMPARE(ui.window.details()->isVisible(), hasDetails);
+        QCOMPARE(problemsOf(ui.window)->height(), 3 * ProblemLine::heightFor(ui.shell.fontMetrics()));
+
+        const QRect shown = ui.view->viewport()->visibleRegion().boundingRect();
+        const auto shows = [&](int row, LockColumn column) {
+            const QRect cell = ui.view->visualRect(ui.model->index(row, int(column)));
+            return cell.width() > 80 && shown.contains(cell) && !ui.cell(row, column).isEmpty();
+        };
+        int locks = 0;
+        while (shows(locks, LockColumn::Token) && shows(locks, LockColumn::Remaining))
+            ++locks;
+        QVERIFY2(locks >= 15, qPrintable(QString::number(locks)));
+        QTRY_VERIFY2(overlapsIn(ui.shell).isEmpty(), qPrintable(overlapsIn(ui.shell).join(u'\n')));
+        ui.keepPictures(u"list-720-%1"_s.arg(int(hasDetails)));
+    }
+    QCOMPARE(ui.shell.size(), QSize(1280, 720));
+    QCOMPARE(allText(ui.window).count(QString::number(listedLocks)), 1); // one lock count
+
+    const LockRecord* lock = ui.fake->lock("lock:order:10");
+    const QString spoken = ui.model->index(ui.model->rowOf(lock->id), 0).data(Qt::AccessibleTextRole).toString();
+    QVERIFY2(spoken.contains(u"lock:order:10") && spoken.contains(QLatin1StringView(lock->token))
+            && spoken.contains(u" left"),
+        qPrintable(spoken));
+
+    applyTheme(ThemeMode::Dark);
+    QTRY_COMPARE(ui.window.findChild<QWidget*>(u"forceReleaseTool"_s)->palette().color(QPalette::ButtonText),
+        themeColors(true).danger);
+    applyTheme(ThemeMode::Light);
+}
+
+void LockListTest::aUuidIsWholeOnALargeScreen()
+{
+    const ListWindow ui;
+    ui.shell.resize(1920, 1080);
+    QVERIFY(ui.waitForRows());
+    ui.view->setColumnWanted(LockColumn::Waiters, true);
+    ui.click(u"lock:cart:1"_s);
+    QTRY_VERIFY(ui.window.details()->isVisible() && ui.view->width() < 1600);
+
+    const QString token = ui.cell(ui.rowOf(u"lock:cart:1"_s), LockColumn::Token);
+    QCOMPARE(token.size(), 36);
+    QVERIFY(QFontMetrics(LockCellDelegate::tokenFont(ui.view->font())).horizontalAdvance(token)
+        <= ui.view->columnWidth(int(LockColumn::Token)) - 2 * LockCellDelegate::margin);
+    QVERIFY(ui.view->horizontalHeader()->length() <= ui.view->viewport()->width());
+    ui.keepPictures(u"list-1080"_s);
+}
+
+void LockListTest::aProblemSelectsItsLocks()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled());
+    ui.action(ActionId::FocusProblems)->trigger();
+    QCOMPARE(ui.shell.focusWidget(), problemsOf(ui.window));
+    const QByteArrayList worst = problemsOf(ui.window)->line(0)->row.problem->keys;
+    QCOMPARE(ui.window.details()->lock().value_or(LockRecord()).key, worst.first());
+    QCOMPARE(ui.releasedKeys(), worst);
+
+    clickMainAction(ui.window, problemRowOf(ui.window, "import:lock"));
+    QCOMPARE(ui.releasedKeys(false), QByteArrayList { "import:lock" });
+
+    // Neither a filter nor a collapsed group keeps the lock out of sight.
+    groupList(ui.window, ListGrouping::LockGroup);
+    ui.window.filterBar()->setText(u"cart"_s);
+    clickLine(problemRowOf(ui.window, "export:lock"));
+    QCOMPARE(ui.view->currentLock(), ui.fake->lock("export:lock")->id);
+    QCOMPARE(ui.releasedKeys(), QByteArrayList { "export:lock" });
+
+    groupList(ui.window, ListGrouping::None);
+    ui.click(u"lock:order:10"_s);
+    QVERIFY(!problemsOf(ui.window)->selectedLine());
+    QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:order:10" });
+
+    QTest::mouseDClick(problemsOf(ui.window)->viewport(), Qt::LeftButton, {},
+        lineRect(problemRowOf(ui.window, "import:lock")).center());
+    QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
+    QVERIFY(allText(ui.window).contains(u"import:lock"));
+}
+
+void LockListTest::leadsFoldIntoOneLine()
+{
+    ProblemReport report;
+    for (char name = 'a'; name < 'q'; ++name) {
+        const QByteArray key = QByteArray("lock:") + name;
+        report.groups.append({ .pattern = key, .glob = key, .result = GroupResult::Unverified });
+    }
+    const LockTableModel table;
+    const LockTrends trends;
+    ProblemList list(report, table, trends, nullptr);
+    const int line = ProblemLine::heightFor(list.fontMetrics());
+    list.refresh();
+    QCOMPARE(list.sizeHint().height(), line);
+    QVERIFY2(spokenText(list.line(0)).contains(u"16 leads"), qPrintable(spokenText(list.line(0))));
+
+    list.chooseFirst();
+    QTest::keyClick(&list, Qt::Key_Return);
+    QVERIFY(list.sizeHint().height() > 5 * line && !list.line(16)->isHidden());
+    QTest::keyClick(&list, Qt::Key_Left);
+    list.refresh();
+    QCOMPARE(list.sizeHint().height(), line);
+}
+
+void LockListTest::allLocksAreTwoKeysAway()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    QVERIFY(QTest::qWaitForWindowActive(&ui.shell));
+    QCOMPARE(QApplication::focusWidget(), ui.view);
+    QVERIFY(ui.view->selectedLocks().isEmpty());
+    for (const ListGrouping grouping : { ListGrouping::None, ListGrouping::LockGroup, ListGrouping::Holder }) {
+        groupList(ui.window, grouping);
+        QTest::keyClick(ui.view, Qt::Key_A, Qt::ControlModifier);
+        QCOMPARE(ui.releasedKeys().size(), listedLocks);
+    }
+
+    // Typing filters in place.
+    groupList(ui.window, ListGrouping::None);
+    QTest::keyClick(ui.view, Qt::Key_V);
+    QTest::keyClicks(ui.window.filterBar()->searchBox(), u"ideo"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), 2, listPatience);
+    QCOMPARE(ui.window.filterBar()->text(), u"video"_s);
+}
+
+void LockListTest::groupsKeepTheirRatesAndOpenOnlyOnRequest()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.action(ActionId::ShowMonitor)->trigger();
+    QCOMPARE(ui.model->rowCount(), 12);
+    ui.shell.resize(1920, 1080);
+    ui.fake->put("lock:cart:3", ListWindow::uuid(), 1h);
+    const auto status = [&ui] { return ui.cell(ui.rowOf(u"lock:cart:*"_s), LockColumn::State); };
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        status().startsWith(u"3 held \u00b7 ") && status().contains(u'/'), qPrintable(status()), listPatience);
+    QCOMPARE(ui.model->rowCount(), 12);
+
+    // A click on the timeline selects, like one on any other part of the row.
+    ui.click(u"lock:tax:*"_s);
+    QCoreApplication::processEvents();
+    const QPoint lane(
+        groupLaneRect(ui.view->viewport()->rect()).center().x(), cellCenter(*ui.view, ui.rowOf(u"lock:cart:*"_s)).y());
+    QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, lane);
+    QCOMPARE(ui.releasedKeys(), (QByteArrayList { "lock:cart:1", "lock:cart:2", "lock:cart:3" }));
+    QVERIFY2(visibleText(*ui.window.details()).contains(u"lock:cart:*\n\n3 held"),
+        qPrintable(visibleText(*ui.window.details())));
+    QVERIFY(ui.window.findChild<QWidget*>(u"normalButton"_s)->isVisible());
+
+    QTest::keyClick(ui.view, Qt::Key_Right);
+    QCOMPARE(ui.model->rowCount(), 15);
+    QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled());
+    ui.keepPictures(u"list-groups"_s);
+    QTest::keyClick(ui.view, Qt::Key_Down);
+    QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:cart:1" });
+
+    // A group keeps its row between two holds.
+    for (const char* key : { "lock:cart:1", "lock:cart:2", "lock:cart:3" })
+        ui.fake->remove(key);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        ui.model->rowCount() == 12 && status().contains(u"0 held"), qPrintable(status()), listPatience);
+    ui.click(u"lock:cart:*"_s);
+    QTest::keyClick(ui.view, Qt::Key_Return);
+    QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
+    QVERIFY(allText(ui.window).contains(u"lock:cart:*"));
+}
+
+void LockListTest::aProcessIsOneHolder()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    groupList(ui.window, ListGrouping::Holder);
+    QCOMPARE(ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State), u"30 held"_s);
+    ui.click(u"render-3:4121"_s);
+    ui.keepPictures(u"list-holders"_s);
+
+    // A lock that joins the group later was not selected.
+    ui.fake->put("lock:order:40", "render-3:4121:0badcafe", 1h);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State), u"31 held"_s, listPatience);
+    const QByteArrayList keys = ui.releasedKeys();
+    QVERIFY(keys.size() == 30 && !keys.contains("lock:order:40"));
+
+    Presentation::instance().setOn(true);
+    const int row = ui.rowOf(u"render-3:4121"_s);
+    Presentation::instance().setOn(false);
+    QCOMPARE(row, -1);
+}
+
+void LockListTest::rowsStayUnderARestingPointer()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.view->sortByColumn(int(LockColumn::Key), Qt::AscendingOrder);
+    const int row = ui.rowOf(u"lock:order:10"_s);
+    pointAt(*ui.view, cellCenter(*ui.view, row));
+    QMap<QByteArray, int> before = ui.places();
+
+    ui.fake->put("a:lock:first", ListWindow::uuid(), 1h);
+    ui.fake->put("lock:order:10", "successor", 1h);
+    const auto* waiting = ui.view->findChild<QLabel*>(u"waitingRows"_s);
+    const auto isCounted = [&] {
+        pointAt(*ui.view, cellCenter(*ui.view, row));
+        return waiting->isVisible() && waiting->text().startsWith(u"1 new lock");
+    };
+    QTRY_VERIFY2_WITH_TIMEOUT(isCounted(), qPrintable(waiting->text()), listPatience);
+    QCOMPARE(ui.cell(row, LockColumn::Token), u"successor"_s);
+    QCOMPARE(ui.places(), before);
+
+    // A new problem must not push the rows down either.
+    LockRecord stuck;
+    stuck.key = "archive:lock";
+    stuck.token = "7f9c2ba4e88f827d-archive";
+    stuck.firstSeen = stuck.acquiredAt = steadyNow() - 100h;
+    ui.fake->putRecord(stuck);
+    ui.fake->remove("lock:cart:1");
+    QTRY_VERIFY_WITH_TIMEOUT(allText(ui.window).contains(u": archive:lock"), listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s) >= 0 && ui.rowOf(u"archive:lock"_s) >= 0, listPatience);
+    QTest::qWait(5500); // longer than any other reason holds the rows
+    QMap<QByteArray, int> after = ui.places();
+    QVERIFY(after.remove("a:lock:first") && after.remove("archive:lock") && before.remove("lock:cart:1"));
+    QCOMPARE(after, before);
+    QVERIFY(!waiting->isVisible());
+
+    pointAway(*ui.view);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s), 0, listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "archive:lock"), listPatience);
+}
+
+void LockListTest::anUnattendedListShowsNewLocks()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.action(ActionId::FoldBrief)->setChecked(false);
+    ui.click(u"lock:order:10"_s);
+    const int pointed = ui.rowOf(u"lock:order:10"_s);
+    pointAt(*ui.view, cellCenter(*ui.view, pointed));
+
+    // Each generation replaces the locks that fill the screen, and the list does not grow.
+    const auto keyOf
+        = [](int generation, int i) -> QByteArray { return "lock:order:" + QByteArray::number(generation * 100 + i); };
+    for (int generation = 1; generation <= 3; ++generation) {
+        for (int i = 10; i < 20; ++i)
+            ui.fake->remove(keyOf(generation - 1, i));
+        for (int i = 10; i < 20; ++i)
+            ui.fake->put(keyOf(generation, i), ListWindow::uuid(), 1h);
+        QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf(QString::fromLatin1(keyOf(generation, 19))) >= 0, listPatience);
+        QVERIFY(std::ranges::count(ui.view->visibleLocks(), ui.fake->lock(keyOf(generation, 12))->id) == 1);
+    }
+    QCOMPARE(ui.model->rowCount(), listedLocks + 1);
+    QVERIFY(ui.model->isGhost(pointed) && ui.cell(pointed, LockColumn::Key) == u"lock:order:10");
+    QCOMPARE(ui.releasedKeys(), QByteArrayList());
+
+    // The next hold of the key returns to its row, but nobody has selected that hold.
+    ui.fake->put("lock:order:10", "successor", 1h);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.rowOf(u"lock:order:10"_s), pointed, listPatience);
+    QVERIFY(ui.view->selectedLocks().value(0).token.startsWith("render-3:"));
+}
+
+// No timer runs here, so the lines hold still however slow the machine is.
+void LockListTest::linesHoldStillAndTheSelectionFollows()
+{
+    ProblemReport report;
+    const auto addFirst = [&report](const QByteArray& key) {
+        Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
+        problem.keys = { key };
+        report.problems.insert(report.problems.begin(), problem);
+    };
+    const LockTableModel table;
+    const LockTrends trends;
+    ProblemList list(report, table, trends, nullptr);
+    addFirst("lock:a");
+    addFirst("lock:b");
+    list.refresh();
+    list.resize(1000, 400);
+    list.setCurrentRow(1);
+
+    addFirst("lock:c");
+    list.refresh();
+    QVERIFY(list.selectedLine() == list.line(2) && spokenText(list.line(2)).contains(u"lock:a"));
+    report.problems.pop_back();
+    list.refresh();
+    QVERIFY(!list.selectedLine() && !list.withheldProblem());
+
+    pointAt(list, lineRect(list.line(0)).center());
+    report.problems.erase(report.problems.begin());
+    addFirst("lock:d");
+    list.refresh();
+    QCOMPARE(list.count(), 2);
+    QVERIFY(spokenText(list.line(0)).contains(u"lock:c") && list.line(0)->buttons({}).isEmpty());
+    QCOMPARE(list.withheldProblem()->keys, QByteArrayList { "lock:d" });
+
+    pointAway(list);
+    const auto isShown = [&list] {
+        list.refresh();
+        return spokenText(list.line(0)).contains(u"lock:d");
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isShown(), listPatience);
+}
+
+void LockListTest::theMenuHasEachActionOnce()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    const auto countOf = [&ui](const QString& word) {
+        return std::ranges::count_if(rowActions(ui.window),
+            [&word](const QAction* action) { return actionTitle(action).contains(word, Qt::CaseInsensitive); });
+    };
+    clickLine(problemRowOf(ui.window, "import:lock"));
+    QVERIFY(countOf(u"release"_s) == 1 && countOf(u"history"_s) == 1);
+    ui.click(u"lock:order:10"_s);
+    QVERIFY(countOf(u"release"_s) == 1 && countOf(u"history"_s) == 1 && countOf(u"Test this lock"_s) == 1);
+
+    ui.action(ActionId::Why)->trigger();
+    auto* why = ui.window.findChild<QDialog*>(u"whyDialog"_s);
+    QVERIFY2(visibleText(*why).contains(u"State: held\nlock:order:10\n\n"), qPrintable(visibleText(*why)));
+    keepPicture(*why, u"list-why"_s);
+    why->reject();
+
+    groupList(ui.window, ListGrouping::LockGroup);
+    QTest::keyClick(ui.view, Qt::Key_Left);
+    QVERIFY(countOf(u"release"_s) == 1 && countOf(u"history"_s) == 1);
+    QVERIFY(triggerRowAction(ui.window, nullptr, u"Test this lock"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(ui.window.pages().current(), ActionId::ShowStressLab, listPatience);
+}
+
+void LockListTest::myLocksLeaveTheDetailsTheirHeight()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.click(u"lock:order:10"_s);
+    QCoreApplication::processEvents();
+    const int height = ui.window.details()->height();
+    const int listHeight = ui.view->height();
+    ui.action(ActionId::ShowHoldings)->setChecked(true);
+    QTRY_VERIFY(ui.view->height() < listHeight);
+    QCOMPARE(ui.window.details()->height(), height);
+    keepPicture(ui.shell, u"list-my-locks"_s);
+}
+
+void LockListTest::groupingAndColumnsAreRemembered()
+{
+    ShellFixture fixture;
+    const DeploymentTab* tab = fixture.openFake(u"orders"_s);
+    QCOMPARE(tab->model()->grouping(), ListGrouping::None);
+    groupList(*tab, ListGrouping::Holder);
+    tab->view()->sortByColumn(int(LockColumn::Remaining), Qt::AscendingOrder);
+    tab->view()->setColumnWidth(int(LockColumn::Owner), 123);
+    tab->view()->columnMenu()->actions().at(int(LockColumn::Renewals))->trigger();
+    tab->view()->setColumnHidden(int(LockColumn::Token), true);
+
+    fixture.start();
+    tab = fixture.openFake(u"billing"_s);
+    QCOMPARE(tab->model()->grouping(), ListGrouping::Holder);
+    QCOMPARE(tab->model()->sortSpec(), (LockSort { LockColumn::Remaining, Qt::AscendingOrder }));
+    QCOMPARE(tab->view()->columnWidth(int(LockColumn::Owner)), 123);
+    QVERIFY(
+        !tab->view()->isColumnHidden(int(LockColumn::Renewals)) && tab->view()->isColumnHidden(int(LockColumn::Token)));
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::LockListTest)
+#include "tst_locklist.moc"

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locktable/grouprows.h"
+
+#include "base/text/bytetext.h"
+#include "common/presentation.h"
+#include "common/widgets/plaintip.h"
+#include "families/model/ownerhints.h"
+#include "monitor/outlinetext.h"
+#include "monitor/trendpaint.h"
+
+namespace lockscope {
+
+QList<ListGroup> GroupRows::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
+{
+    m_trends = trends;
+    m_standbys = standbys;
+    m_indexes.clear();
+
+    QList<ListGroup> groups;
+    for (size_t i = 0; trends && i < trends->groups().size(); ++i) {
+        const LockPlace& place = trends->groups()[i].place;
+        m_indexes.insert(place, i);
+        if (!place.second.isEmpty())
+            groups.append({ ListGroup::Kind::Pattern, place.second, place.first });
+    }
+    return groups;
+}
+
+const GroupTrend* GroupRows::trendOf(const ListGroup& group) const
+{
+    const auto index = m_indexes.constFind({ group.database, group.name });
+    if (group.kind != ListGroup::Kind::Pattern || index == m_indexes.cend() || *index >= m_trends->groups().size())
+        return nullptr;
+    const GroupTrend& trend = m_trends->groups()[*index];
+    return trend.place == index.key() ? &trend : nullptr; // the indexes are not updated while the list is paused
+}
+
+QString GroupRows::name(const ListSection& section) const
+{
+    constexpr int longestName = 120;
+    const ListGroup& group = section.group;
+    switch (group.kind) {
+    case ListGroup::Kind::Pattern: {
+        const GroupTrend* trend = trendOf(group);
+        return trend ? groupRowName(*trend)
+                     : groupRowName({ .place = { group.database, group.name }, .hasOtherKeys = true });
+    }
+    case ListGroup::Kind::Holder:
+        if (Presentation::isOn())
+            return tr("Holder %1").arg(section.number);
+        return displayText(
+            group.name.mid(group.name.startsWith(processKeyPrefix) ? processKeyPrefix.size() : 0), longestName);
+    case ListGroup::Kind::SeveralHolders:
+        return tr("(several holders)");
+    case ListGroup::Kind::UnknownHolder:
+        return tr("(unknown holders)");
+    case ListGroup::Kind::Others:
+        break;
+    }
+    return tr("(other groups)");
+}
+
+QString GroupRows::rateText(const GroupTrend& trend) const
+{
+    const std::optional<double> rate = !m_period.isSet()
+        ? trend.activity.currentRate()
+        : trend.activity.rate(std::max<qint64>((m_period.untilMs - m_period.fromMs) / 1000, 1),
+            std::max<qint64>((m_trends->endMs() - m_period.untilMs) / 1000, 0));
+    return rate.value_or(0) > 0 ? acquisitionRateText(rate) : QString();
+}
+
+QString GroupRows::status(const ListSection& section) const
+{
+    const QString held = tr("%L1 held").arg(section.held);
+    const GroupTrend* trend = trendOf(section.group);
+    if (!trend)
+        return held;
+
+    const auto standbys = m_standbys.constFind(trend->place);
+    return groupRowStatus(
+        *trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held, rateText(*trend));
+}
+
+QString GroupRows::details(const ListSection& section) const
+{
+    QStringList paragraphs { name(section), status(section).replace(QStringLiteral(" \u00b7 "), QStringLiteral("\n")) };
+    if (const GroupTrend* trend = trendOf(section.group)) {
+        if (trend->problem)
+            paragraphs += tr("Current finding: %1").arg(problemTitle(*trend->problem, trend->urgency));
+        paragraphs += laneSentence(trend->activity, m_trends->span());
+    }
+    if (section.group.kind == ListGroup::Kind::UnknownHolder)
+        paragraphs += tr("These tokens do not name a process, so the locks may belong to different holders.");
+    return paragraphs.join(u"\n\n");
+}
+
+QVariant GroupRows::data(const ListSection& section, LockColumn column, int role) const
+{
+    switch (role) {
+    case Qt::DisplayRole:
+        return column == LockColumn::Key ? name(section) : column == LockColumn::State ? status(section) : QString();
+    case Qt::ToolTipRole:
+        return plainTip(details(section));
+    case Qt::AccessibleTextRole:
+        return (section.isExpanded ? tr("expanded group %1, %2") : tr("collapsed group %1, %2"))
+            .arg(name(section), status(section));
+    default:
+        return {};
+    }
+}
+
+} // namespace lockscope

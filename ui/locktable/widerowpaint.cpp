@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locktable/widerowpaint.h"
+
+#include "common/style/icons.h"
+#include "common/urgencytone.h"
+#include "locktable/grouprows.h"
+#include "locktable/lockcelldelegate.h"
+#include "locktable/locktablemodel.h"
+#include "monitor/trendpaint.h"
+
+#include <QPainter>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int wideRowMargin = LockCellDelegate::margin;
+
+void paintWideRowText(
+    QPainter& painter, const QRect& area, const QString& text, const QColor& color, Qt::TextElideMode mode)
+{
+    painter.setPen(color);
+    painter.drawText(area, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
+        painter.fontMetrics().elidedText(text, mode, area.width()));
+}
+
+void paintGroupArrow(QPainter& painter, const QRect& area, bool isExpanded, const QColor& color)
+{
+    const QPolygonF shape
+        = isExpanded ? QPolygonF({ { -4, -2 }, { 4, -2 }, { 0, 3 } }) : QPolygonF({ { -2, -4 }, { 3, 0 }, { -2, 4 } });
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawPolygon(shape.translated(QRectF(area).center()));
+    painter.setRenderHint(QPainter::Antialiasing, false);
+}
+
+void paintGroupLane(QPainter& painter, const QRect& lane, const GroupRows& groups, const GroupTrend& trend)
+{
+    constexpr int barHeight = 10;
+    const LockTrends& trends = *groups.trends();
+    const auto xOf = [&](qint64 ms) {
+        const qint64 offset = (trends.endMs() - ms) * lane.width() / (trends.span() * 1000);
+        return lane.right() + 1 - int(std::clamp<qint64>(offset, 0, lane.width()));
+    };
+
+    painter.fillRect(lane.adjusted(-2, 3, 2, -3), currentColors().base);
+    if (const SelectedPeriod& period = groups.period(); period.isSet()) {
+        const int left = xOf(period.fromMs);
+        painter.fillRect(left, lane.y(), xOf(period.untilMs) - left, lane.height(), currentColors().infoGround);
+    }
+    paintVerdictTimeline(painter, { lane.x(), lane.y() + (lane.height() - barHeight) / 2, lane.width(), barHeight },
+        trends.span(), trend.activity, true);
+}
+
+void paintGroupRow(QPainter& painter, const QRect& rect, const GroupRows& groups, const ListSection& section,
+    const QColor& selectedText)
+{
+    const ThemeColors& colors = currentColors();
+    const auto color = [&selectedText](const QColor& usual) { return selectedText.isValid() ? selectedText : usual; };
+    const GroupTrend* trend = groups.trendOf(section.group);
+    const QRect arrow = groupArrowRect(rect);
+    const QRect lane = groupLaneRect(rect);
+    const int statusLeft = rect.left() + rect.width() * 36 / 100;
+    const int statusRight = (lane.isEmpty() ? rect.right() : lane.left()) - wideRowMargin;
+
+    paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
+    paintWideRowText(painter, { arrow.topRight(), QPoint(statusLeft - wideRowMargin, rect.bottom()) },
+        groups.name(section), color(colors.text), Qt::ElideMiddle);
+
+    const bool isQuiet = trend && trend->activity.quietSinceMs() != 0;
+    const bool hasProblem = trend && trend->urgency > Urgency::WorthChecking;
+    const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : isQuiet ? colors.warning : colors.muted;
+    paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
+        groups.status(section), color(tone), Qt::ElideRight);
+    if (trend && !lane.isEmpty())
+        paintGroupLane(painter, lane, groups, *trend);
+}
+
+void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
+{
+    constexpr int iconSize = 14;
+    const QColor color = selectedText.isValid() ? selectedText : currentColors().muted;
+    painter.drawPixmap(rect.left() + wideRowMargin, rect.top() + (rect.height() - iconSize) / 2,
+        tintedPixmap(match.match.exists ? QStringLiteral("search") : QStringLiteral("history"), color, iconSize,
+            painter.device()->devicePixelRatioF()));
+    paintWideRowText(painter, rect.adjusted(wideRowMargin + LockCellDelegate::glyphSpace, 0, -wideRowMargin, 0),
+        match.text, color, Qt::ElideMiddle);
+}
+
+} // namespace
+
+QRect groupArrowRect(const QRect& row)
+{
+    return { row.topLeft(), QSize(wideRowMargin + LockCellDelegate::glyphSpace, row.height()) };
+}
+
+QRect groupLaneRect(const QRect& row)
+{
+    constexpr int narrowestRow = 600;
+    const int width = row.width() * 26 / 100;
+    return row.width() < narrowestRow ? QRect()
+                                      : QRect(row.right() - wideRowMargin - width, row.top(), width, row.height());
+}
+
+qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x)
+{
+    const LockTrends* trends = model.groupRows().trends();
+    const QRect lane = groupLaneRect(row);
+    if (!trends || lane.isEmpty())
+        return 0;
+    return trends->endMs() - std::clamp(lane.right() + 1 - x, 0, lane.width()) * trends->span() * 1000 / lane.width();
+}
+
+void paintWideRow(
+    QPainter& painter, const QRect& rect, const LockTableModel& model, int row, const QColor& selectedText)
+{
+    const ExtraRow* extra = model.rows().extraAt(row);
+    if (const ListSection* section = model.rows().groupAt(row))
+        paintGroupRow(painter, rect, model.groupRows(), *section, selectedText);
+    else if (extra && extra->kind == ExtraRow::Kind::Match && !model.recordAt(row))
+        paintMatchRow(painter, rect, *extra, selectedText);
+}
+
+} // namespace lockscope

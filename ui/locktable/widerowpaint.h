@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QColor>
+#include <QRect>
+
+class QPainter;
+
+// Paints the rows of the lock list that span all columns: groups, and matches without a lock. GUI thread.
+
+namespace lockscope {
+
+class LockTableModel;
+
+/// The part of a group's row that expands and collapses it.
+[[nodiscard]] QRect groupArrowRect(const QRect& row);
+/// The part of a group's row that shows its timeline; empty in a narrow list.
+[[nodiscard]] QRect groupLaneRect(const QRect& row);
+/// The wall time at `x`, limited to the timeline; 0 without trends.
+[[nodiscard]] qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x);
+
+/// Paints over the row's background, and paints nothing for the row of a lock. `selectedText` is the text color of a
+/// selected row, and invalid otherwise.
+void paintWideRow(
+    QPainter& painter, const QRect& rect, const LockTableModel& model, int row, const QColor& selectedText);
+
+} // namespace lockscope
