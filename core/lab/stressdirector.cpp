@@ -4,9 +4,10 @@
 
 #include "base/randomtoken.h"
 #include "lab/adapters/adapterhabits.h"
-#include "lab/adapters/adapterpreflight.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
+#include "lab/properties/adapterverdict.h"
+#include "lab/properties/checkrunner.h"
 #include "lab/reportmaker.h"
 
 #include <QRandomGenerator>
@@ -69,21 +70,52 @@ void StressDirector::start()
     publish(StressProgress::Stage::Preparing);
     if (m_plan.config.seed == 0)
         m_plan.config.seed = QRandomGenerator::system()->generate64() | 1U;
-    if (m_plan.config.usesAdapter())
-        checkAdapter();
+    if (m_plan.config.usesAdapter() || m_plan.config.runsChecks)
+        surveyLock();
     else
         openServers();
 }
 
-void StressDirector::checkAdapter()
+// An adapter is surveyed even without the checks, because it must not write foreign keys to a user's server.
+void StressDirector::surveyLock()
 {
-    m_adapterCheck
-        = startAdapterCheck(m_plan.config, AdapterCheckDepth::Preflight, [this](const AdapterCheckReport& check) {
-              if (const Status admitted = admitAdapter(check, m_plan.config, m_report); !admitted)
-                  fail(admitted.error());
-              else if (!m_isOver)
-                  openServers();
-          });
+    const StressConfig& config = m_plan.config;
+    m_checks = std::make_unique<CheckRunner>(config, config.runsChecks ? CheckDepth::All : CheckDepth::Preflight);
+    m_checksPlanned = config.runsChecks ? m_checks->plannedCount() : 0;
+    publish(StressProgress::Stage::Preparing);
+
+    m_checks->survey([this](const LockSurvey& survey) {
+        if (m_isOver)
+            return;
+        const Status admitted = m_plan.config.usesAdapter() ? admitAdapter(survey, m_plan.config, m_report) : Status();
+        if (!admitted)
+            fail(admitted.error());
+        else if (m_plan.config.runsChecks)
+            runChecks();
+        else
+            endChecks();
+    });
+}
+
+void StressDirector::runChecks()
+{
+    m_checks->check([this](const QList<LockCheck>& finished) {
+        m_report.checks = finished;
+        m_report.checksElapsedMs = m_checks->elapsed().count();
+        publish(StressProgress::Stage::Preparing);
+        if (finished.size() == m_checksPlanned)
+            endChecks();
+    });
+}
+
+// The checks' processes and servers must not compete with the load. The runner is on the call stack.
+void StressDirector::endChecks()
+{
+    QTimer::singleShot(0, this, [this] {
+        m_checks.reset();
+        if (!m_isOver)
+            openServers();
+    });
 }
 
 void StressDirector::openServers()
@@ -356,6 +388,8 @@ void StressDirector::publish(StressProgress::Stage stage)
     auto progress = std::make_shared<StressProgress>();
     progress->stage = stage;
     progress->clients = m_plan.config.clients;
+    progress->checksPlanned = m_checksPlanned;
+    progress->checks = m_report.checks;
     if (m_loadBegan) {
         progress->elapsed = std::max<qint64>(0, m_plan.now());
         progress->counters = counters();

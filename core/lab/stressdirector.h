@@ -12,6 +12,7 @@
 namespace lockscope {
 
 class AdapterHabits;
+class CheckRunner;
 
 /// Leads one run from the first connection to the report: servers, threads of clients, faults, samples, the clean-up
 /// and the checks at the end. Lives in a thread of its own; reached from others through its RunProgress only.
@@ -47,7 +48,9 @@ private:
     void holdReplication(int node, bool held) override;
     void failOver(int node) override;
 
-    void checkAdapter();
+    void surveyLock();
+    void runChecks();
+    void endChecks();
     void openServers();
     void planRun();
     void startThreads();
@@ -72,7 +75,8 @@ private:
     RunPlan m_plan;
     RunProgress& m_box;
     LabServers m_servers;
-    std::unique_ptr<QObject> m_adapterCheck;
+    std::unique_ptr<CheckRunner> m_checks; ///< only before the load
+    int m_checksPlanned = 0;
     std::unique_ptr<AdapterHabits> m_habits; ///< only for an adapter in a sandbox
     std::optional<Error> m_adapterFailure; ///< replaces the report, once the keys are removed
     std::unique_ptr<Referee> m_referee;

@@ -19,7 +19,7 @@ const operations = {
     const mutex = (mutexes[thread] = new Mutex(client, key, { lockTimeout: ttl_ms, onLockLost() {}, ...attempts }));
     return { ok: await mutex.tryAcquire(), token: mutex.identifier };
   },
-  extend: async () => ({ error: 'the library renews its locks automatically' }),
+  extend: () => Promise.reject(new Error('the library renews its locks automatically')),
   release: ({ thread = 0 }) => mutexes[thread].release(),
 };
 

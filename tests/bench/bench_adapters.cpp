@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// How many operations per second the lab drives through adapter processes, with all checks and MONITOR on. The adapter
+// How many operations per second the lab drives through adapter processes, with all oracles and MONITOR on. The adapter
 // is this program: a SET NX PX lock on a blocking connection, so that the figure shows the harness, not a runtime.
 #include "bench/benchreport.h"
 #include "families/model/lockscripts.h"
 #include "lab/stressrun.h"
+#include "support/buildpaths.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
@@ -51,21 +52,42 @@ int serveAsAdapter()
     return 0;
 }
 
-/// Acquisitions and releases per second; NaN if the run failed or the lock did not hold.
-double operationsPerSecond(const StressConfig& config)
+/// Null if the run failed or the lock did not hold.
+std::shared_ptr<const StressReport> heldReport(const StressConfig& config)
 {
     const Result<std::unique_ptr<StressRun>> run = StressRun::create(config);
     if (!run)
-        return bench::notMeasured;
+        return {};
     QEventLoop loop;
     QObject::connect(run->get(), &StressRun::finished, &loop, &QEventLoop::quit);
     (*run)->start();
     loop.exec();
     const auto result = (*run)->result();
-    if (!result || !*result || (**result)->verdict() != StressVerdict::Held)
+    return result && *result && (**result)->verdict() == StressVerdict::Held ? **result : nullptr;
+}
+
+/// Acquisitions and releases per second; NaN without a report.
+double operationsPerSecond(const StressConfig& config)
+{
+    const std::shared_ptr<const StressReport> report = heldReport(config);
+    if (!report)
         return bench::notMeasured;
-    const StressReport& report = ***result;
-    return double(report.counters.attempts + report.counters.sections) * 1e9 / double(report.elapsed);
+    return double(report->counters.attempts + report->counters.sections) * 1e9 / double(report->elapsed);
+}
+
+/// How long the checks of a Python lock with every optional feature take; NaN unless the lock passes.
+double pythonCheckSeconds(StressConfig config)
+{
+    config.runsChecks = true;
+    config.clients = 1;
+    config.sections = 1;
+    config.adapter = { QStringLiteral("python3"), sourceDir("/tests/support/quirkylock.py"), QStringLiteral("wait"),
+        QStringLiteral("threads") };
+
+    const std::shared_ptr<const StressReport> report = heldReport(config);
+    if (!report || countChecks(report->checks, CheckResult::Failed) > 0)
+        return bench::notMeasured;
+    return double(report->checksElapsedMs) / 1000;
 }
 
 } // namespace
@@ -76,6 +98,8 @@ int main(int argc, char** argv)
         return serveAsAdapter();
     const QCoreApplication application(argc, argv);
     StressConfig builtIn;
+    builtIn.runsChecks = false;
+    builtIn.hold = {};
     builtIn.servers = { *parseConnectionUri(QStringLiteral("sandbox:")) };
     builtIn.clients = 8;
     builtIn.keys = 1000;
@@ -96,6 +120,8 @@ int main(int argc, char** argv)
         { { QStringLiteral("clients"), adapter.clients },
             { QStringLiteral("built_in_operations_per_s"), bench::median(builtInRates) },
             { QStringLiteral("share_of_built_in"), rate / bench::median(builtInRates) } },
-        { { "operations/s through adapters", rate, 10'000, bench::Goal::Kind::AtLeast } });
+        { { "operations/s through adapters", rate, 10'000, bench::Goal::Kind::AtLeast },
+            { "seconds for the checks of a Python lock", pythonCheckSeconds(adapter), 20,
+                bench::Goal::Kind::AtMost } });
     return isMet ? 0 : 1;
 }

@@ -114,6 +114,8 @@ StressReport run(const StressConfig& config)
 StressConfig load(const ConnectionSpec& server, const char* strategy, int clientCount, int keyCount)
 {
     StressConfig config;
+    config.runsChecks = false;
+    config.hold = {};
     config.servers = { server };
     config.strategy = strategy;
     config.clients = clientCount;

@@ -2,13 +2,41 @@
 #include "fuzz/fuzztargets.h"
 
 #include "lab/adapters/adapterprotocol.h"
+#include "lab/properties/proxiedcommand.h"
+#include "lab/properties/respframe.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace lockscope {
 
+namespace {
+
+/// What an adapter sends to its server passes through the checks' proxy.
+void readAsProxiedTraffic(QByteArrayView bytes)
+{
+    const qsizetype length = respFrameLength(bytes);
+    fuzz::require(length >= -1 && length <= bytes.size(), "a frame lies within its input");
+    if (length <= 0)
+        return;
+    const QByteArrayView frame = bytes.first(length);
+    fuzz::require(respFrameLength(frame) == length, "a frame does not depend on what follows it");
+
+    const QByteArrayList words = respCommandWords(frame);
+    if (isHousekeeping(words))
+        return;
+    const std::vector commands { std::make_shared<ProxiedCommand>(ProxiedCommand { words, {}, frame.toByteArray() }) };
+    const QString text = proxiedCommandsText(commands, "lock", Milliseconds(1000));
+    fuzz::require(std::ranges::all_of(text, [](QChar c) { return c.isPrint(); }), "commands are shown as plain text");
+    fuzz::require(possibleKeys(words).size() < words.size(), "only arguments are keys");
+}
+
+} // namespace
+
 void fuzz::adapter(QByteArrayView bytes)
 {
+    readAsProxiedTraffic(bytes);
+
     const QByteArray line = bytes.toByteArray();
     const Result<AdapterReply> reply = parseAdapterReply(line);
     if (!reply)
@@ -17,6 +45,10 @@ void fuzz::adapter(QByteArrayView bytes)
     const QJsonDocument document = QJsonDocument::fromJson(line);
     require((reply->kind == AdapterReply::Kind::Yes) == document[u"ok"].toBool(), "only an explicit true is a grant");
     require((reply->kind == AdapterReply::Kind::Error) == document[u"error"].isString(), "an error stays unknown");
+    const QJsonArray features = document[u"features"].toArray();
+    require(reply->features.canWait == features.contains(QLatin1StringView("wait"))
+            && reply->features.hasThreads == features.contains(QLatin1StringView("threads")),
+        "only listed features are used");
 }
 
 } // namespace lockscope

@@ -30,11 +30,15 @@ public:
         return { file.endsWith(u".py") ? testPython() : QStringLiteral("php"),
             m_sources + QStringLiteral("/resources/adapters/") + file };
     }
-    /// `options` are separated by spaces. The timeout suits a loaded machine, unless they set another.
+    /// `options` are separated by spaces. The timeout suits a loaded machine, unless they set another. The
+    /// checks are skipped, unless an option is about them.
     [[nodiscard]] static QStringList arguments(const QString& options, const QStringList& command)
     {
         const QString timeout = options.contains(u"--timeout") ? QString() : QStringLiteral(" --timeout 60000");
-        return QString(QStringLiteral("stress --adapter ") + options + timeout + QStringLiteral(" --")).split(u' ')
+        const bool wantsChecks = options.contains(u"--check-adapter") || options.contains(u"--fail-on-findings");
+        const QString checks = wantsChecks ? QString() : QStringLiteral(" --no-checks");
+        return QString(QStringLiteral("stress --adapter ") + options + timeout + checks + QStringLiteral(" --"))
+                   .split(u' ')
             + command;
     }
     CliResult stress(const QString& options, const QStringList& command) { return run(arguments(options, command)); }

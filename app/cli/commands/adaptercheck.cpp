@@ -63,11 +63,10 @@ Result<int> runAdapterCheck(Session& session, const StressConfig& config)
     QEventLoop loop;
     AdapterCheckReport report;
     report.failure = makeError(ErrorKind::Cancelled);
-    const std::unique_ptr<QObject> check
-        = startAdapterCheck(config, AdapterCheckDepth::Full, [&](const AdapterCheckReport& result) {
-              report = result;
-              loop.quit();
-          });
+    const std::unique_ptr<QObject> check = startAdapterCheck(config, [&](const AdapterCheckReport& result) {
+        report = result;
+        loop.quit();
+    });
     QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
     loop.exec();
     if (!session.invocation().json)

@@ -72,7 +72,7 @@ void AdapterPool::call(quint32 client, LockPhase phase, quint32 key, UniqueFunct
 {
     if (phase == LockPhase::Acquire)
         m_clients[client].claim = key;
-    m_clients[client].process->request(phase, m_plan.keys[key],
+    m_clients[client].process->request({ phase, m_plan.keys[key] },
         [this, client, phase, handler = std::move(handler)](
             const AdapterReply& reply) mutable { handler(noteReply(m_clients[client], phase, reply)); });
 }

@@ -8,6 +8,8 @@
 #include "lab/model/stresstext.h"
 #include "redis/link/passwordprovider.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -17,6 +19,13 @@ constexpr qsizetype adapterLogKept = qsizetype(16) * 1024;
 constexpr qsizetype adapterLogLinesShown = 20;
 constexpr qint64 adapterLogFloodMiB = 16;
 constexpr int adapterQuoteCharacters = 200;
+constexpr qint64 adapterInitId = 1;
+
+/// A JVM needs many times longer to start than to reply. A timeout that is already generous is not multiplied.
+Milliseconds adapterStartLimit(Milliseconds replyLimit)
+{
+    return std::max(replyLimit, std::min(6 * replyLimit, Milliseconds(60'000)));
+}
 
 } // namespace
 
@@ -58,12 +67,12 @@ void AdapterProcess::start(const QStringList& command, ReplyHandler onReady)
         m_process.write(adapterInitRequest(m_lastId, m_setup));
 }
 
-void AdapterProcess::request(LockPhase phase, const QByteArray& key, ReplyHandler handler)
+void AdapterProcess::request(const AdapterRequest& request, ReplyHandler handler)
 {
     if (m_isDead)
         return;
-    m_open.push_back({ ++m_lastId, adapterOperationName(phase), std::move(handler) });
-    m_process.write(adapterLockRequest(m_lastId, phase, key, m_setup.ttl));
+    m_open.push_back({ ++m_lastId, adapterOperationName(request.phase), std::move(handler), request.thread });
+    m_process.write(adapterLockRequest(m_lastId, request, m_setup.ttl));
 }
 
 void AdapterProcess::setPaused(bool isPaused)
@@ -110,15 +119,20 @@ void AdapterProcess::handleLine(const QByteArray& line)
     if (m_open.empty() || reply->id < m_open.front().id)
         return reject(
             StressText::tr("the adapter must send exactly one reply to each request, with the same id as the request"));
-    if (reply->id != m_open.front().id)
+
+    const auto answered = std::ranges::find(m_open, reply->id, &Request::id);
+    const auto due
+        = answered == m_open.end() ? m_open.begin() : std::ranges::find(m_open, answered->thread, &Request::thread);
+    if (answered != due)
         return reject(StressText::tr("the reply to the %1 request must have id %2")
-                          .arg(m_open.front().operation, QString::number(m_open.front().id)));
+                          .arg(due->operation, QString::number(due->id)));
+
     for (QByteArray* text : { &reply->error, &reply->name, &reply->token })
         *text = masked(*text);
     m_silence = {};
     m_logBytes = 0;
-    ReplyHandler handler = std::move(m_open.front().handler);
-    m_open.pop_front();
+    ReplyHandler handler = std::move(answered->handler);
+    m_open.erase(answered);
     handler(*reply);
 }
 
@@ -148,10 +162,11 @@ void AdapterProcess::checkSilence()
         m_silence = {};
         return;
     }
-    if (m_silence < *limit)
+    const Milliseconds allowed = m_open.front().id == adapterInitId ? adapterStartLimit(*limit) : *limit;
+    if (m_silence < allowed)
         return;
     const QString silence
-        = StressText::tr("no reply to %1 within %2.").arg(m_open.front().operation, durationText(*limit));
+        = StressText::tr("no reply to %1 within %2.").arg(m_open.front().operation, durationText(allowed));
     abort(silence + u' '
         + (m_partialLine.isEmpty()
                 ? StressText::tr("Flush standard output after each reply, and do not block if a lock is already held. "

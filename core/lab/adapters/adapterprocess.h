@@ -22,7 +22,8 @@ public:
         /// Called at most once, with ErrorKind::Adapter and the end of the adapter's standard error. The process has
         /// been killed by then, and the handlers of open requests are never called.
         std::function<void(const Error&)> onFailure;
-        /// How long a reply may take at present. Empty while a fault explains any delay.
+        /// How long a reply may take at present. Empty while a fault explains any delay. The reply to `init` may
+        /// take longer, because the runtime has to start first.
         std::function<std::optional<Milliseconds>()> replyLimit;
     };
 
@@ -32,8 +33,8 @@ public:
 
     /// Starts the process and sends `init`; call it once. Any reply other than `"ok": true` is a failure.
     void start(const QStringList& command, ReplyHandler onReady);
-    /// Requests are answered in order. Ignored after a failure or kill().
-    void request(LockPhase phase, const QByteArray& key, ReplyHandler handler);
+    /// The requests of one thread are answered in order. Ignored after a failure or kill().
+    void request(const AdapterRequest& request, ReplyHandler handler);
     /// Stops or continues every thread and descendant of the process.
     void setPaused(bool isPaused);
     /// Kills the process without reporting a failure. No handler is called afterwards.
@@ -46,6 +47,7 @@ private:
         qint64 id = 0;
         QLatin1StringView operation;
         ReplyHandler handler;
+        int thread = 0;
     };
 
     void readReplies();

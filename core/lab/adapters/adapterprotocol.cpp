@@ -4,6 +4,7 @@
 #include "base/text/jsonwriter.h"
 #include "lab/model/stresstext.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -76,6 +77,13 @@ Status readAdapterDetails(const QJsonObject& object, AdapterReply& reply)
     return {};
 }
 
+// Adapters were free to use this field before it had a meaning, so any other content is ignored.
+AdapterFeatures readAdapterFeatures(const QJsonObject& object)
+{
+    const QJsonArray features = object.value(QLatin1StringView("features")).toArray();
+    return { features.contains(QLatin1StringView("wait")), features.contains(QLatin1StringView("threads")) };
+}
+
 } // namespace
 
 QLatin1StringView adapterOperationName(LockPhase phase)
@@ -100,11 +108,15 @@ QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup)
     return json.take() + '\n';
 }
 
-QByteArray adapterLockRequest(qint64 id, LockPhase phase, const QByteArray& key, Milliseconds ttl)
+QByteArray adapterLockRequest(qint64 id, const AdapterRequest& request, Milliseconds ttl)
 {
     JsonWriter json;
-    beginAdapterRequest(json, id, adapterOperationName(phase), ttl);
-    json.field("key", QByteArrayView(key));
+    beginAdapterRequest(json, id, adapterOperationName(request.phase), ttl);
+    json.field("key", QByteArrayView(request.key));
+    if (request.thread != 0)
+        json.field("thread", request.thread);
+    if (request.wait.count() > 0)
+        json.field("wait_ms", request.wait.count());
     json.endObject();
     return json.take() + '\n';
 }
@@ -125,6 +137,7 @@ Result<AdapterReply> parseAdapterReply(const QByteArray& line)
         status = readAdapterDetails(object, reply);
     if (!status)
         return fail(status.error());
+    reply.features = readAdapterFeatures(object);
     return reply;
 }
 

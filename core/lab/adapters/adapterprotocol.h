@@ -19,6 +19,20 @@ struct AdapterSetup {
     int client = 0;
 };
 
+/// An `acquire`, `extend` or `release`. A value.
+struct AdapterRequest {
+    LockPhase phase = LockPhase::Acquire;
+    QByteArray key; ///< ASCII
+    int thread = 0; ///< other than 0 only with the feature `threads`
+    Milliseconds wait { 0 }; ///< how long `acquire` may block; other than 0 only with the feature `wait`
+};
+
+/// The optional features that the reply to `init` lists.
+struct AdapterFeatures {
+    bool canWait = false;
+    bool hasThreads = false;
+};
+
 struct AdapterReply {
     enum class Kind : quint8 {
         Yes, ///< `"ok": true`
@@ -31,14 +45,15 @@ struct AdapterReply {
     QByteArray name; ///< init: the library; may be empty
     QByteArray token; ///< acquire; may be empty
     qint64 fence = -1; ///< acquire; -1: none
+    AdapterFeatures features; ///< init
 };
 
 /// `acquire`, `release` or `extend`.
 [[nodiscard]] QLatin1StringView adapterOperationName(LockPhase phase);
 /// One line, with its line feed. It contains the servers' passwords.
 [[nodiscard]] QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup);
-/// One line, with its line feed. `key` is ASCII.
-[[nodiscard]] QByteArray adapterLockRequest(qint64 id, LockPhase phase, const QByteArray& key, Milliseconds ttl);
+/// One line, with its line feed.
+[[nodiscard]] QByteArray adapterLockRequest(qint64 id, const AdapterRequest& request, Milliseconds ttl);
 /// Parses one line, without its line feed. Errors: Adapter; the detail explains the mistake without quoting the line.
 [[nodiscard]] Result<AdapterReply> parseAdapterReply(const QByteArray& line);
 

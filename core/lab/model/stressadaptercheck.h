@@ -27,19 +27,13 @@ struct AdapterCheckStep {
 struct AdapterCheckReport {
     QString name; ///< the library, as the adapter named it; may be empty
     QList<AdapterCheckStep> steps; ///< in order
-    bool setsNoTtl = false;
     std::optional<Error> failure; ///< why the check ended early: a protocol error, or no sandbox
 };
 
-enum class AdapterCheckDepth : quint8 {
-    Preflight, ///< one process, before a run; a reply may take the config's timeout
-    Full, ///< two processes; a reply may take 80% of the timeout, so that the whole check fits within it
-};
-
 /// Makes the adapter of `config` acquire and release one lock. It always uses private sandboxes, as many as `config`
-/// has masters, and never the servers of `config`. `handler` is called once from the event loop, after the processes
-/// have been killed, and must not delete the returned object. Deleting that object cancels the check.
+/// has masters, and never the servers of `config`. `handler` is called once from the event loop, and must not
+/// delete the returned object. Deleting that object cancels the check, and ends its processes and servers.
 [[nodiscard]] std::unique_ptr<QObject> startAdapterCheck(
-    const StressConfig& config, AdapterCheckDepth depth, UniqueFunction<void(const AdapterCheckReport&)> handler);
+    const StressConfig& config, UniqueFunction<void(const AdapterCheckReport&)> handler);
 
 } // namespace lockscope

@@ -21,6 +21,7 @@ static constexpr int patience = 60'000;
 static StressConfig baseConfig(const char* uri = "sandbox:")
 {
     StressConfig config;
+    config.runsChecks = false;
     config.servers = { parseConnectionUri(QString::fromLatin1(uri)).value() };
     config.clients = 8;
     config.keys = 2;

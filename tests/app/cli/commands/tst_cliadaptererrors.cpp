@@ -20,6 +20,8 @@ private Q_SLOTS:
     void aFailureEndsTheRunWithTheAdaptersLog_data();
     void aFailureEndsTheRunWithTheAdaptersLog();
     void aHangIsAnErrorAlthoughOtherClientsFinish();
+    void aCrashDuringTheChecksLeavesNothingBehind();
+    void aRuntimeMayStartMoreSlowlyThanItReplies();
     void thePasswordIsMaskedInTheAdaptersLog();
     void theCheckJudgesEachStep_data();
     void theCheckJudgesEachStep();
@@ -68,6 +70,28 @@ void CliAdapterErrorsTest::aHangIsAnErrorAlthoughOtherClientsFinish()
         QStringLiteral("--clients 2 --sections 3 --timeout 4000 --json"), m_cli->scripted(QStringLiteral("hang")));
     QCOMPARE(result.error()[u"code"].toString(), u"adapter");
     QVERIFY2(result.err.contains("--timeout"), result.err.constData());
+}
+
+// The adapter exits in the checks with a short TTL, and again in the load.
+void CliAdapterErrorsTest::aCrashDuringTheChecksLeavesNothingBehind()
+{
+    const CliResult result = m_cli->stress(QStringLiteral("--clients 1 --duration 600 --fail-on-findings --json"),
+        m_cli->scripted(QStringLiteral("exit")));
+    QCOMPARE(result.error()[u"code"].toString(), u"adapter");
+    QVERIFY2(result.err.contains("status 7"), result.err.constData());
+    QVERIFY(m_cli->processesWith("misbehaves").size() > 1);
+
+    // Only the load's acquisition has reached the user's server.
+    QVERIFY(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_set:calls=1,"));
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), "0");
+}
+
+void CliAdapterErrorsTest::aRuntimeMayStartMoreSlowlyThanItReplies()
+{
+    QStringList command = m_cli->scripted(QStringLiteral("none"));
+    command[2].prepend(QStringLiteral("sleep 6; "));
+    const CliResult result = m_cli->stress(QStringLiteral("--check-adapter --timeout 5000"), command);
+    QVERIFY2(result.status == 0, result.err.constData());
 }
 
 void CliAdapterErrorsTest::thePasswordIsMaskedInTheAdaptersLog()

@@ -12,6 +12,7 @@ static constexpr int patience = 60'000;
 static StressConfig baseConfig()
 {
     StressConfig config;
+    config.runsChecks = false;
     config.servers = { parseConnectionUri(QStringLiteral("sandbox:")).value() };
     config.clients = 8;
     config.keys = 2;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/checkedlocks.h"
+
+using namespace lockscope;
+using namespace lockscope::checkedlocks;
+
+/// The checks accuse no correct lock.
+class SoundLocksTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { SKIP_WITHOUT(testPython()); }
+    void peculiaritiesAreNoMistakes();
+    void anAdapterThatExitsIsRestarted();
+};
+
+void SoundLocksTest::peculiaritiesAreNoMistakes()
+{
+    for (const char* quirks : { "whole-seconds own-prefix signal-key renewal-limit", "hash watchdog" }) {
+        const QList<LockCheck> checks = runChecks(quirkyConfig(QString::fromLatin1(quirks) + u" wait threads", 1));
+        compareFindings(checks, {});
+        QCOMPARE(untestedNames(checks), "minority_down majority slow_quorum");
+    }
+}
+
+void SoundLocksTest::anAdapterThatExitsIsRestarted()
+{
+    const QList<LockCheck> checks = runChecks(quirkyConfig(QStringLiteral("exits-on-extend"), 1));
+    compareFindings(checks, {});
+    QCOMPARE(untestedNames(checks),
+        "renewal late_renewal interrupted_renewal renewal_error minority_down majority slow_quorum waiter long_wait "
+        "threads");
+}
+
+QTEST_GUILESS_MAIN(SoundLocksTest)
+#include "tst_soundlocks.moc"

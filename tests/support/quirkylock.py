@@ -1,0 +1,189 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An adapter for a sound lock. Each argument switches on one mistake, or one harmless peculiarity."""
+import hashlib
+import json
+import os
+import queue
+import socket
+import sys
+import threading
+import time
+
+has = set(sys.argv[1:]).__contains__
+IS_MINE = "redis.call('HEXISTS', KEYS[1], ARGV[1]) == 1" if has("hash") else "redis.call('GET', KEYS[1]) == ARGV[1]"
+ENTER = f"""if redis.call('EXISTS', KEYS[1]) == 1 and not ({IS_MINE}) then return 0 end
+redis.call('HINCRBY', KEYS[1], ARGV[1], 1) return redis.call('PEXPIRE', KEYS[1], ARGV[2])"""
+SIGNAL = "redis.call('LPUSH', KEYS[1] .. ':signal', 1) redis.call('PEXPIRE', KEYS[1] .. ':signal', 5000)"
+DELETE = f"if not ({IS_MINE}) then return 0 end {SIGNAL if has('signal-key') else ''} return redis.call('DEL', KEYS[1])"
+if has("script-hides-error"):
+    DELETE = f"if not ({IS_MINE}) then return 0 end redis.pcall('DEL', KEYS[1]) return 1"
+RENEW = f"if not ({IS_MINE}) then return 0 end return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+REVIVE = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 1 end " + RENEW
+local, output, loaded = threading.local(), threading.Lock(), set()
+shared = type("Shared", (), {})()
+
+
+def call(port, *words):
+    streams = local.__dict__.setdefault("streams", {})
+    try:
+        if port not in streams:
+            streams[port] = socket.create_connection(("127.0.0.1", port)).makefile("rwb")
+        stream, words = streams[port], [str(word).encode() for word in words]
+        stream.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(w), w) for w in words))
+        stream.flush()
+        line = stream.readline().decode().strip()
+        if not line:
+            raise OSError("connection closed")
+    except OSError:
+        if not has("never-reconnects"):
+            streams.pop(port, None)
+        raise
+    if line[0] == "-":
+        raise OSError(line)
+    if line[0] == "$":
+        return None if line == "$-1" else stream.readline().decode().strip()
+    return int(line[1:]) if line[0] == ":" else line[1:]
+
+
+def script(port, source, *words):
+    if (port, source) not in loaded:
+        call(port, "SCRIPT", "LOAD", source)
+        loaded.add((port, source))
+    try:
+        return call(port, "EVALSHA", hashlib.sha1(source.encode()).hexdigest(), 1, *words)
+    except OSError as error:
+        if "NOSCRIPT" not in str(error) or has("loads-once"):
+            raise
+        return call(port, "EVAL", source, 1, *words)
+
+
+def majority(action):
+    votes = []
+    for port in ports:
+        try:
+            votes.append(bool(action(port)))
+        except OSError:
+            if len(ports) == 1 or has("needs-every-master"):
+                raise
+    return sum(votes) * 2 > len(votes if has("counts-reachable") else ports)
+
+
+class Lock:
+    def __init__(self, key, ttl):
+        self.key = "library:" + key if has("own-prefix") else key
+        self.ttl = (ttl // 1000 + 1) * 1000 if has("whole-seconds") else 7000 if has("own-ttl") else ttl
+        self.token = "taken" if has("one-token") else str(os.getpid()) if has("process-token") else os.urandom(8).hex()
+        self.renewals, self.done, self.since = 0, threading.Event(), time.monotonic()
+
+    def take(self, port):
+        if has("hash"):
+            return script(port, ENTER, self.key, self.token, self.ttl)
+        if has("get-then-set"):
+            return call(port, "GET", self.key) is None and call(port, "SET", self.key, self.token, "PX", self.ttl)
+        if has("ttl-later"):
+            return call(port, "SETNX", self.key, self.token) and script(port, RENEW, self.key, self.token, self.ttl)
+        expiry = [] if has("no-ttl") else ["EX" if has("wrong-unit") else "PX", self.ttl]
+        taken = call(port, "SET", self.key, self.token, *([] if has("no-nx") else ["NX"]), *expiry)
+        if not taken and has("refusal-renews"):
+            call(port, "PEXPIRE", self.key, self.ttl)
+        return (taken or has("ignores-reply")) and not has("never-acquires")
+
+    def attempt(self):
+        start = min(time.monotonic(), self.since + self.ttl / 1000) if has("times-whole-wait") else time.monotonic()
+        try:
+            taken = majority(self.take)
+        except OSError:
+            if has("error-acquires"):
+                return True
+            raise
+        if taken and (has("ignores-time") or time.monotonic() - start < self.ttl / 1000 * 0.99):
+            return True
+        if taken or len(ports) > 1:
+            majority(self.delete)
+        return False
+
+    def acquire(self, wait):
+        while not self.attempt():
+            if has("sleeps-through"):
+                time.sleep(wait)
+            if time.monotonic() >= self.since + wait:
+                return wait > 0 and has("barges-in")
+            time.sleep(0.05)
+        if has("watchdog"):
+            threading.Thread(target=self.watch, daemon=True).start()
+        return True
+
+    def watch(self):
+        try:
+            while not self.done.wait(self.ttl / 3000) and majority(self.renew):
+                pass
+        except OSError:
+            pass
+
+    def renew(self, port):
+        if has("blind-renewal") or has("get-then-expire"):
+            is_mine = has("blind-renewal") or call(port, "GET", self.key) == self.token
+            return is_mine and call(port, "PEXPIRE", self.key, self.ttl)
+        if has("idle-renewal"):
+            return call(port, "GET", self.key) == self.token
+        source = DELETE if has("renewal-deletes") else REVIVE if has("revives") else RENEW
+        return script(port, source, self.key, self.token, self.ttl)
+
+    def extend(self):
+        if has("exits-on-extend"):
+            os._exit(3)
+        self.renewals += 1
+        if has("silent-extend") or (has("renewal-limit") and self.renewals > 1):
+            return has("silent-extend")
+        try:
+            return majority(self.renew)
+        except OSError:
+            if has("error-renews"):
+                return True
+            raise
+
+    def delete(self, port):
+        if has("blind-release") or has("get-then-del"):
+            return (has("blind-release") or call(port, "GET", self.key) == self.token) and call(port, "DEL", self.key)
+        return has("keeps-lock") or script(port, DELETE, self.key, self.token)
+
+    def release(self):
+        self.done.set()
+        try:
+            return majority(self.delete)
+        except OSError:
+            if has("hides-error"):
+                return True
+            raise
+
+
+def perform(request):
+    owner = shared if has("shared-object") else local
+    if request["op"] != "acquire":
+        return getattr(owner.lock, request["op"])()
+    owner.lock = Lock(request["key"], request["ttl_ms"])
+    return owner.lock.acquire(request.get("wait_ms", 0) / 1000)
+
+
+def send(request, reply):
+    with output:
+        print(json.dumps({"id": request["id"], **reply}), flush=True)
+
+
+def serve(requests):
+    for request in iter(requests.get, None):
+        try:
+            send(request, {"ok": bool(perform(request))})
+        except OSError as error:
+            send(request, {"error": str(error)})
+
+
+init, threads = json.loads(sys.stdin.readline()), {}
+ports = [server["port"] for server in init["servers"]]
+send(init, {"ok": True, "features": [feature for feature in ("wait", "threads") if has(feature)]})
+for message in map(json.loads, sys.stdin):
+    number = message.get("thread", 0)
+    if number not in threads:
+        threads[number] = queue.SimpleQueue()
+        threading.Thread(target=serve, args=(threads[number],), daemon=True).start()
+    threads[number].put(message)
