@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# try-adapters.sh LOCKSCOPE_CLI [RUNS]: runs every shipped adapter against its real library and prints the table of
-# docs/test-your-own-lock.md. Only broken.py may fail the checks. Without faults, each verdict must be right in all RUNS
-# (20) runs.
+# try-adapters.sh LOCKSCOPE_CLI [RUNS]: runs every shipped adapter against its real library, and prints a table of the
+# failed checks and of the verdicts under faults. Only the known checks may fail. Without faults, each verdict must be
+# right in all RUNS (20) runs.
 #
 # Needs Debian's python3-redis, php-cli, php-redis, php-symfony-lock, php-illuminate-cache and php-illuminate-redis, and
 # npm, go and Maven, which download the other libraries into a temporary folder. $REDSYNC names an adapter that is already
@@ -32,15 +32,21 @@ verdict() { # options of stress
 }
 
 try() { # name, masters, expected verdict, command
-    local name=$1 uri="sandbox:?masters=$2" expected=$3 right=0 checks=passed row scenario options result
+    local name=$1 uri="sandbox:?masters=$2" expected=$3 right=0 checks row scenario options result
     shift 3
     [[ $name =~ ${ONLY:-} ]] || return 0
     # Redisson always writes a key outside the prefix, so it can run only on a sandbox.
     if [[ $expected == held && $name != Redisson ]]; then
         "$cli" stress --uri "$uri" --check-adapter -- "$@" >&2 || status=1
     fi
-    "$cli" stress --uri "$uri" --clients 4 --adapter -- "$@" >&2 || checks=failed
-    [[ $checks/$expected == passed/held || $checks/$expected == failed/violated ]] || status=1
+    checks=$({ "$cli" stress --uri "$uri" --clients 4 --sections 20 --json --adapter -- "$@" || true; } | /usr/bin/python3 -c '
+import json, sys
+print(*[check["name"] for check in json.load(sys.stdin)["checks"] if check["result"] == "failed"] or ["none"])' || echo error)
+    case $name in
+    broken.py) [[ $checks == *exclusion* ]] ;;
+    Symfony*) [[ $checks == long_wait || $checks == none ]] ;; # see symfony_lock.php
+    *) [[ $checks == none ]] ;;
+    esac || status=1
     for ((seed = 1; seed <= runs; ++seed)); do
         result=$(verdict --uri "$uri" --seed "$seed" --hold 1..5 --sections 200 --adapter -- "$@")
         [[ $result != "$expected" ]] || right=$((right + 1))
@@ -66,7 +72,7 @@ mvn -q -B -f "$adapters/../../tests/libraries/java/redisson4.pom.xml" dependency
     -DoutputDirectory="$work/lib" >&2
 javac -nowarn -cp 'lib/*' -d . "$adapters/RedissonAdapter.java"
 
-echo "| Library | Checks | No fault | Long hold | Pause | Crash | Lost replies | Empty restart |"
+echo "| Library | Failed checks | No fault | Long hold | Pause | Crash | Lost replies | Empty restart |"
 echo "| --- | --- | --- | --- | --- | --- | --- | --- |"
 try redis-py 1 held /usr/bin/python3 "$adapters/redis_py.py"
 try "Symfony Lock" 1 held php "$adapters/symfony_lock.php"

@@ -19,6 +19,7 @@ while ($request = json_decode(fgets(STDIN), true)) {
             $redis->select($server['db']);
             $redis->setOption(Redis::OPT_PREFIX, $init['prefix']); // the store also writes a key of its own
             // The store's own TTL, 300 s by default, applies until acquire() has made its second round trip.
+            // In 5.4, a blocking acquire() fails once it has waited for longer than that TTL, so long_wait fails.
             $factory = new LockFactory(new RedisStore($redis, $ttl));
         }
         match ($request['op']) {

@@ -10,6 +10,7 @@
 #include "lab/report/stresswording.h"
 #include "stresslab/checklanes.h"
 
+#include <QEvent>
 #include <QHeaderView>
 #include <QLabel>
 #include <QTreeWidget>
@@ -78,15 +79,32 @@ void ChecksView::setChecks(const QList<LockCheck>& checks)
     const QSignalBlocker quiet(m_list);
     m_list->clear();
     for (const LockCheck& check : std::as_const(m_checks)) {
-        const Tone tone = toneOfCheck(check);
         auto* item = new QTreeWidgetItem(m_list, { checkResultText(check.result), check.title });
-        item->setIcon(0, tintedPixmap(toneIcon(tone), currentColors().tone(tone), 14));
         item->setToolTip(1, plainTip(check.title));
         if (check.name == m_chosen || m_list->topLevelItemCount() == 1)
             m_list->setCurrentItem(item);
     }
+    tintIcons();
     explainCurrent();
     setHidden(m_checks.isEmpty());
+}
+
+void ChecksView::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        tintIcons();
+}
+
+void ChecksView::tintIcons()
+{
+    constexpr int iconSize = 14;
+    for (int row = 0; row < m_checks.size(); ++row) {
+        const Tone tone = toneOfCheck(m_checks.at(row));
+        QIcon icon(tintedPixmap(toneIcon(tone), currentColors().tone(tone), iconSize));
+        icon.addPixmap(tintedPixmap(toneIcon(tone), currentColors().accentText, iconSize), QIcon::Selected);
+        m_list->topLevelItem(row)->setIcon(0, icon);
+    }
 }
 
 void ChecksView::explainCurrent()

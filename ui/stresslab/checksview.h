@@ -22,7 +22,11 @@ public:
     void setChecks(const QList<LockCheck>& checks);
     [[nodiscard]] QTreeWidget* list() const { return m_list; }
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
+    void tintIcons();
     void explainCurrent();
 
     QList<LockCheck> m_checks; // by row

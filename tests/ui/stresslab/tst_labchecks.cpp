@@ -33,6 +33,7 @@ class LabChecksTest : public QObject {
 private Q_SLOTS:
     void aFailureIsListedFirstAndDrawnInLanes();
     void theDefaultsAreThoseOfTheCli();
+    void defaultSettingsExposeAnUnsafeStrategy();
     void aLiveLockIsTested();
 
 private:
@@ -126,6 +127,22 @@ void LabChecksTest::theDefaultsAreThoseOfTheCli()
     LabSetup next;
     next.restore(lab->setup()->saved());
     QVERIFY(next.config().runsChecks);
+}
+
+void LabChecksTest::defaultSettingsExposeAnUnsafeStrategy()
+{
+    Settings settings = Settings::inMemory();
+    StressLabWindow lab(settings);
+    lab.show();
+    lab.setup()->restore(R"({"strategy":"unsafe-get-del","ending":1,"amount":20,"timeout":60000})");
+
+    QSignalSpy ended(&lab, &StressLabWindow::runEnded);
+    lab.start();
+    QVERIFY(ended.wait(200'000) && lab.report());
+    QCOMPARE(lab.view()->verdict()->tone(), Tone::Danger);
+    QCOMPARE(lab.view()->checks()->list()->topLevelItemCount(), lab.report()->checks.size());
+    QTRY_VERIFY(lab.findChild<CheckLanes*>() && lab.findChild<CheckLanes*>()->isVisible());
+    keepPictures(lab, u"lab-failed-check"_s);
 }
 
 void LabChecksTest::aLiveLockIsTested()
