@@ -30,6 +30,7 @@ constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, L
 /// In a narrow table these are left out, in this order.
 constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, LockColumn::Owner };
 constexpr int squeezedCharacters = 8; // of key and token
+constexpr int readableCharacters = 36; // that key, holder and token need beyond their least widths
 /// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
 constexpr quint8 knowsTokenColumn = 1;
 
@@ -292,7 +293,14 @@ void LockTableLayout::fit()
     for (int i = 0; i < lockColumnCount; ++i)
         others += i != key && isShown(i) ? wantedWidth(i) : 0;
     const int keyWidth = charactersWide(lockColumnSpec(LockColumn::Key).window.usual);
-    giveWay(std::max(0, others + keyWidth - m_view->viewport()->width()));
+    const int spare = m_view->viewport()->width() - others - keyWidth;
+    giveWay(std::max(0, -spare));
+
+    // Many libraries append a thread or a counter to a UUID, so the token shares the spare room with the key.
+    constexpr int token = int(LockColumn::Token);
+    constexpr int longestSuffix = 16;
+    if (spare > 0 && isShown(token) && !m_sizedByHand.contains(token))
+        m_header->resizeSection(token, wantedWidth(token) + std::min(spare / 2, charactersWide(longestSuffix)));
     others = m_header->length() - m_header->sectionSize(key);
     if (m_view->viewport()->width() - others < leastWidth(key))
         return squeeze();
@@ -325,7 +333,10 @@ void LockTableLayout::dropColumns()
     showDropped();
     for (const LockColumn column : dispensableColumns) {
         const int section = int(column);
-        const bool isKept = shortage() <= 0 && !(column == LockColumn::Family && m_isFamilyRedundant);
+        // The library matters less than a readable token and holder.
+        const bool isLibrary = column == LockColumn::Family;
+        const int reserve = isLibrary ? readableCharacters * m_view->fontInfo().pixelSize() / 2 : 0;
+        const bool isKept = shortage() + reserve <= 0 && !(isLibrary && m_isFamilyRedundant);
         if (isKept || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
             continue;
         m_dropped.insert(section);
