@@ -6,6 +6,9 @@
 #include "families/familyfilewatcher.h"
 #include "incidents/incidentstory.h"
 #include "locktable/filterbar.h"
+#include "locktable/grouprows.h"
+#include "locktable/periodpicker.h"
+#include "locktable/widerowpaint.h"
 #include "monitor/groupdeclarer.h"
 #include "monitor/normalgroupdialog.h"
 #include "monitor/trendsampler.h"
@@ -299,8 +302,5 @@ void MonitorTest::draggingSelectsAPeriod()
 } // namespace lockscope
 
 QTEST_MAIN(lockscope::MonitorTest)
-#include "locktable/grouprows.h"
-#include "locktable/periodpicker.h"
-#include "locktable/widerowpaint.h"
 #include "shell/deploymenttabbar.h"
 #include "tst_monitor.moc"
