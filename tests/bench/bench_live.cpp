@@ -8,6 +8,7 @@
 // `holders` (by holder), `expanded` (by lock group, with every group expanded), or `search`, which keeps typing and
 // clearing a search.
 
+#include "base/platform/tuning.h"
 #include "bench/benchreport.h"
 #include "common/settings.h"
 #include "deployment/livedeployment.h"

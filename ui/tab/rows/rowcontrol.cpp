@@ -3,6 +3,7 @@
 
 #include "common/clipboard.h"
 #include "common/presentation.h"
+#include "common/session.h"
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -121,14 +122,19 @@ void RowControl::refreshDetails()
 
 LockSubject RowControl::groupSubject() const
 {
-    const ListSection* section = currentGroup();
-    if (!section || section->group.kind != ListGroup::Kind::Pattern)
+    const LockTableModel* model = m_parts.table.model();
+    ListGroup group = currentGroup() ? currentGroup()->group : ListGroup();
+    // The row of short-lived locks stands for a lock group too.
+    if (const BriefLocks::Group* brief = model->briefAt(m_parts.table.view()->currentIndex().row()))
+        group = { ListGroup::Kind::Pattern, brief->pattern, m_context.session.shownStatus().database };
+    if (group.kind != ListGroup::Kind::Pattern)
         return {};
-    const GroupTrend* trend = m_parts.table.model()->groupRows().trendOf(section->group);
+
+    const GroupTrend* trend = model->groupRows().trendOf(group);
     const SharedLock hold = trend ? trend->holds.oldest.value(0) : SharedLock();
-    const QByteArray key = hold ? hold->key : trend ? trend->firstKey : section->group.name;
-    return { .locks = { { key, section->group.database, hold } },
-        .pattern = trend && !trend->hasOtherKeys ? QByteArray() : section->group.name };
+    const QByteArray key = hold ? hold->key : trend ? trend->firstKey : group.name;
+    return { .locks = { { key, group.database, hold } },
+        .pattern = trend && !trend->hasOtherKeys ? QByteArray() : group.name };
 }
 
 std::optional<LockRole> RowControl::normalRole() const
@@ -211,11 +217,13 @@ void RowControl::fillMenu()
             addLockActions(!line->row.problem || line->subject().mostReleased == 0, false);
         return;
     }
-    if (!currentGroup())
+    const LockSubject subject = groupSubject();
+    if (!currentGroup() && subject.locks.isEmpty())
         return addLockActions(true, true);
 
-    m_menu->addAction(m_context.registry.action(ActionId::ForceRelease));
-    if (const LockSubject subject = groupSubject(); !subject.locks.isEmpty()) {
+    if (currentGroup())
+        m_menu->addAction(m_context.registry.action(ActionId::ForceRelease));
+    if (!subject.locks.isEmpty()) {
         addRequest(tr("History"), LockRequest::Action::History, subject);
         addRequest(tr("Test this lock"), LockRequest::Action::Test, subject);
         m_menu->addAction(m_normal);
