@@ -3,7 +3,15 @@
 
 #include "locks/evidence/lockstory.h"
 
-// Arranges a story as one lane for each client. Times are ms of the story's clock. Pure function, for any thread.
+#include <QHash>
+
+// Arranges a story in lanes. Times are ms of the story's clock. Pure functions, for any thread. The lanes keep these
+// rules:
+// 1. Every hold is drawn once, in one lane with its ending and the work that followed the ending.
+// 2. In a lane, a hold covers no other hold and no wait. A party gets as many adjacent lanes as this requires.
+// 3. Holders that nothing identifies share lanes, and are not called clients.
+// 4. If there are too many lanes, the last one combines the rest. Only that lane is exempt from rule 2. The lanes that
+//    remain are not empty in the visible period, and those of the mistake nearest to the focus remain first.
 namespace lockscope {
 
 struct StorySpan {
@@ -24,19 +32,42 @@ struct StorySpan {
     qsizetype event = 0; ///< the position in the story of the event that explains it
 };
 
+/// Whose lane it is.
+struct StoryParty {
+    enum class Kind : quint8 {
+        Client, ///< a process or a connection
+        Unidentified, ///< any number of holders; `name` is their host or node, if that is known
+        Lock, ///< one of the independent locks that a key stores, whoever held it
+        Others, ///< all that did not fit
+    };
+
+    Kind kind = Kind::Client;
+    QString name {};
+
+    friend bool operator==(const StoryParty&, const StoryParty&) = default;
+};
+/// By StoryEvent::client. A client that is missing here is a party of its own, and an empty one is unidentified.
+using StoryParties = QHash<QString, StoryParty>;
+
 struct StoryLane {
-    QString client {}; ///< as in the story; empty if unknown
-    qsizetype clients = 1; ///< more if the lane combines clients; `client` is then empty
+    StoryParty party {};
     QList<StorySpan> spans {}; ///< in the order of their kinds
-    /// A second lane of the previous lane's client, for waits that its hold of another lock would cover.
-    bool isWaitsOnly = false;
+    QList<qint64> mistakesMs {}; ///< when a hold of this lane overlapped another, or one client removed another's
 };
 
-/// Beyond this number of clients, the least notable clients share the last lane.
+/// A hold without an ending lasts until `endMs`. With `expectsRelease`, the holder of an expired lock may still be
+/// working. The parties are in the order of their first activity.
+[[nodiscard]] QList<StoryLane> storyLanes(
+    const LockStory& story, const StoryParties& parties, qint64 endMs, bool expectsRelease);
+
+struct StoryPeriod {
+    qint64 fromMs = 0;
+    qint64 untilMs = 0;
+    qint64 focusMs = 0; ///< the time of interest
+};
 inline constexpr qsizetype mostStoryLanes = 8;
 
-/// A hold without an ending lasts until `endMs`. Clients near `focusMs` keep their own lanes. With `expectsRelease`,
-/// the holder of an expired lock may still be working.
-[[nodiscard]] QList<StoryLane> storyLanes(const LockStory& story, qint64 endMs, qint64 focusMs, bool expectsRelease);
+/// At most mostStoryLanes of the lanes, in their order, for a view of this period.
+[[nodiscard]] QList<StoryLane> foldedStoryLanes(const QList<StoryLane>& lanes, const StoryPeriod& period);
 
 } // namespace lockscope

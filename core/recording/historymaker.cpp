@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/historymaker.h"
 
+#include "families/familyregistry.h"
+
 #include <QVarLengthArray>
 
 #include <algorithm>
@@ -50,6 +52,14 @@ bool isFoundAfterGap(const RecordedEvent& event, bool isGapOpen)
 {
     const bool isAnnounced = event.source == LockEventSource::Notification || event.source == LockEventSource::Tracking;
     return !isAnnounced && (isGapOpen || event.inGap);
+}
+
+/// In a key that also stores other data, each holder has a lock of its own, so several of them are no overlap.
+bool storesSeparateLocks(const RecordedName& name)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    const FamilyId family = registry.byName(name.family);
+    return family != FamilyId::None && registry.family(family).storesOtherData();
 }
 
 } // namespace
@@ -340,7 +350,7 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
     }
     if (tokens.empty())
         tokens.push_back(now.hasToken ? now.token : 0);
-    if (tokens.size() < 2 || now.mode != LockMode::Exclusive) {
+    if (tokens.size() < 2 || now.mode != LockMode::Exclusive || storesSeparateLocks(m_history->locks[lock])) {
         endOverlap(lock);
     } else if (quint32& overlap = m_present[lock].overlap; overlap == none) {
         overlap = quint32(m_history->overlaps.size());

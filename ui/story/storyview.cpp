@@ -37,12 +37,39 @@ constexpr std::array storySpanLooks {
     StorySpanLook { LaneShape::Removal, QT_TRANSLATE_NOOP("lockscope::StoryView", "deleted or lost") },
 };
 
-QString storyLaneName(const StoryLane& lane)
+QString storyPartyName(const StoryParty& party)
 {
-    if (lane.clients > 1)
-        return StoryView::tr("Other clients: %1").arg(lane.clients);
-    const QString name = lane.client.isEmpty() ? StoryView::tr("unknown client") : displayText(lane.client.toUtf8());
-    return lane.isWaitsOnly ? StoryView::tr("Waits of %1").arg(name) : name;
+    const QString name = displayText(party.name.toUtf8());
+    switch (party.kind) {
+    case StoryParty::Kind::Client:
+        break;
+    case StoryParty::Kind::Unidentified:
+        return name.isEmpty() ? StoryView::tr("Unidentified holders") : StoryView::tr("Holders on %1").arg(name);
+    case StoryParty::Kind::Lock:
+        return StoryView::tr("Lock %1").arg(name);
+    case StoryParty::Kind::Others:
+        return StoryView::tr("All others");
+    }
+    return name;
+}
+
+QString storyLaneName(const QList<StoryLane>& lanes, qsizetype position)
+{
+    const StoryLane& lane = lanes.at(position);
+    const QString name = storyPartyName(lane.party);
+    const bool isFurtherLane = position > 0 && lanes.at(position - 1).party == lane.party;
+    if (!isFurtherLane || lane.party.kind != StoryParty::Kind::Client)
+        return name;
+
+    const bool isWaitsOnly
+        = std::ranges::count(lane.spans, StorySpan::Kind::Waiting, &StorySpan::kind) == lane.spans.size();
+    return (isWaitsOnly ? StoryView::tr("Waits of %1") : StoryView::tr("Also %1")).arg(name);
+}
+
+/// What distinguishes the lock of this event from the story's other locks; empty if nothing does.
+QString storyLockLabel(const StoryEvent& event, bool hasSeveralKeys)
+{
+    return displayText(hasSeveralKeys ? event.key : event.field);
 }
 
 /// The span that is nearest to the visible period; null if the lane has one within that period.
@@ -108,36 +135,45 @@ StoryView::StoryView(QWidget* parent)
 void StoryView::setChronicle(const LockChronicle& chronicle)
 {
     m_chronicle = chronicle;
-    if (!m_isPeriodChosen)
-        m_axis.setRange(chronicle.fromMs, chronicle.untilMs);
     // The lanes of a busy group come and go, and the rest of the page must not move with them.
-    const auto lanes = int(std::max<qsizetype>(chronicle.lanes.size(), chronicle.isExcerpt ? mostStoryLanes : 2));
+    const qsizetype fewest = chronicle.isExcerpt ? mostStoryLanes : 2;
+    const auto lanes = int(std::clamp(chronicle.lanes.size(), fewest, mostStoryLanes));
     setFixedHeight(storyMargins.ruler + lanes * LaneFrame::laneHeight + storyMargins.legend + 2 * frameWidth());
-    m_axis.setLaneCount(size_t(chronicle.lanes.size()));
-    QStringList spoken;
-    for (const StoryLane& lane : chronicle.lanes) {
-        QStringList kinds;
-        for (const StorySpan& span : lane.spans)
-            kinds += tr(storySpanLooks.at(size_t(span.kind)).name);
-        kinds.removeDuplicates();
-        spoken += storyLaneName(lane) + u": " + kinds.join(u", ");
-    }
-    setAccessibleDescription(spoken.join(u"; "));
-    viewport()->update();
+
+    if (m_isPeriodChosen)
+        showPeriod(m_axis.from(), m_axis.until());
+    else
+        resetPeriod();
 }
 
 void StoryView::resetPeriod()
 {
     m_isPeriodChosen = false;
-    m_axis.setRange(m_chronicle.fromMs, m_chronicle.untilMs);
+    showPeriod(m_chronicle.fromMs, m_chronicle.untilMs);
+}
+
+void StoryView::showPeriod(qint64 fromMs, qint64 untilMs)
+{
+    m_axis.setRange(fromMs, untilMs);
+    m_lanes = foldedStoryLanes(m_chronicle.lanes, { m_axis.from(), m_axis.until(), m_chronicle.focusMs });
+    m_axis.setLaneCount(size_t(m_lanes.size()));
+
+    QStringList spoken;
+    for (qsizetype lane = 0; lane < m_lanes.size(); ++lane) {
+        QStringList kinds;
+        for (const StorySpan& span : m_lanes.at(lane).spans)
+            kinds += tr(storySpanLooks.at(size_t(span.kind)).name);
+        kinds.removeDuplicates();
+        spoken += storyLaneName(m_lanes, lane) + u": " + kinds.join(u", ");
+    }
+    setAccessibleDescription(spoken.join(u"; "));
     viewport()->update();
 }
 
 void StoryView::choosePeriod(qint64 fromMs, qint64 untilMs)
 {
     m_isPeriodChosen = true;
-    m_axis.setRange(fromMs, untilMs);
-    viewport()->update();
+    showPeriod(fromMs, untilMs);
     const qint64 middleMs = (fromMs + untilMs) / 2;
     const LockStory& story = m_chronicle.story;
     if (m_chronicle.isExcerpt && (middleMs < story.first().atMs || middleMs > story.last().atMs))
@@ -156,12 +192,11 @@ std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
 {
     const LaneFrame frame = m_axis.frame();
     const std::optional<size_t> lane = frame.laneAt(at.y());
-    if (const StorySpan* hidden = lane && at.x() >= storyMargins.gutter
-            ? nearestHiddenSpan(m_chronicle.lanes.at(qsizetype(*lane)), frame)
-            : nullptr)
+    if (const StorySpan* hidden
+        = lane && at.x() >= storyMargins.gutter ? nearestHiddenSpan(m_lanes.at(qsizetype(*lane)), frame) : nullptr)
         return *hidden;
     std::optional<StorySpan> topmost;
-    for (const QList<StorySpan> spans = lane ? m_chronicle.lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
+    for (const QList<StorySpan> spans = lane ? m_lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
          const StorySpan& span : spans) {
         if (at.x() >= storyMargins.gutter && span.fromMs <= frame.timeAt(at.x() + 4)
             && span.untilMs >= frame.timeAt(at.x() - 4))
@@ -175,7 +210,7 @@ QString StoryView::textAt(const QPoint& at) const
     const std::optional<size_t> lane = m_axis.frame().laneAt(at.y());
     const std::optional<StorySpan> span = spanAt(at);
     if (!span)
-        return lane ? storyLaneName(m_chronicle.lanes.at(qsizetype(*lane))) : QString();
+        return lane ? storyLaneName(m_lanes, qsizetype(*lane)) : QString();
     const StoryEvent& event = m_chronicle.story.at(span->event);
     return QStringList { displayText(event.key), displayText(event.client.toUtf8()),
         wallTimeText(event.atMs) + u' ' + storyEventText(event) }
@@ -186,14 +221,17 @@ void StoryView::paintEvent(QPaintEvent*)
 {
     QPainter painter(viewport());
     painter.fillRect(viewport()->rect(), currentColors().base);
-    if (m_chronicle.lanes.isEmpty())
+    if (m_lanes.isEmpty())
         return;
     const LaneFrame frame = m_axis.frame();
     paintClockRuler(painter, frame);
     paintLegend(painter, frame);
-    for (size_t lane = 0; lane < frame.laneCount; ++lane)
-        paintLaneName(
-            painter, frame, lane, { storyLaneName(m_chronicle.lanes.at(qsizetype(lane))), 10, Qt::ElideRight });
+    for (qsizetype lane = 0; lane < m_lanes.size(); ++lane) {
+        // A client's name comes before its address, but hosts and locks often differ only at the end.
+        const bool isClient = m_lanes.at(lane).party.kind == StoryParty::Kind::Client;
+        paintLaneName(painter, frame, size_t(lane),
+            { storyLaneName(m_lanes, lane), 10, isClient ? Qt::ElideRight : Qt::ElideMiddle });
+    }
     painter.setClipRect(viewport()->rect().adjusted(storyMargins.gutter, storyMargins.ruler, 0, -storyMargins.legend));
     paintLanes(painter, frame);
 }
@@ -203,13 +241,13 @@ void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
     const LockStory& story = m_chronicle.story;
     const bool hasSeveralKeys = std::ranges::any_of(
         story, [&story](const StoryEvent& event) { return !event.key.isEmpty() && event.key != story.first().key; });
-    for (qsizetype lane = 0; lane < m_chronicle.lanes.size(); ++lane) {
-        if (const StorySpan* hidden = nearestHiddenSpan(m_chronicle.lanes.at(lane), frame))
+    for (qsizetype lane = 0; lane < m_lanes.size(); ++lane) {
+        if (const StorySpan* hidden = nearestHiddenSpan(m_lanes.at(lane), frame))
             paintHiddenSpan(painter, frame, size_t(lane), story.at(hidden->event).atMs);
-        for (const StorySpan& span : m_chronicle.lanes.at(lane).spans) {
-            const bool hasLabel = hasSeveralKeys && span.kind == StorySpan::Kind::Holding;
+        for (const StorySpan& span : m_lanes.at(lane).spans) {
+            const bool isHold = span.kind == StorySpan::Kind::Holding;
             paintLaneShape(painter, frame, size_t(lane), storySpanLooks.at(size_t(span.kind)).shape, span.fromMs,
-                span.untilMs, hasLabel ? displayText(story.at(span.event).key) : QString());
+                span.untilMs, isHold ? storyLockLabel(story.at(span.event), hasSeveralKeys) : QString());
         }
     }
     for (const StoryEvent& gap : story) {
@@ -229,12 +267,15 @@ void StoryView::paintLegend(QPainter& painter, const LaneFrame& frame) const
 {
     QList<std::pair<LaneShape, QString>> entries;
     for (size_t kind = 0; kind < storySpanLooks.size(); ++kind) {
-        if (std::ranges::any_of(m_chronicle.lanes, [kind](const StoryLane& lane) {
+        if (std::ranges::any_of(m_lanes, [kind](const StoryLane& lane) {
                 return std::ranges::count(lane.spans, StorySpan::Kind(kind), &StorySpan::kind) > 0;
             }))
             entries.append({ storySpanLooks.at(kind).shape, tr(storySpanLooks.at(kind).name) });
     }
     QStringList notes;
+    const auto isLock = [](const StoryLane& lane) { return lane.party.kind == StoryParty::Kind::Lock; };
+    if (std::ranges::any_of(m_lanes, isLock))
+        notes += tr("Each field of the hash is a separate lock.");
     if (std::ranges::count(m_chronicle.story, StoryStep::Gap, &StoryEvent::step) > 0)
         notes += tr("Hatched periods were not observed.");
     if (m_chronicle.isExcerpt)

@@ -8,7 +8,7 @@
 
 namespace lockscope {
 
-/// Draws a chronicle with one lane for each client. Times are ms of the wall clock. GUI thread.
+/// Draws a chronicle in lanes. Times are ms of the wall clock. GUI thread.
 class StoryView final : public QAbstractScrollArea {
     Q_OBJECT
 public:
@@ -19,6 +19,7 @@ public:
     void resetPeriod();
     void setMarkedTime(qint64 ms); ///< 0: none
     [[nodiscard]] const LockChronicle& chronicle() const { return m_chronicle; }
+    [[nodiscard]] const QList<StoryLane>& lanes() const { return m_lanes; } ///< as folded for the visible period
     [[nodiscard]] const TimeAxis& axis() const { return m_axis; }
 
 Q_SIGNALS:
@@ -29,6 +30,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void showPeriod(qint64 fromMs, qint64 untilMs);
     void choosePeriod(qint64 fromMs, qint64 untilMs);
     [[nodiscard]] std::optional<StorySpan> spanAt(const QPoint& at) const;
     [[nodiscard]] QString textAt(const QPoint& at) const;
@@ -36,6 +38,7 @@ private:
     void paintLegend(QPainter& painter, const LaneFrame& frame) const;
 
     LockChronicle m_chronicle;
+    QList<StoryLane> m_lanes;
     TimeAxis m_axis;
     qint64 m_markedMs = 0;
     bool m_isPeriodChosen = false;

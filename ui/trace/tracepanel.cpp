@@ -14,6 +14,7 @@
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
+#include "monitor/overruledfinding.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -289,7 +290,7 @@ void TracePanel::showFindings(const TraceReport& report)
         const auto replaces = [&finding](const Problem& problem) {
             return problem.rule == Rule::NoFreePermit && finding.names(problem.database, problem.keys.first());
         };
-        if (isExplainedByRole(finding, m_trace.problems().account(), diagnosis)
+        if (isExplainedByRole(finding, m_trace.problems().account(), diagnosis) || isOverruled(finding, diagnosis)
             || std::ranges::any_of(diagnosis.problems, replaces))
             continue;
         // The lanes show plain contention, which must not bury the problems.

@@ -21,7 +21,8 @@ struct StoryWindow {
     qint64 fromMs = 0;
     qint64 untilMs = 0;
     bool beginsWithHold = false;
-    qsizetype openHold = -1; ///< where the other account tells the start of a hold that lasts until `fromMs`
+    /// Where the other account tells the starts of the holds that last until `fromMs`. A key can have several holders.
+    QList<qsizetype> openHolds {};
 
     [[nodiscard]] bool follows(const StoryEvent& event) const
     {
@@ -47,24 +48,43 @@ StoryWindows storyWindowsOf(const LockStory& story, qint64 leastUntilMs)
     return windows;
 }
 
-/// Sets StoryWindow::openHold to positions in the result.
+/// An ending that does not name one of the open holds ends them all.
+void followOpenHolds(QList<qsizetype>& open, const LockStory& told, const StoryEvent& event)
+{
+    const auto isOfClient = [&](qsizetype start) { return told[start].client == event.client; };
+    if (event.step <= StoryStep::Acquired) {
+        open.removeIf(isOfClient);
+        open += told.size();
+    } else if (event.step >= StoryStep::Released && open.removeIf(isOfClient) == 0) {
+        open.clear();
+    }
+}
+
+/// Removes and returns the open hold that `event` may tell again; -1 if there is none.
+qsizetype takeOpenHold(QList<qsizetype>& open, const StoryEvent& event)
+{
+    if (event.step > StoryStep::Acquired || open.isEmpty())
+        return -1;
+    return event.step == StoryStep::Found ? open.takeFirst() : open.takeLast();
+}
+
+/// Sets StoryWindow::openHolds to positions in the result.
 LockStory eventsOutsideOf(StoryWindows& windows, const LockStory& all)
 {
     LockStory story;
     for (const StoryEvent& event : all) {
         const auto window = windows.find({ event.database, event.key });
         if (window != windows.end() && window->follows(event)) {
-            if (event.step <= StoryStep::Acquired)
-                window->openHold = story.size();
-            else if (event.step >= StoryStep::Released)
-                window->openHold = -1;
+            followOpenHolds(window->openHolds, story, event);
         } else if (window != windows.end() && event.atMs <= window->untilMs + storyLagMs
             && event.step != StoryStep::Forced) {
             continue; // only the audit log knows that a deletion was a force-release
         }
         // A lock may have changed hands in a gap.
-        for (auto known = windows.begin(); event.step == StoryStep::Gap && known != windows.end(); ++known)
-            known->openHold = known->fromMs < event.atMs ? known->openHold : -1;
+        for (auto known = windows.begin(); event.step == StoryStep::Gap && known != windows.end(); ++known) {
+            if (known->fromMs >= event.atMs)
+                known->openHolds.clear();
+        }
         story.append(event);
     }
     return story;
@@ -102,9 +122,7 @@ LockStory mergedStory(const LockStory& other, const LockStory& preferred, qint64
     StoryWindows windows = storyWindowsOf(preferred, preferredUntilMs);
     LockStory story = eventsOutsideOf(windows, other);
     for (const StoryEvent& event : preferred) {
-        const qsizetype open = event.step <= StoryStep::Acquired
-            ? std::exchange(windows[{ event.database, event.key }].openHold, -1)
-            : -1;
+        const qsizetype open = takeOpenHold(windows[{ event.database, event.key }].openHolds, event);
         const bool isSameHold
             = open >= 0 && (event.step == StoryStep::Found || event.atMs - story[open].atMs <= storySkewMs);
         if (isSameHold && event.step == StoryStep::Acquired)

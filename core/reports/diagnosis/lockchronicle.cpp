@@ -11,10 +11,12 @@
 #include "recording/historytext.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/storyparties.h"
 #include "reports/diagnosis/storyreport.h"
 #include "watch/discovery/keytemplate.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 #include <algorithm>
 
@@ -32,21 +34,6 @@ constexpr qsizetype mostChronicleWaiters = 40;
 constexpr qint64 shortestChronicleMs = 20;
 /// Two mishaps are drawn together only if the later one keeps at least this fraction of the width.
 constexpr qint64 widestChronicleFactor = 12;
-
-void numberStoryClients(LockStory& story)
-{
-    QStringList names;
-    for (StoryEvent& event : story) {
-        event.field.clear(); // a member's name may be its holder's
-        for (QString* name : { &event.client, &event.other }) {
-            if (name->isEmpty())
-                continue;
-            if (!names.contains(*name))
-                names += *name;
-            *name = ChronicleText::tr("client %1").arg(names.indexOf(*name) + 1);
-        }
-    }
-}
 
 QString fixOfDoubleRun(const LockStory& story, bool isProven)
 {
@@ -88,13 +75,13 @@ public:
         if (m_sources.history)
             addRecordedHolds(*m_sources.history);
         addTraces();
-        if (m_sources.hidesClients)
-            numberStoryClients(m_result.story);
+        const StoryParties parties = nameStoryParties(m_result.story, m_recordedParties, m_sources.hidesClients);
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
-        m_result.lanes = storyLanes(story, m_endMs, m_focusMs != 0 ? m_focusMs : m_endMs,
-            !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
+        m_result.lanes
+            = storyLanes(story, parties, m_endMs, !story.isEmpty() && expectsRelease(story[0].database, story[0].key));
+        m_result.focusMs = m_overlap ? m_overlap->fromMs : m_focusMs != 0 ? m_focusMs : m_endMs;
         choosePeriod();
         if (m_sources.selection.isEverything() || !tellMistake())
             tellLatestHold();
@@ -137,6 +124,8 @@ private:
     const Problem* m_problem = nullptr;
     const HoldOverlap* m_overlap = nullptr; // the recorded one that is nearest to the focus
     LockStory m_earlierRun; // a traced double run before the mishap at the focus; its last event is the proof
+    StoryParties m_recordedParties; // by holderText()
+    QSet<std::pair<qint32, QByteArray>> m_keysOfSeveralLocks; // with their databases
     qint64 m_focusMs;
     qint64 m_endMs = 0;
     qint64 m_toldUntilMs = 0; // the end of what the sentence is about; 0: the present
@@ -255,6 +244,11 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
         part.locks.push_back(history.locks[std::exchange(held.lock, quint32(part.locks.size()))]);
         part.intervals.push_back(held);
         m_endMs = std::max(m_endMs, held.untilMs);
+        const HistoryHolder holder = history.holderOf(held);
+        const StoryParty party = partyOfHolder(holder);
+        m_recordedParties.insert(holderText(holder), party);
+        if (party.kind == StoryParty::Kind::Lock)
+            m_keysOfSeveralLocks.insert({ part.locks.back().database, part.locks.back().key });
     }
     std::erase_if(part.gaps, [this](const RecordedGap& gap) { return m_result.isExcerpt && gap.sinceMs > m_endMs; });
     m_result.story = storyOf(part);
@@ -284,10 +278,27 @@ void ChronicleWriter::addTraces()
     const bool isTraceShown = trace && isShown(trace->startedMs, trace->startedMs + trace->durationMs);
     if (isTraceShown)
         addTracedHolders(*trace);
+
+    LockStory ofFields;
     for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
-        if (isShown(story.constFirst().atMs, story.constLast().atMs))
-            m_result.story = mergedStory(m_result.story, story);
+        if (!isShown(story.constFirst().atMs, story.constLast().atMs))
+            continue;
+        LockStory whole;
+        LockStory fields;
+        for (const StoryEvent& event : story)
+            (m_keysOfSeveralLocks.contains({ event.database, event.key }) ? fields : whole) += event;
+        m_result.story = mergedStory(m_result.story, whole);
+        ofFields = mergedStory(ofFields, fields);
     }
+
+    // Only the recording follows every lock in such a key, so a trace adds to its holds, and does not replace them.
+    ofFields.removeIf([](const StoryEvent& event) {
+        using enum StoryStep;
+        return event.step != Refused && event.step != Failed && event.step != UsedLate && event.step != ReleasedFree;
+    });
+    m_result.story += ofFields;
+    orderStory(m_result.story);
+
     if (isTraceShown)
         addTracedWaiters(*trace);
 }
@@ -299,6 +310,7 @@ void ChronicleWriter::addTracedHolders(const TraceReport& trace)
     qsizetype count = 0;
     for (const TracedLock& lock : trace.locks) {
         if (lock.holders.isEmpty() || !isSelected(lock.database, lock.key)
+            || m_keysOfSeveralLocks.contains({ lock.database, lock.key })
             || (lock.waiters.isEmpty() && m_sources.selection.isEverything()) || ++count > mostChronicleHolds)
             continue;
         LockStory holds;

@@ -24,12 +24,13 @@ struct ChronicleSources {
 /// A value. Its texts are translated plain text, and name clients.
 struct LockChronicle {
     LockStory story {}; ///< of the holds around the time of interest
-    QList<StoryLane> lanes {};
+    QList<StoryLane> lanes {}; ///< all of them; a view shows foldedStoryLanes()
     QString sentence {};
     QString fix {}; ///< empty if nothing suggests a mistake
     Urgency urgency = Urgency::None;
     qint64 fromMs = 0; ///< the period that the sentence is about; both are 0 without a story
     qint64 untilMs = 0;
+    qint64 focusMs = 0; ///< the moment that the sentence is about
     bool isExcerpt = false; ///< the history has holds that the story omits
 };
 

@@ -34,7 +34,7 @@ LockStory storyOfTracedKey(const NodeTrace& node, const TracedKey& key, const Ho
             .other = nameOf(entry.other),
             .ttlMs = isOverlap ? 0 : entry.measureUs / traceMillisecond,
             .overlapMs = isOverlap ? entry.measureUs / traceMillisecond : 0,
-            .tokenId = entry.step == StoryStep::Acquired ? entry.tokenId : 0,
+            .tokenId = entry.tokenId,
             .hasOtherClients = entry.hasOtherClients,
             .isCertain = entry.isCertain,
             .isTraced = true });

@@ -736,10 +736,10 @@ void RecordingTest::aFollowerKnowsWhatAReaderDoes()
 
 void RecordingTest::severalAtOnceAreToldWhereOneMayHold()
 {
-    for (const LockMode mode : { LockMode::Exclusive, LockMode::Semaphore }) {
-        const bool isForOne = mode == LockMode::Exclusive;
-        LockRecord record = lock(isForOne ? "one" : "many", "a", isForOne ? 0 : 1);
-        record.mode = mode;
+    QList<LockRecord> records { lock("one", "a", 0), lock("many", "a", 1), lock("huey.results.shop", "a", 2) };
+    records[1].mode = LockMode::Semaphore;
+    records[2].family = FamilyRegistry::instance().byName("huey"); // each field is a separate lock
+    for (LockRecord& record : records) {
         happens(LockEventKind::Acquired, record);
         m_clock.advance(1s);
         record.extras.set(&LockExtras::holders,

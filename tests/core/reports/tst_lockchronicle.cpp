@@ -74,15 +74,14 @@ void LockChronicleTest::anOldExpiryIsFoundAmongManyHolds()
     QVERIFY(chronicle.fix.contains(u"TTL") && chronicle.isExcerpt);
     QVERIFY(chronicle.fromMs < expiredMs - 8000 && chronicle.untilMs > expiredMs + 4000);
     QVERIFY(chronicle.untilMs - chronicle.fromMs < minuteMs);
-    QCOMPARE(chronicle.lanes.size(), mostStoryLanes);
     QCOMPARE(spansOf(chronicle, StorySpan::Kind::Expiry).value(0).fromMs, expiredMs);
     QCOMPARE(spansOf(chronicle, StorySpan::Kind::MayBeWorking).size(), 1);
     QVERIFY(spansOf(chronicle, StorySpan::Kind::Unprotected).isEmpty());
 
-    // Both clients have a lane of their own.
-    const QList<StorySpan>& shared = chronicle.lanes.last().spans;
-    QVERIFY(
-        std::ranges::none_of(shared, [&](const StorySpan& span) { return std::abs(span.fromMs - expiredMs) <= 8000; }));
+    // Tokens identify nobody, so the holds share lanes, apart from the one that may have overlapped another.
+    QCOMPARE(chronicle.lanes.size(), 2);
+    QCOMPARE(chronicle.lanes.last().spans.size(), 1);
+    QCOMPARE(chronicle.lanes.last().spans.constFirst().fromMs, expiredMs + 10);
 
     sources.focusMs = startMs + 500 * minuteMs;
     QCOMPARE(lockChronicle(sources).urgency, Urgency::None);
@@ -155,9 +154,9 @@ void LockChronicleTest::aHoldDoesNotCoverAWait()
         event(StoryStep::Acquired, 110, "lock:b", u"b"_s), event(StoryStep::Refused, 200, "lock:b", u"a"_s),
         event(StoryStep::Refused, 210, "lock:a", u"b"_s), event(StoryStep::Refused, 300, "lock:a", u"c"_s) };
     QStringList lanes;
-    for (const QList<StoryLane> all = storyLanes(story, 900, 900, true); const StoryLane& lane : all) {
+    for (const QList<StoryLane> all = storyLanes(story, {}, 900, true); const StoryLane& lane : all) {
         QCOMPARE(lane.spans.size(), 1);
-        lanes += lane.client + (lane.spans[0].kind == StorySpan::Kind::Waiting ? u" waits" : u" holds");
+        lanes += lane.party.name + (lane.spans[0].kind == StorySpan::Kind::Waiting ? u" waits" : u" holds");
     }
     QCOMPARE(lanes.join(u", "), u"a holds, a waits, b holds, b waits, c waits"_s);
 }

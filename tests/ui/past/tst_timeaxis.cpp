@@ -59,7 +59,7 @@ void TimeAxisTest::theHistoryHasTheSharedGestures()
 {
     LockChronicle chronicle { .fromMs = startMs, .untilMs = startMs + 100'000 };
     chronicle.story = { { .step = StoryStep::Acquired, .atMs = startMs, .key = "lock:deploy" } };
-    chronicle.lanes = storyLanes(chronicle.story, chronicle.untilMs, startMs, true);
+    chronicle.lanes = storyLanes(chronicle.story, {}, chronicle.untilMs, true);
     StoryView view;
     view.setChronicle(chronicle);
     view.resize(1000, 200);

@@ -121,7 +121,7 @@ struct TracedWindow {
     [[nodiscard]] bool hasLane(const QString& client, StorySpan::Kind kind) const
     {
         return std::ranges::any_of(window.findChild<StoryView*>()->chronicle().lanes, [&](const StoryLane& lane) {
-            return lane.client.contains(client) && std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0;
+            return lane.party.name.contains(client) && std::ranges::count(lane.spans, kind, &StorySpan::kind) > 0;
         });
     }
 
