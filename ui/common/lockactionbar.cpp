@@ -95,6 +95,8 @@ bool LockActionBar::event(QEvent* event)
 
 void LockActionBar::setOffersRelease(bool offersRelease) { m_release->setVisible(offersRelease); }
 
+void LockActionBar::setOffersHistory(bool offersHistory) { m_history->setVisible(offersHistory); }
+
 void LockActionBar::takeKeysOf(QWidget* widget) { widget->installEventFilter(this); }
 
 void LockActionBar::request(LockRequest::Action action)

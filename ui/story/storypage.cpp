@@ -18,6 +18,7 @@
 #include "past/pasttext.h"
 #include "recording/incidentfile.h"
 #include "reports/diagnosis/storyreport.h"
+#include "story/currenthold.h"
 #include "story/storyview.h"
 #include "trace/tracepanel.h"
 
@@ -48,7 +49,7 @@ QBrush storyEventBrush(const StoryEvent& event)
 
 } // namespace
 
-StoryPage::StoryPage(const Session& session, const QString& auditFile, QWidget* parent)
+StoryPage::StoryPage(const Session& session, const LockTableModel& model, const QString& auditFile, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_reader(new HistoryReader(auditFile, this))
@@ -69,6 +70,7 @@ StoryPage::StoryPage(const Session& session, const QString& auditFile, QWidget* 
           })
     , m_title(new ElidedLabel(this))
     , m_since(new QComboBox(this))
+    , m_current(new CurrentHold(session, model, this))
     , m_message(new MessageStrip(this))
     , m_sentence(new MessageStrip(this))
     , m_lanes(new StoryView(this))
@@ -89,7 +91,7 @@ StoryPage::StoryPage(const Session& session, const QString& auditFile, QWidget* 
     m_tabs->addTab(m_holds, tr("Holds"));
     m_tabs->addTab(m_trace, tr("Trace"));
     auto* layout = new QVBoxLayout(this);
-    addParts(layout, { buildHeader(), m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
+    addParts(layout, { buildHeader(), m_current, m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
     orderTabs(layout);
     wireSources();
 }

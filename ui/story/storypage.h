@@ -15,20 +15,22 @@ class QTreeWidget;
 
 namespace lockscope {
 
+class CurrentHold;
 class ElidedLabel;
 class HoldsPanel;
+class LockTableModel;
 class MessageStrip;
 class Session;
 class StoryView;
 class TracePanel;
 
-/// What happened to a lock, a group or all locks: one sentence, a lane for each client and the fix, above the events,
+/// What happened to a lock, a group or all locks: one sentence, the lanes and the fix, above the events,
 /// the holds and the trace. It reads the recording in a worker, and only while it is visible. GUI thread.
 class StoryPage final : public QWidget {
     Q_OBJECT
 public:
-    /// `session` outlives it. An empty `auditFile` is the default location.
-    StoryPage(const Session& session, const QString& auditFile, QWidget* parent);
+    /// `session` and `model` outlive it. An empty `auditFile` is the default location.
+    StoryPage(const Session& session, const LockTableModel& model, const QString& auditFile, QWidget* parent);
 
     /// An empty `file` means that there is no recording. `isOpened`: the file is shown instead of a server.
     void setRecording(const QString& file, bool isOpened);
@@ -42,6 +44,7 @@ public:
     /// The name's extension selects HTML or text. The page shows the outcome.
     void exportTo(const QString& file);
 
+    [[nodiscard]] CurrentHold* currentHold() const { return m_current; }
     [[nodiscard]] HoldsPanel* holds() const { return m_holds; }
 
 Q_SIGNALS:
@@ -76,6 +79,7 @@ private:
     NewestJob<IncidentJob> m_incidentReader;
     ElidedLabel* m_title;
     QComboBox* m_since;
+    CurrentHold* m_current;
     MessageStrip* m_message;
     MessageStrip* m_sentence;
     StoryView* m_lanes;

@@ -12,6 +12,7 @@
 #include "past/holdspanel.h"
 #include "past/recordingsign.h"
 #include "reports/diagnosis/lockchronicle.h"
+#include "story/currenthold.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
 #include "tab/pagelist.h"
@@ -74,7 +75,7 @@ void StoryControl::wireSearch()
 
 QWidget* StoryControl::makePage()
 {
-    m_page = new StoryPage(m_context.session, m_context.auditFile, m_context.window);
+    m_page = new StoryPage(m_context.session, *m_table.model(), m_context.auditFile, m_context.window);
     m_page->setRecording(m_past.file(), m_past.isFileOpened());
     m_page->setPeriod(m_period);
     m_page->showLocks({}, tr("All locks"), 0);
@@ -87,7 +88,10 @@ QWidget* StoryControl::makePage()
 LockSubject StoryControl::selectedLock() const
 {
     const std::optional<LockRecord>& lock = m_details.lock();
-    return lock ? LockSubject { { { lock->key, lock->database } } } : LockSubject();
+    if (!lock)
+        return {};
+    const bool isHeld = !m_details.isGone() && !m_context.session.past();
+    return { { { lock->key, lock->database, isHeld ? SharedLock(*lock) : SharedLock() } } };
 }
 
 StoryPage* StoryControl::show(const LockSubject& subject)
@@ -107,6 +111,7 @@ StoryPage* StoryControl::show(const LockSubject& subject)
             : named.keys.isEmpty() ? tr("All locks")
                                    : problemSubject(named),
         subject.atMs);
+    m_page->currentHold()->setLock(locks.key ? std::optional(subject.locks.constFirst()) : std::nullopt);
     return m_page;
 }
 

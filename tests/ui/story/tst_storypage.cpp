@@ -2,6 +2,7 @@
 #include "alerts/alertdetails.h"
 #include "audit/auditdetails.h"
 #include "base/text/bytetext.h"
+#include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "deployment/traceflow.h"
@@ -9,6 +10,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
+#include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
@@ -24,6 +26,7 @@
 #include <QAccessible>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QToolButton>
 #include <QTreeWidget>
 
 using namespace lockscope;
@@ -41,6 +44,7 @@ private Q_SLOTS:
     void theSearchNeverContradictsItself();
     void theSearchFollowsTheLocks();
     void noLaneIsEmpty();
+    void thePageOpensWithTheHoldAndKeepsItAsTheTarget();
     void aPendingAlertHasNotFired();
     void detailsExplainAProblemWithoutALock();
     void thePageWorksByKeyboard();
@@ -315,7 +319,7 @@ void StoryPageTest::noLaneIsEmpty()
         chronicle.story.append({ .step = StoryStep::Acquired, .atMs = ms, .key = key, .client = client });
         chronicle.story.append({ .step = StoryStep::Expired, .atMs = ms + 4000, .key = key, .client = client });
     }
-    chronicle.lanes = storyLanes(chronicle.story, focusMs + 2 * hourMs, focusMs, true);
+    chronicle.lanes = storyLanes(chronicle.story, {}, focusMs + 2 * hourMs, true);
     StoryView view;
     view.resize(900, 0);
     view.setChronicle(chronicle);
@@ -336,6 +340,39 @@ void StoryPageTest::noLaneIsEmpty()
         QVERIFY(!clicked.isEmpty());
         QCOMPARE(clicked.takeLast().constFirst().toInt() / 2, lane);
     }
+}
+
+void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
+{
+    const QByteArray first = "7f9c2ba4-e88f-427d-a160-45507605853e";
+    const QByteArray second = "0b1d6c3f-5a8e-47d2-b9c4-f6a1e3d58702";
+    m_server->client.run({ "SET", key, first, "PX", "600000" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), 1, patience);
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    const auto* hold = m_window->visible("currentHold");
+    QVERIFY(hold);
+    const auto* bar = hold->findChild<LockActionBar*>();
+    QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(QLatin1StringView(first)), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*hold).contains(u"9 m"), patience);
+    QVERIFY(!visibleText(*hold).contains(u"changed hands"));
+    keepPictures(u"story-held"_s);
+
+    m_server->client.run({ "DEL", key });
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*hold).contains(u"no holder"), patience);
+    QVERIFY(!allText(*hold).contains(u"Release") && !allText(*hold).contains(QLatin1StringView(first)));
+    m_server->client.run({ "SET", key, second, "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(QLatin1StringView(second)), patience);
+    QVERIFY(visibleText(*hold).contains(u"changed hands"));
+    QCOMPARE(bar->subject().locks.constFirst().hold->token, first);
+
+    Presentation::instance().setOn(true);
+    QVERIFY(!allText(*hold).contains(QLatin1StringView(second)));
+    Presentation::instance().setOn(false);
+    hold->findChild<QToolButton*>(u"releaseLocks"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_tab->findChild<ForceReleaseDialog*>(), patience);
+    m_tab->findChild<ForceReleaseDialog*>()->reject();
+    m_window->action(ActionId::ShowHistory)->trigger();
+    QVERIFY(!hold->isVisible());
 }
 
 void StoryPageTest::aPendingAlertHasNotFired()
