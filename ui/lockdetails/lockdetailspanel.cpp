@@ -20,6 +20,7 @@
 #include "lockdetails/locksummary.h"
 #include "lockdetails/rhythmstrip.h"
 #include "locks/status/listentext.h"
+#include "locks/verdict.h"
 #include "monitor/decisionfacts.h"
 
 #include <QAction>
@@ -132,8 +133,9 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     copy->setMenu(actions.copyMenu);
     addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_database, m_summary, makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more,
-            buildRest(actions), boxStretch() });
+        { top, m_key, m_database, buildToken(actions), m_summary,
+            makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more, buildRest(actions),
+            boxStretch() });
     auto* area = new QScrollArea;
     setUpScrolling(area, tr("Details of the selected lock"));
     area->setWidget(content);
@@ -147,23 +149,28 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     setUpFold(m_more, tr("More details"), rest);
     auto* column = flushLayout<QVBoxLayout>(rest);
     addParts(column,
-        { m_reason, buildSuspicions(), buildHolder(actions), buildRhythm(), headingLabel(tr("Lease"), rest), m_facts });
+        { m_reason, buildSuspicions(), buildHolder(), buildRhythm(), headingLabel(tr("Lease"), rest), m_facts });
     auto* value = new QHBoxLayout;
     addParts(value, { makeButton(actions.showValue, Qt::ToolButtonTextBesideIcon, rest), boxStretch() });
     addParts(column, { value, headingLabel(tr("Recent events for this lock"), rest), buildHistory() });
     return rest;
 }
 
-QWidget* LockDetailsPanel::buildHolder(const Actions& actions)
+QWidget* LockDetailsPanel::buildToken(const Actions& actions)
+{
+    m_tokenRow = new QWidget;
+    addParts(flushLayout<QHBoxLayout>(m_tokenRow, 4),
+        { mutedLabel(tr("Token"), m_tokenRow), { m_token, 1 },
+            makeButton(actions.showHolder, Qt::ToolButtonIconOnly, m_tokenRow),
+            makeButton(actions.copyToken, Qt::ToolButtonIconOnly, m_tokenRow) });
+    return m_tokenRow;
+}
+
+QWidget* LockDetailsPanel::buildHolder()
 {
     auto* box = new QWidget;
-    auto* layout = flushLayout<QVBoxLayout>(box, 4);
-    layout->addWidget(headingLabel(tr("Token"), box));
-    auto* token = new QHBoxLayout;
-    addParts(token,
-        { { m_token, 1 }, { makeButton(actions.showHolder, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop },
-            { makeButton(actions.copyToken, Qt::ToolButtonIconOnly, box), 0, Qt::AlignTop } });
-    addParts(layout, { token, m_fingerprint, m_owner, m_holders });
+    addParts(flushLayout<QVBoxLayout>(box, 4),
+        { headingLabel(tr("Token details"), box), m_fingerprint, m_owner, m_holders });
     m_holders->setAccessibleName(tr("All holders"));
     m_fingerprint->setForegroundRole(QPalette::PlaceholderText);
     return box;
@@ -313,14 +320,14 @@ void LockDetailsPanel::refresh()
     const WatchStatus& status = m_session.shownStatus();
     m_database->setText(tr("Database %1").arg(lock.database));
     m_database->setVisible(status.databases.size() > 1 || lock.database != status.databases.value(0, status.database));
-    // A recorded lock has no meaningful times or token in the live view, nor has a live one in the past.
+    m_tokenRow->setVisible(lock.hasToken);
+    m_token->setBytes(lock.token);
+    // A recorded lock has no meaningful times in the live view, nor has a live one in the past.
     const bool isOfShownTime = m_isRecorded == m_session.past().has_value();
     m_more->setVisible(isOfShownTime);
     m_rest->setVisible(isOfShownTime && m_more->isChecked());
     if (!isOfShownTime)
         return;
-    m_token->setVisible(lock.hasToken);
-    m_token->setBytes(lock.token);
     setLiveText(m_fingerprint, tokenNote());
     const QString holders = holdersText(lock, now);
     m_holders->setHidden(holders.isEmpty());
@@ -369,16 +376,20 @@ QString LockDetailsPanel::tokenNote() const
 
 void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)
 {
-    if (Presentation::isOn())
-        return m_owner->setText(Presentation::word());
+    if (Presentation::isOn()) {
+        m_owner->setText(Presentation::word());
+        return m_owner->show();
+    }
     QStringList lines;
     for (const OwnerHint& hint : hints)
         lines += QStringLiteral("%1: %2  (%3)")
                      .arg(QString::fromLatin1(hint.name), displayText(hint.value.toUtf8()),
                          QCoreApplication::translate("lockscope::Rules", hint.rule));
-    if (lines.isEmpty() && m_record && !m_record->extras->owner.isEmpty())
-        lines += m_record->extras->owner;
-    m_owner->setText(lines.isEmpty() ? tr("The token does not identify the holder.") : lines.join(QLatin1Char('\n')));
+    // A holder that is known from elsewhere is in the summary.
+    if (lines.isEmpty() && m_record && m_record->extras->owner.isEmpty())
+        lines += tr("The token does not identify the holder.");
+    m_owner->setText(lines.join(QLatin1Char('\n')));
+    m_owner->setHidden(lines.isEmpty());
 }
 
 void LockDetailsPanel::showInspection(const Result<LockInspection>& inspection)
@@ -394,13 +405,19 @@ void LockDetailsPanel::showInspection(const Result<LockInspection>& inspection)
     refresh();
 }
 
+/// Leaves out what the summary and the facts say.
 QString LockDetailsPanel::reasonText(SteadyTime now) const
 {
-    if (m_gone)
-        return goneText();
-    const QString why = lockWhyText(presentable(*m_record), m_session.shownStatus().link, now);
-    const QString heard = listenText(m_session.shownStatus());
-    return heard.isEmpty() ? why : why + QLatin1Char('\n') + tr("Change detection: %1.").arg(heard);
+    const LockRecord lock = presentable(*m_record);
+    const WatchStatus& status = m_session.shownStatus();
+    QStringList lines;
+    if (!m_gone && lock.state != LockState::Held)
+        lines += lockStateReason(lock, status.link, now);
+    if (!m_gone && (isLockDoubtful(lock) || isPossible(lock)))
+        lines += lockConfidenceText(lock);
+    if (const QString detection = listenText(status); !detection.isEmpty())
+        lines += tr("Change detection: %1.").arg(detection);
+    return lines.join(QLatin1Char('\n'));
 }
 
 /// From the newest event back to the end of this hold: what came after that end is the next holder's.

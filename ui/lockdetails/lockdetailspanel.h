@@ -62,7 +62,8 @@ Q_SIGNALS:
 private:
     QWidget* buildPage(const Actions& actions);
     QWidget* buildRest(const Actions& actions);
-    QWidget* buildHolder(const Actions& actions);
+    QWidget* buildToken(const Actions& actions);
+    QWidget* buildHolder();
     QWidget* buildRhythm();
     QWidget* buildSuspicions();
     QWidget* buildHistory();
@@ -83,6 +84,7 @@ private:
     bool m_hasFinding = false;
     bool m_isRecorded = false; // m_record comes from a recording, and its times are on the recording's clock
     QWidget* m_rest = nullptr;
+    QWidget* m_tokenRow = nullptr;
     QLabel* m_database = nullptr;
     QLabel* m_finding = nullptr;
     ActivityModel* m_history;

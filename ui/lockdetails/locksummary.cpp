@@ -4,7 +4,6 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
-#include "base/text/bytetext.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/widgets/boxlayouts.h"
@@ -18,8 +17,6 @@
 namespace lockscope {
 
 namespace {
-
-constexpr int summaryTokenCharacters = 200;
 
 /// Shows or hides a value together with its title.
 void showSummaryRow(QWidget* value, bool isShown)
@@ -77,7 +74,6 @@ LockSummary::LockSummary(QWidget* parent)
     , m_problem(textLabel({}, this))
     , m_rows(new QWidget(this))
     , m_holder(new ElidedLabel(m_rows))
-    , m_token(new ElidedLabel(m_rows))
     , m_advice(textLabel({}, this))
 {
     QFont font = m_holder->font();
@@ -97,10 +93,7 @@ LockSummary::LockSummary(QWidget* parent)
         grid->addWidget(label, row, 0, Qt::AlignTop);
         grid->addWidget(value, row, 1);
     };
-    m_token->setObjectName(QStringLiteral("token"));
-    m_token->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
     addRow(0, tr("Holder"), m_holder);
-    addRow(1, tr("Token"), m_token);
     const std::array<QString, rowCount> titles { tr("Held for"), tr("Usual hold"), tr("Remaining"), tr("Waiters"),
         tr("Signs of life") };
     constexpr std::array<const char*, rowCount> names { "heldFor", "usualHold", "remaining", "waiters", "signsOfLife" };
@@ -109,7 +102,7 @@ LockSummary::LockSummary(QWidget* parent)
         m_values[row]->setObjectName(QString::fromLatin1(names[row]));
         m_values[row]->setAccessibleName(titles[row]);
         m_values[row]->setAlignment(Qt::AlignLeading | Qt::AlignTop);
-        addRow(int(row) + 2, titles[row], m_values[row]);
+        addRow(int(row) + 1, titles[row], m_values[row]);
     }
     addParts(paddedLayout<QVBoxLayout>(this, { 0, 4, 0, 4 }, 8), { m_problem, m_rows, m_advice });
 }
@@ -128,8 +121,6 @@ void LockSummary::show(const LockRecord& lock, SteadyTime now, const QString& us
     m_holder->setElideMode(isTraced ? Qt::ElideRight : Qt::ElideMiddle);
     m_holder->setText(lock.extras->owner.isEmpty() ? tr("Cannot identify the holder") : lock.extras->owner);
     showSummaryRow(m_holder, !lock.extras->owner.isEmpty() || !lock.hasToken);
-    m_token->setText(displayText(lock.token, summaryTokenCharacters));
-    showSummaryRow(m_token, lock.hasToken);
     setLiveText(m_values[Usual], usualHold);
     showSummaryRow(m_values[Usual], !usualHold.isEmpty());
     setLiveText(m_values[Held], heldText(lock, now));

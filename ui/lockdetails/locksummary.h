@@ -30,7 +30,6 @@ private:
     QLabel* m_problem;
     QWidget* m_rows;
     ElidedLabel* m_holder;
-    ElidedLabel* m_token;
     std::array<QLabel*, rowCount> m_values {};
     QLabel* m_advice;
 };

@@ -21,7 +21,7 @@ private Q_SLOTS:
     void theTableHasTheAgeOfTheProblem();
     void theAdviceFits();
     void unknownNeverReadsAsHealthy();
-    void showsTheTokenAndTheUsualHold();
+    void showsTheHolderAndTheUsualHold();
     void aLongHoldIsNoSecondVerdict();
 
 private:
@@ -140,18 +140,16 @@ void LockSummaryTest::unknownNeverReadsAsHealthy()
     QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Press F6"));
 }
 
-void LockSummaryTest::showsTheTokenAndTheUsualHold()
+void LockSummaryTest::showsTheHolderAndTheUsualHold()
 {
     LockSummary summary;
     summary.show(lock(), m_now, QStringLiteral("304 ms"));
-    QVERIFY2(visibleText(summary).contains(u"Token") && !visibleText(summary).contains(u"Holder"),
-        qPrintable(visibleText(summary)));
-    QVERIFY(allText(summary).contains(u"worker-7"));
+    QVERIFY2(!visibleText(summary).contains(u"Holder"), qPrintable(visibleText(summary)));
     QVERIFY(visibleText(summary).contains(u"Usual hold") && visibleText(summary).contains(u"304 ms"));
     LockRecord named = lock();
     named.extras.set(&LockExtras::owner, QStringLiteral("billing-1"));
     summary.show(named, m_now);
-    QVERIFY(visibleText(summary).contains(u"Token") && visibleText(summary).contains(u"Holder"));
+    QVERIFY(visibleText(summary).contains(u"Holder"));
     QVERIFY(!visibleText(summary).contains(u"Usual hold"));
 }
 

@@ -4,6 +4,7 @@
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/valueviewer.h"
 #include "locktable/filterbar.h"
+#include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
 #include <QSignalSpy>
@@ -65,6 +66,7 @@ private Q_SLOTS:
     void goesWithItsServer();
     void aSelectionInTheDetailsStays();
     void allOfOneHolder();
+    void moreDetailsRepeatNothing();
     void theIdleTimeLeavesOutOwnReads();
     void theSelectedLockIsToldAsVisible();
 };
@@ -256,6 +258,29 @@ void TestValueViewer::allOfOneHolder()
     fixture.action(ActionId::ShowHolder)->trigger();
     QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder==\"holder*x\""));
     QTRY_COMPARE(fixture.window.model()->rowCount(), 2);
+}
+
+void TestValueViewer::moreDetailsRepeatNothing()
+{
+    WindowFixture fixture;
+    fixture.fake->put("lock:one", "7f9c2ba4e88f827d", 600s);
+    QTRY_VERIFY(fixture.select("lock:one"));
+    const LockDetailsPanel* details = fixture.window.details();
+    const auto tokensShown = [details] {
+        const QList<QPlainTextEdit*> views = details->findChildren<QPlainTextEdit*>();
+        return allText(*details).count(u"7f9c2ba4e88f827d")
+            + std::ranges::count_if(views, [details](const QPlainTextEdit* view) {
+                  return view->isVisibleTo(details) && view->toPlainText() == u"7f9c2ba4e88f827d";
+              });
+    };
+    QCOMPARE(tokensShown(), 1);
+
+    details->findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->click();
+    QCOMPARE(tokensShown(), 1);
+    const QString text = visibleText(*details);
+    for (const QString& once : { QStringLiteral("Held for"), QStringLiteral("confirmed"),
+             details->findChild<QLabel*>(QStringLiteral("signsOfLife"))->text() })
+        QVERIFY2(text.count(once, Qt::CaseInsensitive) == 1, qPrintable(text));
 }
 
 void TestValueViewer::theIdleTimeLeavesOutOwnReads()
