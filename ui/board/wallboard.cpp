@@ -61,8 +61,9 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     }
     m_title->setMinimumWidth(1);
     auto* header = addParts(new QHBoxLayout, { { m_title, 1 }, m_clock });
-    auto* figures = addParts(new QHBoxLayout, { { m_blocked, 1 }, { m_held, 1 }, { m_picture, 1 } });
-    addParts(paddedLayout<QVBoxLayout>(this, { 24, 16, 24, 24 }, 24), { header, { m_problems, 1 }, { figures, 1 } });
+    auto* upper = addParts(new QHBoxLayout, { { m_problems, 1 }, { m_blocked, 1 } });
+    auto* lower = addParts(new QHBoxLayout, { { m_held, 1 }, { m_picture, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 24, 16, 24, 24 }, 24), { header, { upper, 1 }, { lower, 1 } });
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &WallBoard::count);
     connect(&session, &Session::statusChanged, this, &WallBoard::showPicture);
@@ -129,7 +130,6 @@ void WallBoard::showPicture()
     m_title->setText(deployment ? presentable(deployment->title()) : QString());
     const QString since = status.gapSinceMs > 0 ? wallTimeText(status.gapSinceMs).section(u'.', 0, 0) : QString();
     const Health health = deployment ? healthOf(status) : Health::Disconnected;
-    m_picture->setHidden(health == Health::Live);
     switch (health) {
     case Health::Silent:
         return m_picture->show(tr("No reply"), Tone::Danger,
@@ -143,7 +143,7 @@ void WallBoard::showPicture()
         return m_picture->show(tr("Incomplete"), Tone::Warning,
             Presentation::isOn() ? tr("some keys cannot be read") : coverageOf(status).summary());
     case Health::Live:
-        return;
+        return m_picture->show(tr("Live"), Tone::Neutral);
     default:
         m_picture->show(tr("No connection"), Tone::Danger, since.isEmpty() ? QString() : tr("since %1").arg(since));
     }

@@ -32,7 +32,7 @@ private Q_SLOTS:
     void allIsBackAfterwards();
     void hiddenStateComesBack();
     void theNoticeWaitsBehindBadNews();
-    void theBoardShowsThreeFigures();
+    void theBoardShowsFourFigures();
     void theBoardNeverShowsOldFigures();
 };
 
@@ -173,7 +173,7 @@ void PresentationTest::theNoticeWaitsBehindBadNews()
     QVERIFY(!everythingShown(fixture.window).contains(u"cache-1"));
 }
 
-void PresentationTest::theBoardShowsThreeFigures()
+void PresentationTest::theBoardShowsFourFigures()
 {
     FakeDeployment::Options options;
     options.locks = 0;
@@ -187,7 +187,7 @@ void PresentationTest::theBoardShowsThreeFigures()
     QTRY_COMPARE(
         board->findChild<BoardFigure*>(QStringLiteral("boardHeld"))->value(), QLocale().toString(qlonglong(locks)));
     const QList<BoardFigure*> figures = board->findChildren<BoardFigure*>();
-    QTRY_COMPARE(std::ranges::count_if(figures, &QWidget::isVisible), 3);
+    QTRY_COMPARE(std::ranges::count_if(figures, &QWidget::isVisible), 4);
     keepPicture(*board, QStringLiteral("board"));
     QTest::keyClick(board, Qt::Key_Escape);
     QTRY_VERIFY(!fixture.window.findChild<WallBoard*>());
@@ -201,9 +201,14 @@ void PresentationTest::theBoardNeverShowsOldFigures()
     auto* board = fixture.window.findChild<WallBoard*>();
     const auto* held = board->findChild<BoardFigure*>(QStringLiteral("boardHeld"));
     QTRY_VERIFY(!held->value().isEmpty() && held->value() != QStringLiteral("?"));
+    const auto* status = board->findChild<BoardFigure*>(QStringLiteral("boardStatus"));
+    QTRY_COMPARE(status->value(), QStringLiteral("Live"));
+    for (const QPoint quadrant : { QPoint(1, 1), QPoint(3, 1), QPoint(1, 3), QPoint(3, 3) }) {
+        const QWidget* figure = board->childAt(board->width() * quadrant.x() / 4, board->height() * quadrant.y() / 4);
+        QVERIFY(qobject_cast<const BoardFigure*>(figure) && figure->width() < board->width() / 2);
+    }
     fixture.fake->lose(makeError(ErrorKind::ConnectionLost));
     QTRY_COMPARE(held->value(), QStringLiteral("?"));
-    const auto* status = board->findChild<BoardFigure*>(QStringLiteral("boardStatus"));
     QVERIFY(status->isVisible() && status->tone() == Tone::Danger);
 }
 
