@@ -11,6 +11,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "families/declarationeditor.h"
 
@@ -134,9 +135,7 @@ void AlertRulesDialog::build()
     m_faults->setAccessibleName(tr("Errors"));
     m_faults->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_preview->setObjectName(QStringLiteral("rulePreview"));
-    m_preview->setAccessibleName(tr("Preview"));
-    m_preview->setHeaderLabels({ tr("Rule"), tr("Alert"), tr("Locks") });
-    m_preview->setRootIsDecorated(false);
+    setUpList(m_preview, tr("Preview"), { tr("Rule"), tr("Alert"), tr("Locks") });
     m_preview->header()->setStretchLastSection(false);
     m_preview->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_preview->header()->setSectionResizeMode(1, QHeaderView::Stretch);
@@ -248,7 +247,7 @@ void AlertRulesDialog::showPreview(const QList<Notice>& notices)
     m_preview->clear();
     for (const Notice& notice : notices) {
         auto* item = new QTreeWidgetItem(
-            m_preview, { notice.rules.join(QStringLiteral(", ")), notice.cause, locale().toString(notice.keyCount) });
+            { notice.rules.join(QStringLiteral(", ")), notice.cause, locale().toString(notice.keyCount) });
         item->setToolTip(1, plainTip(notice.cause));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         for (const NoticedLock& lock : notice.locks)
@@ -258,6 +257,7 @@ void AlertRulesDialog::showPreview(const QList<Notice>& notices)
                         .arg(displayText(lock.key, longestPreviewedKey),
                             heldText(Milliseconds(lock.heldMs), lock.heldBound))
                         .prepend(QStringLiteral("    ")) });
+        m_preview->addTopLevelItem(item);
     }
     m_preview->expandAll();
     m_preview->verticalScrollBar()->setValue(scrolled);

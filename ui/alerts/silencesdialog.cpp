@@ -8,6 +8,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "table/filterterms.h"
 
@@ -119,9 +120,7 @@ void SilencesDialog::build()
     m_reason->setObjectName(QStringLiteral("silenceReason"));
     m_reason->setPlaceholderText(tr("for example INC-118, planned maintenance"));
     m_list->setObjectName(QStringLiteral("silenceList"));
-    m_list->setAccessibleName(tr("Matches"));
-    m_list->setHeaderLabels({ tr("Match"), tr("Until"), tr("Reason"), tr("By") });
-    m_list->setRootIsDecorated(false);
+    setUpList(m_list, tr("Matches"), { tr("Match"), tr("Until"), tr("Reason"), tr("By") });
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(ReasonColumn, QHeaderView::Stretch);
     m_list->header()->setStretchLastSection(false);
@@ -179,12 +178,13 @@ void SilencesDialog::fill()
     m_list->clear();
     m_listTitle->setText(m_alerts.silences().isEmpty() ? tr("There are no active silences.") : tr("Active silences:"));
     for (const Silence& silence : m_alerts.silences()) {
-        auto* item = new QTreeWidgetItem(m_list);
+        auto* item = new QTreeWidgetItem;
         item->setText(MatchColumn, silence.match);
         item->setText(UntilColumn, wallTimeText(silence.untilMs).section(QLatin1Char('.'), 0, 0));
         item->setText(ReasonColumn, silence.reason);
         item->setToolTip(ReasonColumn, plainTip(silence.reason));
         item->setText(ByColumn, silence.by);
+        m_list->addTopLevelItem(item);
     }
     updateButtons();
 }

@@ -82,6 +82,14 @@ SavedConnection connectionOf(const ConnectionChoice& choice)
     return connection;
 }
 
+SavedConnection connectionToSave(const ConnectionChoice& choice)
+{
+    SavedConnection connection = connectionOf(choice);
+    if (choice.spec.passwordProvider)
+        describePasswordCommand(*choice.spec.passwordProvider, connection);
+    return connection;
+}
+
 ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, const Secret& password)
 {
     const ConnectionSpec refused = choice.spec;

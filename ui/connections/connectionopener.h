@@ -28,6 +28,8 @@ void addSentinelPassword(const SavedConnection& connection, OpenedConnection ope
 [[nodiscard]] ConnectionChoice choiceOf(const SavedConnection& connection, const Secret& password = {});
 /// The inverse of choiceOf(): a new, unnamed connection with the settings of `choice` and without its passwords.
 [[nodiscard]] SavedConnection connectionOf(const ConnectionChoice& choice);
+/// The same, with the password command that `choice` uses.
+[[nodiscard]] SavedConnection connectionToSave(const ConnectionChoice& choice);
 /// The same choice after its server has refused user and password: these go to every master that had the same, or none.
 [[nodiscard]] ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, const Secret& password);
 /// The same choice after a Sentinel has refused it. The master gets these credentials too, unless it has a password.

@@ -9,7 +9,6 @@
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/windowframe.h"
-#include "connections/commandpasswordprovider.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectiontest.h"
 #include "connections/connectiontree.h"
@@ -264,14 +263,6 @@ void ConnectionsDialog::add()
     openEditor(connection);
 }
 
-void ConnectionsDialog::saveNew(const ConnectionChoice& present)
-{
-    SavedConnection connection = connectionOf(present);
-    if (present.spec.passwordProvider)
-        describePasswordCommand(*present.spec.passwordProvider, connection);
-    openEditor(connection);
-}
-
 void ConnectionsDialog::edit()
 {
     if (const SavedConnection* connection = current())
@@ -348,7 +339,7 @@ void ConnectionsDialog::removeSelected()
         return;
     forgetRemoved();
     const auto removed = std::make_shared<QList<Removed>>();
-    const auto remove = [ids, removed](SavedConnections& book) {
+    const auto remove = [ids = QSet(ids.cbegin(), ids.cend()), removed](SavedConnections& book) {
         for (int i = 0; i < book.connections.size(); ++i) {
             if (ids.contains(book.connections[i].id))
                 removed->append({ book.connections[i], i });
@@ -379,8 +370,11 @@ void ConnectionsDialog::undo()
     // While it waits for another program, nothing may forget the passwords.
     const QList<Removed> removed = std::exchange(m_removed, {});
     const auto putBack = [removed](SavedConnections& book) {
+        QSet<QString> present;
+        for (const SavedConnection& connection : std::as_const(book.connections))
+            present += connection.id;
         for (const Removed& one : removed) {
-            if (!book.byId(one.connection.id))
+            if (!present.contains(one.connection.id))
                 book.connections.insert(qMin(one.index, int(book.connections.size())), one.connection);
         }
     };
@@ -392,8 +386,10 @@ void ConnectionsDialog::undo()
         m_undoButton->hide();
         m_notice->clear();
         m_tree->clearSelection();
+        QStringList ids;
         for (const Removed& one : removed)
-            m_tree->select(one.connection.id);
+            ids += one.connection.id;
+        m_tree->select(ids);
         m_tree->setFocus();
     });
 }

@@ -33,8 +33,7 @@ public:
 
     [[nodiscard]] ConnectionTree* tree() const { return m_tree; }
     [[nodiscard]] ConnectionEditor* editor() const;
-    /// Opens the editor for a new one to these servers.
-    void saveNew(const ConnectionChoice& present);
+    void reload(); ///< reads the file again
     /// Opens the import with this file.
     void importFile(const QString& path);
 
@@ -57,7 +56,6 @@ private:
     [[nodiscard]] QLayout* buildSide();
     [[nodiscard]] QLayout* buildBottom();
     void wire();
-    void reload();
     void showBook(const Result<SavedConnections>& book);
     void showFaults();
     using Change = SavedConnectionsFile::Change;

@@ -124,11 +124,12 @@ void ConnectionTree::fill()
 {
     const QStringList selected = selectedIds();
     const QString current = currentItem() ? currentItem()->data(0, idRole).toString() : QString();
-    QStringList folded;
+    QSet<QString> folded;
     for (auto it = m_groups.cbegin(); it != m_groups.cend(); ++it) {
         if (!it.value()->isExpanded())
-            folded.append(it.key());
+            folded.insert(it.key());
     }
+    clearSelection(); // or each deleted row would change the selection
     clear();
     m_groups.clear();
     for (const QString& group : m_book.groups())
@@ -137,8 +138,7 @@ void ConnectionTree::fill()
         addConnection(connection);
     for (auto it = m_groups.cbegin(); it != m_groups.cend(); ++it)
         it.value()->setExpanded(!folded.contains(it.key()));
-    for (const QString& id : selected)
-        select(id);
+    select(selected);
     if (!current.isEmpty() && selected.size() < 2)
         select(current);
     setFilter(m_filter);
@@ -165,7 +165,7 @@ void ConnectionTree::addConnection(const SavedConnection& connection)
 {
     QTreeWidgetItem* above = connection.group.isEmpty() ? invisibleRootItem() : groupItem(connection.group);
     const QString uris = connection.uris().join(QLatin1Char(' '));
-    auto* item = new QTreeWidgetItem(above, { connection.name, QString(), uris, usedText(connection.lastUsedMs) });
+    auto* item = new QTreeWidgetItem({ connection.name, QString(), uris, usedText(connection.lastUsedMs) });
     item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled);
     item->setIcon(NameColumn, themedIcon(iconOf(connection)));
     item->setData(0, idRole, connection.id);
@@ -188,6 +188,7 @@ void ConnectionTree::addConnection(const SavedConnection& connection)
         [](const ConnectionSpec& spec) { return spec.tls.insecure; });
     if (isInsecure)
         item->setIcon(ServerColumn, QIcon(tintedPixmap(QStringLiteral("warning"), currentColors().warning, 16)));
+    above->addChild(item); // last, because the view reacts to every change of a row that it has
 }
 
 bool ConnectionTree::filterItem(QTreeWidgetItem* item)
@@ -197,7 +198,8 @@ bool ConnectionTree::filterItem(QTreeWidgetItem* item)
         : item->data(0, wordsRole).toString().contains(m_filter, Qt::CaseInsensitive);
     for (int i = 0; i < item->childCount(); ++i)
         shown = filterItem(item->child(i)) || shown;
-    item->setHidden(!shown);
+    if (item->isHidden() == shown)
+        item->setHidden(!shown);
     return shown;
 }
 
@@ -211,16 +213,30 @@ void ConnectionTree::setFilter(const QString& text)
     viewport()->update();
 }
 
-void ConnectionTree::select(const QString& id)
+void ConnectionTree::select(const QStringList& ids)
 {
+    // Adjacent rows form one range, because the selection model compares every range with every other.
+    const QSet<QString> wanted(ids.cbegin(), ids.cend());
+    QItemSelection rows;
     for (QTreeWidgetItemIterator it(this); *it; ++it) {
-        if ((*it)->data(0, idRole).toString() != id)
+        const QString id = (*it)->data(0, idRole).toString();
+        if (id.isEmpty() || !wanted.contains(id))
             continue;
-        if (selectedItems().isEmpty())
-            setCurrentItem(*it);
-        (*it)->setSelected(true);
-        scrollToItem(*it);
+
+        const QModelIndex row = indexFromItem(*it);
+        if (!rows.isEmpty() && rows.constLast().bottomRight() == row.siblingAtRow(row.row() - 1))
+            rows.last() = QItemSelectionRange(rows.constLast().topLeft(), row);
+        else
+            rows.select(row, row);
     }
+    if (rows.isEmpty())
+        return;
+
+    const QModelIndex first = rows.constFirst().topLeft();
+    if (!selectionModel()->hasSelection())
+        selectionModel()->setCurrentIndex(first, QItemSelectionModel::NoUpdate);
+    selectionModel()->select(rows, QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    scrollTo(first);
 }
 
 QStringList ConnectionTree::selectedIds() const

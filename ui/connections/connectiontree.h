@@ -18,7 +18,8 @@ public:
     void setBook(const SavedConnections& book);
     /// Shows only what has this in its name, group, URI or note.
     void setFilter(const QString& text);
-    void select(const QString& id);
+    void select(const QStringList& ids); ///< adds them to the selection
+    void select(const QString& id) { select(QStringList(id)); }
     [[nodiscard]] QStringList selectedIds() const; ///< in the order of the tree
     [[nodiscard]] int shownCount() const;
     void setEmptyText(const QString& title, const QString& detail);

@@ -71,10 +71,14 @@ void ImportDialog::read(const QString& path, const SavedConnections& book)
         return;
     }
     m_import = std::move(*import);
+    QSet<QStringList> savedUris;
+    for (const SavedConnection& saved : book.connections)
+        savedUris += saved.uris();
+
     bool hasPasswords = false;
     bool hasEnvironments = false;
     for (int i = 0; i < m_import.connections.size(); ++i) {
-        addRow(m_import.connections[i], book, i);
+        addRow(m_import.connections[i], savedUris, i);
         hasPasswords = hasPasswords || !m_import.connections[i].password.isEmpty();
         hasEnvironments = hasEnvironments || m_import.connections[i].connection.environment != Environment::Unspecified;
     }
@@ -87,17 +91,18 @@ void ImportDialog::read(const QString& path, const SavedConnections& book)
     m_withPasswords->setChecked(hasPasswords);
 }
 
-void ImportDialog::addRow(const ImportedConnection& imported, const SavedConnections& book, int index)
+void ImportDialog::addRow(const ImportedConnection& imported, const QSet<QStringList>& savedUris, int index)
 {
     const SavedConnection& connection = imported.connection;
-    const bool exists = imported.isUsable && book.byUris(connection.uris());
+    const QStringList uris = connection.uris();
+    const bool exists = imported.isUsable && savedUris.contains(uris);
     const QString notes = imported.notes.join(QLatin1Char('\n'));
-    auto* item = new QTreeWidgetItem(m_list,
+    auto* item = new QTreeWidgetItem(
         { connection.group.isEmpty() ? connection.name : QString(connection.group + QLatin1Char('/') + connection.name),
             !imported.isUsable ? tr("not usable")
                 : exists       ? tr("exists")
                                : tr("new"),
-            environmentWord(connection.environment), connection.uris().join(QLatin1Char(' ')), notes });
+            environmentWord(connection.environment), uris.join(QLatin1Char(' ')), notes });
     item->setData(0, Qt::UserRole, index);
     for (int column = 0; column < item->columnCount(); ++column)
         item->setTextAlignment(column, Qt::AlignLeading | Qt::AlignTop);
@@ -110,6 +115,7 @@ void ImportDialog::addRow(const ImportedConnection& imported, const SavedConnect
     item->setCheckState(0, imported.isUsable && !exists ? Qt::Checked : Qt::Unchecked);
     if (!imported.isUsable)
         item->setFlags(Qt::ItemIsSelectable);
+    m_list->addTopLevelItem(item); // last, because the view reacts to every change of a row that it has
 }
 
 void ImportDialog::updateButton()

@@ -4,6 +4,7 @@
 #include "connections/connectionimport.h"
 
 #include <QDialog>
+#include <QSet>
 
 class QCheckBox;
 class QPushButton;
@@ -32,7 +33,7 @@ protected:
 
 private:
     void read(const QString& file, const SavedConnections& book);
-    void addRow(const ImportedConnection& imported, const SavedConnections& book, int index);
+    void addRow(const ImportedConnection& imported, const QSet<QStringList>& savedUris, int index);
     void updateButton();
     void take();
     void keepNext(QList<SavedConnection> connections, int index);

@@ -170,11 +170,14 @@ void FindLocksDialog::addProposal(const PatternProposal& proposal)
 QList<QByteArray> FindLocksDialog::checkedMatches() const
 {
     QList<QByteArray> matches;
+    QSet<QByteArray> known;
     for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
         const QTreeWidgetItem* item = m_list->topLevelItem(row);
         const QByteArray match = item->data(PatternColumn, matchRole).toByteArray();
-        if (item->checkState(PatternColumn) == Qt::Checked && !matches.contains(match))
-            matches.append(match);
+        if (item->checkState(PatternColumn) != Qt::Checked || known.contains(match))
+            continue;
+        known.insert(match);
+        matches.append(match);
     }
     return matches;
 }

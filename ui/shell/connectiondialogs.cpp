@@ -51,8 +51,11 @@ void ConnectionDialogs::showForm(DeploymentTab* tab)
             book ? book->groups() : QStringList(), m_services.secrets, tab ? tab : m_shell));
     form->offerConnect({ settings->recentUris(), m_services.options.alwaysReadOnly, true,
         [settings](const QList<ConnectionSpec>& masters) { return settings->environmentOf(masters); } });
-    connect(form, &ConnectionEditor::saveRequested, this,
-        [this, form](const SavedConnection& connection) { save(*form, connection); });
+    connect(form, &ConnectionEditor::saveRequested, this, [this, form](SavedConnection connection) {
+        connection.lastUsedMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+        if (save(*form, connection))
+            form->connectToSaved(connection);
+    });
     connect(form, &ConnectionEditor::connectRequested, this,
         [this, tab, settings](const ConnectionChoice& choice, const QString& note) {
             if (choice.savedName.isEmpty())
@@ -65,17 +68,38 @@ void ConnectionDialogs::showForm(DeploymentTab* tab)
     form->open();
 }
 
-void ConnectionDialogs::save(ConnectionEditor& form, SavedConnection connection) const
+void ConnectionDialogs::offerToSave(DeploymentTab& tab)
 {
-    connection.lastUsedMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    const Result<SavedConnections> book = m_services.book.load();
+    auto* form = deletedOnClose(new ConnectionEditor(
+        connectionToSave(tab.connector().choice()), book ? book->groups() : QStringList(), m_services.secrets, &tab));
+    connect(form, &ConnectionEditor::saveRequested, this, [this, form](const SavedConnection& connection) {
+        if (!save(*form, connection))
+            return;
+        form->accept();
+        updateTabs();
+    });
+    m_form = form;
+    form->open();
+}
+
+bool ConnectionDialogs::save(ConnectionEditor& form, const SavedConnection& connection) const
+{
     const auto saved = m_services.book.tryUpdate([&connection](SavedConnections& book) { book.put(connection); });
     if (!saved)
         form.showSaveError(
             makeError(ErrorKind::Storage, tr("Another program is updating the connections. Try again.")));
     else if (!*saved)
         form.showSaveError(saved->error());
-    else
-        form.connectToSaved(connection);
+    else if (m_saved)
+        m_saved->reload();
+    return saved && saved->has_value();
+}
+
+void ConnectionDialogs::updateTabs() const
+{
+    for (const QList<DeploymentTab*> tabs = m_shell->findChildren<DeploymentTab*>(); DeploymentTab * tab : tabs)
+        tab->connector().followSavedConnections();
 }
 
 ConnectionsDialog* ConnectionDialogs::openSaved()
@@ -85,10 +109,7 @@ ConnectionsDialog* ConnectionDialogs::openSaved()
         m_saved = deletedOnClose(new ConnectionsDialog(m_services.book, m_services.secrets, m_shell));
         connect(m_saved, &ConnectionsDialog::chosen, this,
             [this](const ConnectionChoice& choice, const QString& note) { m_openTab()->connectNoted(choice, note); });
-        connect(m_saved, &ConnectionsDialog::saved, this, [this] {
-            for (DeploymentTab* tab : m_shell->findChildren<DeploymentTab*>())
-                tab->connector().followSavedConnections();
-        });
+        connect(m_saved, &ConnectionsDialog::saved, this, &ConnectionDialogs::updateTabs);
         connect(m_saved, &ConnectionsDialog::otherRequested, this, [this] {
             m_saved->accept();
             showForm(nullptr);

@@ -20,13 +20,17 @@ public:
     /// Opens the form to change the server of `tab`, after asking about its held locks. If `tab` is null, the chosen
     /// server gets a new tab.
     void openForm(DeploymentTab* tab);
+    /// Opens the form to save the connection that `tab` uses.
+    void offerToSave(DeploymentTab& tab);
     /// Shows the saved connections. The one that the user chooses gets a new tab.
     ConnectionsDialog* openSaved();
     void closeAll();
 
 private:
     void showForm(DeploymentTab* tab);
-    void save(ConnectionEditor& form, SavedConnection connection) const;
+    /// False: the form shows why the connection was not saved.
+    [[nodiscard]] bool save(ConnectionEditor& form, const SavedConnection& connection) const;
+    void updateTabs() const; ///< after the saved connections have changed
 
     const DeploymentTab::Services& m_services;
     const TabOpener m_openTab;

@@ -10,6 +10,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/viewsetup.h"
 #include "connections/locklink.h"
 #include "tab/mainmenu.h"
 
@@ -38,8 +39,6 @@ QWidget* overviewSection(const QString& title, QTreeWidget* list)
 {
     auto* section = new QWidget;
     list->setAccessibleName(title);
-    list->setRootIsDecorated(false);
-    list->setUniformRowHeights(true);
     list->setAllColumnsShowFocus(true);
     list->setTextElideMode(Qt::ElideMiddle);
     list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -57,8 +56,8 @@ void fitOverviewSection(QTreeWidget* list)
 {
     const int rows = list->topLevelItemCount();
     const int rowHeight = list->fontMetrics().height() + overviewRowPadding;
-    for (int i = 0; i < rows; ++i)
-        list->topLevelItem(i)->setSizeHint(0, { 0, rowHeight });
+    if (rows > 0) // all rows have the height of the first
+        list->topLevelItem(0)->setSizeHint(0, { 0, rowHeight });
     const int frame = list->header()->sizeHint().height() + 2 * list->frameWidth();
     list->setMinimumHeight(frame + std::min(rows, 2) * rowHeight);
     list->setMaximumHeight(frame + rows * rowHeight);
@@ -198,11 +197,11 @@ QWidget* OverviewPage::buildOpener()
 void OverviewPage::buildLists()
 {
     m_open->setObjectName(QStringLiteral("openDeployments"));
-    m_open->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Status"), tr("Locks"), tr("Problems"), tr("Alerts") });
+    setUpList(m_open, {}, { tr("Name"), tr("Environment"), tr("Status"), tr("Locks"), tr("Problems"), tr("Alerts") });
     for (const int column : { OpenLocks, OpenProblems, OpenAlerts })
         m_open->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     m_known->setObjectName(QStringLiteral("knownConnections"));
-    m_known->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Address") });
+    setUpList(m_known, {}, { tr("Name"), tr("Environment"), tr("Address") });
     for (const auto signal : { &QTreeWidget::itemClicked, &QTreeWidget::itemActivated }) {
         // Some desktops send both signals for one click. After the first one, this page is hidden.
         connect(m_open, signal, this, [this](QTreeWidgetItem* row) {
@@ -292,11 +291,12 @@ void OverviewPage::reloadConnections()
     std::ranges::stable_sort(m_saved, std::greater(), &SavedConnection::lastUsedMs);
     QStringList recent = m_settings.recentUris();
     const auto addRow = [this](const QString& icon, const QString& name, const QString& uris, Environment environment) {
-        auto* row = new QTreeWidgetItem(m_known, { name, {}, uris });
+        auto* row = new QTreeWidgetItem({ name, {}, uris });
         row->setIcon(0, themedIcon(icon));
         row->setToolTip(2, plainTip(uris));
         row->setForeground(2, currentColors().muted);
         showOverviewEnvironment(row, environment);
+        m_known->addTopLevelItem(row);
     };
     for (const SavedConnection& saved : std::as_const(m_saved)) {
         const QString uris = saved.uris().join(u' ');

@@ -193,7 +193,7 @@ void ShellWindow::followPresentation()
 void ShellWindow::wireTab(DeploymentTab* tab)
 {
     connect(tab->registry().action(ActionId::SaveConnection), &QAction::triggered, this,
-        [this, tab] { m_connectionDialogs->openSaved()->saveNew(tab->connector().choice()); });
+        [this, tab] { m_connectionDialogs->offerToSave(*tab); });
     connect(tab, &DeploymentTab::recordingRequested, this, &ShellWindow::openRecording);
     connect(tab, &DeploymentTab::summaryChanged, this, [this, tab] { showSummary(tab); });
     connect(tab, &DeploymentTab::closed, this, [this, tab] { removeTab(tab); });

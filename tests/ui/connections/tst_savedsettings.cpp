@@ -52,9 +52,12 @@ void SavedSettingsTest::savingKeepsScopeAndPasswordCommand()
     present.databases = *parseDatabaseChoice(QStringLiteral("0,3"));
     present.matches = { "job:*", "with space:*", "binary:\xFF*" };
     DialogFixture fixture;
-    fixture.show();
-    fixture.dialog->saveNew(present);
-    ConnectionEditor* editor = fixture.dialog->editor();
+    const auto form = std::make_unique<ConnectionEditor>(connectionToSave(present), QStringList(), fixture.secrets);
+    ConnectionEditor* editor = form.get();
+    connect(editor, &ConnectionEditor::saveRequested, this, [&fixture](const SavedConnection& connection) {
+        QVERIFY(fixture.file.update([&connection](SavedConnections& book) { book.put(connection); }));
+    });
+    editor->show();
     field(editor, "name")->setText(QStringLiteral("Jobs"));
     QCOMPARE(field(editor, "databases")->text(), QStringLiteral("0,3"));
     field(editor, "databases")->setText(QStringLiteral("three"));

@@ -414,7 +414,7 @@ void TabsTest::aSavedTabTakesItsName()
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, patience);
     m_fixture->action(ActionId::SaveConnection)->trigger();
     auto* editor = m_fixture->shell->findChild<ConnectionEditor*>();
-    QVERIFY(editor);
+    QVERIFY(editor && !m_fixture->shell->findChild<ConnectionsDialog*>());
     editor->findChild<QLineEdit*>(QStringLiteral("name"))->setText(QStringLiteral("shop"));
     auto* environment = editor->findChild<QComboBox*>(QStringLiteral("environment"));
     environment->setCurrentIndex(environment->findData(int(Environment::Production)));

@@ -39,6 +39,9 @@ void setUpList(QTreeWidget* list, const QString& name, const QStringList& header
     list->setHeaderLabels(headers);
     list->setRootIsDecorated(false);
     list->setUniformRowHeights(true);
+    // A column that fits its contents is measured again after every change, by default in 1,000 rows.
+    constexpr int measuredRows = 100;
+    list->header()->setResizeContentsPrecision(measuredRows);
 }
 
 void setUpTable(QTableView* table, int padding)
