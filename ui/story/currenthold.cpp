@@ -53,6 +53,17 @@ void findListedLock(ListedLockJob& job)
     }
 }
 
+/// `isSettled`: a target without a hold means that the lock was free when it was selected.
+bool isAnotherHold(const LockSubject::Lock& target, const LockRecord& shown, bool isSettled)
+{
+    if (!target.hold)
+        return isSettled && target.tracedTokens.isEmpty();
+
+    // A hold that only a trace or a search has found has no row, and may lack its token.
+    const bool isAnotherRow = target.hold->id.isValid() && target.hold->id != shown.id;
+    return isAnotherRow || (target.hold->hasToken && target.hold->token != shown.token);
+}
+
 } // namespace
 
 CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QWidget* parent)
@@ -208,12 +219,9 @@ QString CurrentHold::noteText(const LockRecord* shown) const
     if (!shown->id.isValid())
         return tr("This lock is not watched, so these values are not updated.");
 
-    const bool hasTarget = m_target && m_target->hold;
-    const bool isSameHold = hasTarget && m_target->hold->id == shown->id && m_target->hold->token == shown->token;
-    const bool isTargetOpen = m_target && !hasTarget && (!m_wasSearched || !m_target->tracedTokens.isEmpty());
-    const bool hasSeveralHolders = holderCountOf(*shown) > 1; // they come and go without a handover
-    return isSameHold || isTargetOpen || hasSeveralHolders ? QString()
-                                                           : tr("The lock has changed hands since you selected it.");
+    // The holders of a shared lock come and go without a handover.
+    const bool isHandedOver = m_target && holderCountOf(*shown) <= 1 && isAnotherHold(*m_target, *shown, m_wasSearched);
+    return isHandedOver ? tr("The lock has changed hands since you selected it.") : QString();
 }
 
 } // namespace lockscope
