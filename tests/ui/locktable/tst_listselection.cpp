@@ -56,7 +56,7 @@ private:
     }
 
     [[nodiscard]] Holds highlighted(bool includesEnded = true) const;
-    void rememberChoice(bool isNewChoice);
+    void choose(bool isNewChoice, const std::function<void()>& input);
     void click();
     void press();
     void changeView();
@@ -78,18 +78,27 @@ Holds RandomUser::highlighted(bool includesEnded) const
     for (const QItemSelection ranges = m_view->selectionModel()->selection();
          const QItemSelectionRange& range : ranges) {
         for (int row = range.top(); row <= range.bottom(); ++row) {
-            if (const LockRecord* lock = m_model->recordAt(row); lock && (includesEnded || !m_model->isGhost(row)))
+            // An ended hold and its successor can both have a row.
+            const LockRecord* lock = m_model->recordAt(row);
+            if (lock && (!m_model->isGhost(row) || (includesEnded && !holds.contains(lock->key))))
                 holds.insert(lock->key, lock->token);
         }
     }
     return holds;
 }
 
-void RandomUser::rememberChoice(bool isNewChoice)
+void RandomUser::choose(bool isNewChoice, const std::function<void()>& input)
 {
+    const Holds heldBefore = highlighted(false);
+    input();
+
+    const Holds held = highlighted(false);
     const Holds before = std::exchange(m_chosen, highlighted());
-    for (auto hold = m_chosen.begin(); !isNewChoice && hold != m_chosen.end(); ++hold)
-        *hold = before.value(hold.key(), *hold);
+    for (auto hold = m_chosen.begin(); hold != m_chosen.end(); ++hold) {
+        const bool isNewRow = held.contains(hold.key()) && !heldBefore.contains(hold.key());
+        if (!isNewChoice && !isNewRow)
+            *hold = before.value(hold.key(), *hold);
+    }
 }
 
 void RandomUser::click()
@@ -104,21 +113,19 @@ void RandomUser::click()
         Qt::ControlModifier, Qt::ShiftModifier }[size_t(below(4))];
     m_log += u"click %1 %2"_s.arg(row).arg(modifiers.toInt(), 0, 16);
 
-    m_chosen.removeIf([shown = highlighted()](const auto& hold) { return !shown.contains(hold.key()); });
-    QTest::mouseClick(m_view->viewport(), Qt::LeftButton, modifiers, cellCenter(*m_view, row, LockColumn(column)));
-    rememberChoice(modifiers == Qt::NoModifier);
+    choose(modifiers == Qt::NoModifier, [&] {
+        QTest::mouseClick(m_view->viewport(), Qt::LeftButton, modifiers, cellCenter(*m_view, row, LockColumn(column)));
+    });
 }
 
 void RandomUser::press()
 {
-    m_chosen.removeIf([shown = highlighted()](const auto& hold) { return !shown.contains(hold.key()); });
     const Qt::Key key = std::array { Qt::Key_Up, Qt::Key_Down, Qt::Key_Home, Qt::Key_End, Qt::Key_A }[size_t(below(5))];
     const Qt::KeyboardModifiers modifiers = key == Qt::Key_A ? Qt::ControlModifier
         : below(2)                                           ? Qt::ShiftModifier
                                                              : Qt::NoModifier;
     m_log += QKeySequence(QKeyCombination(modifiers, key)).toString();
-    QTest::keyClick(m_view, key, modifiers);
-    rememberChoice(key == Qt::Key_A);
+    choose(key == Qt::Key_A, [&] { QTest::keyClick(m_view, key, modifiers); });
 }
 
 void RandomUser::changeView()
