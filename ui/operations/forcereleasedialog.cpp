@@ -323,7 +323,8 @@ void ForceReleaseDialog::confirm()
 {
     parkFocus();
     // The tally may be older than the latest replies.
-    m_form->follow(review(), ReleaseTally::of(review()));
+    m_tally = ReleaseTally::of(review());
+    m_form->follow(review(), m_tally);
     if (m_refusal.isEmpty() && m_form->isConfirmed())
         m_release.confirm(m_form->order());
 }
@@ -341,7 +342,9 @@ void ForceReleaseDialog::refreshAct()
 void ForceReleaseDialog::refresh()
 {
     refreshAct();
-    m_tally = ReleaseTally::of(review());
+    // The targets are fixed once they are sent.
+    if (m_release.step() == LockRelease::Step::Deciding || m_release.step() == LockRelease::Step::Checking)
+        m_tally = ReleaseTally::of(review());
     if (m_list)
         m_list->refresh(validity());
     refreshCard();
@@ -460,7 +463,7 @@ void ForceReleaseDialog::refreshButtons()
     }
     m_stop->setVisible(m_release.step() == LockRelease::Step::Sending && m_list);
     m_tryAgain->setVisible(m_release.mayTryAgain());
-    m_handBack->setVisible(!review().handBackTargets().isEmpty());
+    m_handBack->setVisible(review().act().act == LockAct::TakeOver && !review().handBackTargets().isEmpty());
     m_missing->setText(open ? missing() : progressText());
     // What was sent cannot be called back: closing only looks away, and the result is told in the window.
     m_cancel->setText(open ? tr("&Cancel") : tr("&Close"));

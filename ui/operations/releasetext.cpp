@@ -202,8 +202,8 @@ QString holderWarning(HolderState state, bool isBatch)
 {
     switch (state) {
     case HolderState::Dead:
-        return isBatch ? ReleaseWords::tr("The holders of the checked locks have stopped.")
-                       : ReleaseWords::tr("The holder has stopped.");
+        return isBatch ? ReleaseWords::tr("The holders of the checked locks appear to have stopped.")
+                       : ReleaseWords::tr("The holder appears to have stopped.");
     case HolderState::Live:
         return isBatch ? ReleaseWords::tr("Some checked locks have live holders, which will keep running.")
                        : ReleaseWords::tr("The holder is alive and will keep running.");

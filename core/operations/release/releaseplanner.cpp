@@ -296,14 +296,15 @@ ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) cons
 
 QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCaution caution) const
 {
-    if (!forecast(candidate).isSent())
-        return {};
-    if (caution == ReleaseCaution::MayBeNoLock)
-        return doubtOf(candidate);
-    if (m_act.act != LockAct::Release)
-        return {};
     const std::optional<OldValueState> value = candidate.impact ? candidate.impact->oldValue : std::nullopt;
-    return restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
+    QString why;
+    if (caution == ReleaseCaution::MayBeNoLock)
+        why = doubtOf(candidate);
+    else if (m_act.act == LockAct::Release)
+        why = restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
+
+    // The forecast comes last, because it costs the most and few locks need it.
+    return why.isEmpty() || forecast(candidate).isSent() ? why : QString();
 }
 
 ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidate) const

@@ -287,7 +287,7 @@ void BatchReleaseTest::theDialogIsShortAndWarnsByState_data()
 {
     QTest::addColumn<QString>("state");
     QTest::addColumn<QString>("warning");
-    QTest::newRow("dead") << u"dead"_s << u"The holder has stopped."_s;
+    QTest::newRow("dead") << u"dead"_s << u"The holder appears to have stopped."_s;
     QTest::newRow("unknown") << u"unknown"_s << u"The holder may still be running."_s;
     QTest::newRow("live") << u"live"_s << u"The holder is alive"_s;
 }
