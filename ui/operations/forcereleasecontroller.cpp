@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasecontroller.h"
 
+#include "assessment/holdidentity.h"
 #include "base/async/readyfuture.h"
 #include "base/text/bytetext.h"
 #include "common/nextholders.h"
@@ -8,7 +9,6 @@
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
 #include "monitor/decisionfacts.h"
-#include "operations/release/holdcondition.h"
 
 #include <algorithm>
 
@@ -87,7 +87,8 @@ void ForceReleaseController::select(QList<LockRecord> locks, const LockFilter& f
     // is about the same hold.
     for (LockRecord& lock : locks) {
         const LockRecord* latest = m_session.trace().latest(lock);
-        if (latest && hasOwnToken(lock) && !lock.extras->holders && !latest->extras->holders)
+        const bool isOwnToken = lock.hasToken && identifiesHold(tokenScopeOf(lock.token, lock.type, lock.family));
+        if (latest && isOwnToken && !lock.extras->holders && !latest->extras->holders)
             lock = *latest;
     }
 
