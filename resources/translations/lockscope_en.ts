@@ -989,16 +989,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::JumpDialog</name>
-    <message numerus="yes">
-        <source>holds %Ln locks</source>
-        <translation>
-            <numerusform>holds %Ln lock</numerusform>
-            <numerusform>holds %Ln locks</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::KeyField</name>
     <message numerus="yes">
         <source>%Ln locks match this truncated name. Type the full key.</source>
@@ -1022,16 +1012,6 @@
         <translation>
             <numerusform>Sandbox: %Ln master</numerusform>
             <numerusform>Sandbox: %Ln masters</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::LabVerdict</name>
-    <message numerus="yes">
-        <source>%1 passed: no violations in %2 critical sections.</source>
-        <translation>
-            <numerusform>%1 passed: no violations in %2 critical section.</numerusform>
-            <numerusform>%1 passed: no violations in %2 critical sections.</numerusform>
         </translation>
     </message>
 </context>
@@ -1131,6 +1111,70 @@
         <translation>
             <numerusform>%Ln alert</numerusform>
             <numerusform>%Ln alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PointerGuard</name>
+    <message numerus="yes">
+        <source>%Ln new locks are not shown yet</source>
+        <translation>
+            <numerusform>%Ln new lock is not shown yet</numerusform>
+            <numerusform>%Ln new locks are not shown yet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln new locks are not shown yet</source>
+        <translation>
+            <numerusform>At least %Ln new lock is not shown yet</numerusform>
+            <numerusform>At least %Ln new locks are not shown yet</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ProblemLine</name>
+    <message numerus="yes">
+        <source>%Ln leads</source>
+        <translation>
+            <numerusform>%Ln lead</numerusform>
+            <numerusform>%Ln leads</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseHeading</name>
+    <message numerus="yes">
+        <source>%Ln locks are unchecked</source>
+        <translation>
+            <numerusform>%Ln lock is unchecked</numerusform>
+            <numerusform>%Ln locks are unchecked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks have a new holder and are skipped</source>
+        <translation>
+            <numerusform>%Ln lock has a new holder and is skipped</numerusform>
+            <numerusform>%Ln locks have a new holder and are skipped</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseListModel</name>
+    <message numerus="yes">
+        <source>%1 (%Ln locks)</source>
+        <translation>
+            <numerusform>%1 (%Ln lock)</numerusform>
+            <numerusform>%1 (%Ln locks)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseReview</name>
+    <message numerus="yes">
+        <source> (%Ln locks)</source>
+        <translation>
+            <numerusform> (%Ln lock)</numerusform>
+            <numerusform> (%Ln locks)</numerusform>
         </translation>
     </message>
 </context>
@@ -1253,13 +1297,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 violations in %2 critical sections.</source>
-        <translation>
-            <numerusform>%1 violation in %2 critical sections.</numerusform>
-            <numerusform>%1 violations in %2 critical sections.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</source>
         <translation>
             <numerusform>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewal</numerusform>
@@ -1299,6 +1336,13 @@
         <translation>
             <numerusform>%1 writes succeeded, %2 blocked by fencing, %3 update lost</numerusform>
             <numerusform>%1 writes succeeded, %2 blocked by fencing, %3 updates lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 passed: no violations in %2 critical sections.</source>
+        <translation>
+            <numerusform>%1 passed: no violations in %2 critical section.</numerusform>
+            <numerusform>%1 passed: no violations in %2 critical sections.</numerusform>
         </translation>
     </message>
 </context>

@@ -933,10 +933,6 @@
         <translation>保存当前的筛选条件、排序和列</translation>
     </message>
     <message>
-        <source>Search for a key, holder, host, command, saved connection or view</source>
-        <translation>搜索键、持有者、主机、命令、已保存的连接或视图</translation>
-    </message>
-    <message>
         <source>Show server details, scan coverage and the load that Lockscope generates</source>
         <translation>显示服务器详情、扫描覆盖范围和 Lockscope 产生的负载</translation>
     </message>
@@ -1249,12 +1245,16 @@
         <translation>显示问题和锁</translation>
     </message>
     <message>
-        <source>Lock t&amp;ree</source>
-        <translation>锁树(&amp;R)</translation>
+        <source>Find a command, saved connection or view</source>
+        <translation>查找命令、已保存的连接或视图</translation>
     </message>
     <message>
-        <source>Switch between the lock tree and the table</source>
-        <translation>在锁树和表格之间切换</translation>
+        <source>G&amp;roup locks</source>
+        <translation>锁分组(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Group the list by lock group or by holder</source>
+        <translation>按锁组或持有者对列表分组</translation>
     </message>
 </context>
 <context>
@@ -4123,6 +4123,10 @@
         <source>The lock was acquired again after its release, so it cannot be restored for this holder.</source>
         <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
+    <message>
+        <source>Batch of %L1: %2, …</source>
+        <translation>批量（%L1 条）：%2 等</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditDetails</name>
@@ -4456,6 +4460,26 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>哈希链完整：%Ln 个条目。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Show all entries</source>
+        <translation>显示所有条目</translation>
+    </message>
+    <message>
+        <source>Show the batch&apos;s entries</source>
+        <translation>显示此批次的条目</translation>
+    </message>
+    <message>
+        <source>&amp;Undo batch…</source>
+        <translation>撤销整批(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>A restore cannot be undone. Release the locks again instead.</source>
+        <translation>恢复操作无法撤销。请改为再次释放这些锁。</translation>
+    </message>
+    <message>
+        <source>No lock of this batch can be restored.</source>
+        <translation>此批次中没有可以恢复的锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::BannerArea</name>
@@ -4551,6 +4575,18 @@ are recorded here before any command is sent to the server.</source>
         <source>This production connection is read-only. Enable writes first.</source>
         <translation>此生产连接为只读。请先启用写入。</translation>
     </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>停止(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Not sent: the batch was stopped.</source>
+        <translation>未发送：批量操作已停止。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CapabilityCard</name>
@@ -4576,6 +4612,32 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Release even thou&amp;gh this cannot be undone</source>
         <translation>即使无法撤销也要释放(&amp;G)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::CheckLanes</name>
+    <message>
+        <source>Counterexample</source>
+        <translation>反例</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ChecksView</name>
+    <message>
+        <source>Checks</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结论</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>性质</translation>
+    </message>
+    <message>
+        <source>Checks: %1</source>
+        <translation>检查：%1</translation>
     </message>
 </context>
 <context>
@@ -5993,10 +6055,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>应为时长或 5ms..20ms 这样的范围，最长 %1</translation>
     </message>
     <message>
-        <source>test a locking strategy under load and faults</source>
-        <translation>在负载和故障下测试加锁策略</translation>
-    </message>
-    <message>
         <source>compare two strategies under the same load</source>
         <translation>在相同负载下比较两种策略</translation>
     </message>
@@ -6801,14 +6859,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>--adapter and --strategy cannot be used together; to run both, use --compare</source>
         <translation>--adapter 与 --strategy 不能同时使用；要运行两者，请使用 --compare</translation>
-    </message>
-    <message>
-        <source>--check-adapter cannot be used with --compare, --expect, --out, --history or --record</source>
-        <translation>--check-adapter 不能与 --compare、--expect、--out、--history 或 --record 同时使用</translation>
-    </message>
-    <message>
-        <source>how long each client holds a lock (default: 0)</source>
-        <translation>每个客户端持有锁的时长（默认：0）</translation>
     </message>
     <message>
         <source>stop after this duration (in seconds if no unit is given; default: 10s)</source>
@@ -7952,10 +8002,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>每经过 TTL 的三分之一，就为锁续期一次</translation>
     </message>
     <message>
-        <source>expected verdict: &apos;held&apos; (no violations, the default) or &apos;violated&apos;. The exit code is nonzero if the actual verdict differs</source>
-        <translation>预期结论：held（无违规，默认值）或 violated；实际结论不符时以非零退出码退出</translation>
-    </message>
-    <message>
         <source>Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.</source>
         <translation>正在追踪：%1 / %2，锁数量：%3。按 Ctrl+C 停止。</translation>
     </message>
@@ -8540,6 +8586,78 @@ To declare what is normal for some keys, add lines like these to
         <source>file not found (expected at %1)</source>
         <translation>未找到文件（预期路径：%1）</translation>
     </message>
+    <message>
+        <source>FAILED: %1</source>
+        <translation>失败：%1</translation>
+    </message>
+    <message>
+        <source>Observing %1</source>
+        <translation>正在观察 %1</translation>
+    </message>
+    <message>
+        <source>check a lock for mistakes, and test it under load and faults</source>
+        <translation>检查锁是否有错误，并在负载和故障下测试它</translation>
+    </message>
+    <message>
+        <source>observe this lock&apos;s group without writing, test its TTL and hold times on a sandbox, and propose a TTL</source>
+        <translation>以只读方式观察此锁所在的组，在沙箱中测试其 TTL 和持有时间，并建议一个 TTL</translation>
+    </message>
+    <message>
+        <source>longest observation time for --like (default: 20s)</source>
+        <translation>--like 的最长观察时间（默认：20s）</translation>
+    </message>
+    <message>
+        <source>--check-adapter and --%1 cannot be used together</source>
+        <translation>--check-adapter 和 --%1 不能同时使用</translation>
+    </message>
+    <message>
+        <source>how long each client holds a lock (default: 1ms..5ms)</source>
+        <translation>每个客户端持有锁的时长（默认：1ms..5ms）</translation>
+    </message>
+    <message>
+        <source>write the results of the checks and the load to FILE as JUnit XML</source>
+        <translation>将检查和负载的结果以 JUnit XML 格式写入 FILE</translation>
+    </message>
+    <message>
+        <source>run only the load, without checking the lock&apos;s properties first</source>
+        <translation>只运行负载，不先检查锁的性质</translation>
+    </message>
+    <message>
+        <source>exit with code 4 if any check fails, and with code 5 after a remark or an anti-pattern</source>
+        <translation>任何检查失败时以退出码 4 退出，出现备注或反模式时以退出码 5 退出</translation>
+    </message>
+    <message>
+        <source>exit with code 0 only for this verdict: &apos;held&apos; (no violations, and every fault was injected) or &apos;violated&apos;</source>
+        <translation>仅在得到此结论时以退出码 0 退出：&apos;held&apos;（没有违规，且所有故障均已注入）或 &apos;violated&apos;</translation>
+    </message>
+    <message>
+        <source>--observe requires --like</source>
+        <translation>--observe 需要 --like</translation>
+    </message>
+    <message>
+        <source>--like requires the key of a lock</source>
+        <translation>--like 需要一个锁的键</translation>
+    </message>
+    <message>
+        <source>--like and --%1 cannot be used together</source>
+        <translation>--like 和 --%1 不能同时使用</translation>
+    </message>
+    <message>
+        <source>With these options, a failed check changes the exit code only with --fail-on-findings.</source>
+        <translation>使用这些选项时，只有加上 --fail-on-findings，失败的检查才会改变退出码。</translation>
+    </message>
+    <message>
+        <source>Load:</source>
+        <translation>负载：</translation>
+    </message>
+    <message>
+        <source>Checks: %1</source>
+        <translation>检查：%1</translation>
+    </message>
+    <message>
+        <source>checks finished: %1 of %2</source>
+        <translation>已完成的检查：%1 项，共 %2 项</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -8558,6 +8676,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Exact command</source>
         <translation>确切的命令</translation>
+    </message>
+    <message>
+        <source>The commands for the other locks are not shown.</source>
+        <translation>未显示其余锁的命令。</translation>
     </message>
 </context>
 <context>
@@ -8662,6 +8784,10 @@ To declare what is normal for some keys, add lines like these to
         <source>hold time: %1 to %2</source>
         <translation>持有时长：%1 至 %2</translation>
     </message>
+    <message>
+        <source>failed checks: %1</source>
+        <translation>失败的检查：%1 项</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ComparePage</name>
@@ -8758,6 +8884,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Stopped. The results include only completed runs.</source>
         <translation>已停止。结果仅包含已完成的运行。</translation>
+    </message>
+    <message>
+        <source>Comparison finished. A strategy failed its checks; run it alone for details.</source>
+        <translation>比较完成。有策略未通过检查；单独运行该策略可查看详情。</translation>
+    </message>
+    <message>
+        <source>Comparison finished. A strategy stalled or was not tested.</source>
+        <translation>比较完成。有策略停滞或未经测试。</translation>
     </message>
 </context>
 <context>
@@ -9873,6 +10007,53 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::CurrentHold</name>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The server is not responding, so the current holder is unknown.</source>
+        <translation>服务器没有响应，因此当前持有者未知。</translation>
+    </message>
+    <message>
+        <source>The lock list has no holder for this lock now.</source>
+        <translation>锁列表中目前没有这把锁的持有者。</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>This lock is not watched, so these values are not updated.</source>
+        <translation>这把锁未被监视，因此这些值不会更新。</translation>
+    </message>
+    <message>
+        <source>The lock has changed hands since you selected it.</source>
+        <translation>选中之后，这把锁已更换持有者。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::DataSize</name>
     <message numerus="yes">
         <source>%n bytes</source>
@@ -10033,6 +10214,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Tokens and hosts are hidden in presentation mode.</source>
         <translation>投屏模式下，令牌和主机已隐藏。</translation>
+    </message>
+    <message>
+        <source>The lock is no longer held. This was its last state.</source>
+        <translation>该锁已不再被持有。以下是它最后的状态。</translation>
+    </message>
+    <message>
+        <source>Why this state?</source>
+        <translation>为何是此状态？</translation>
+    </message>
+    <message>
+        <source>State: %1</source>
+        <translation>状态：%1</translation>
     </message>
 </context>
 <context>
@@ -11846,16 +12039,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>连接已断开，正在重新连接…</translation>
     </message>
     <message>
-        <source>Press Ctrl+K to look up a key immediately.</source>
-        <translation>按 Ctrl+K 可立即查找键。</translation>
-    </message>
-    <message>
         <source>No locks match the filter</source>
         <translation>没有锁符合筛选条件</translation>
-    </message>
-    <message>
-        <source>Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.</source>
-        <translation>在筛选框中按 Esc 可清除筛选条件，或按 Ctrl+K 在服务器上查找键。</translation>
     </message>
     <message>
         <source>Scanning the keyspace…</source>
@@ -11920,6 +12105,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The scan is complete. To search for locks with unusual names, use “Find my locks”.</source>
         <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
+    </message>
+    <message>
+        <source>Press Enter to look up a key immediately.</source>
+        <translation>按 Enter 可立即查询某个键。</translation>
+    </message>
+    <message>
+        <source>Press Esc in the filter box to clear it, or Enter to look up a key on the server.</source>
+        <translation>在筛选框中按 Esc 可清除筛选，按 Enter 可在服务器上查询某个键。</translation>
     </message>
 </context>
 <context>
@@ -13197,10 +13390,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>生产环境 – %1</translation>
     </message>
     <message>
-        <source>PRODUCTION. %1</source>
-        <translation>生产环境。%1</translation>
-    </message>
-    <message>
         <source>Lock to release</source>
         <translation>要释放的锁</translation>
     </message>
@@ -13239,20 +13428,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法读取锁</translation>
     </message>
     <message>
-        <source>Type the four confirmation characters</source>
-        <translation>请输入四个确认字符</translation>
-    </message>
-    <message>
         <source>&amp;Force-release %1 holders</source>
         <translation>强制释放 %1 个持有者(&amp;F)</translation>
     </message>
     <message>
         <source>Checking for the next holder…</source>
         <translation>正在检查下一个持有者…</translation>
-    </message>
-    <message>
-        <source>Server: %1</source>
-        <translation>服务器：%1</translation>
     </message>
     <message numerus="yes">
         <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
@@ -13267,10 +13448,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>Other actions and details</source>
-        <translation>其他操作和详情</translation>
-    </message>
-    <message>
         <source>The token is not checked. If another client acquires the lock just before the release, that client&apos;s lock is released instead.</source>
         <translation>不检查令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是该客户端的锁。</translation>
     </message>
@@ -13279,20 +13456,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>强制释放 %1 个键(&amp;F)</translation>
     </message>
     <message>
-        <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
-        <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
-    </message>
-    <message>
         <source>Restores the previous token if you still hold the lock</source>
         <translation>如果您仍持有该锁，则恢复先前的令牌</translation>
     </message>
     <message>
         <source>Acknowledge the warning above first</source>
         <translation>请先确认上方的警告</translation>
-    </message>
-    <message>
-        <source>Some matching locks may not be selected.</source>
-        <translation>部分匹配的锁可能未被选中。</translation>
     </message>
     <message>
         <source>Batch %1 of %2 covers %3 of the %4 selected locks (%5 remaining).</source>
@@ -13311,12 +13480,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>修正安全上限设置之前，每次操作只能处理 1 个锁：%1</translation>
     </message>
     <message>
-        <source>Another client may still be using this lock, and is not notified.</source>
-        <translation>其他客户端可能仍在使用此锁，且不会收到通知。</translation>
+        <source>More options</source>
+        <translation>更多选项</translation>
     </message>
     <message>
-        <source>Other clients may still be using these %1 locks, and are not notified.</source>
-        <translation>其他客户端可能仍在使用这 %1 个锁，且不会收到通知。</translation>
+        <source>Reading the locks: %L1 left</source>
+        <translation>正在读取锁：剩余 %L1 个</translation>
+    </message>
+    <message>
+        <source>Confirm (Ctrl+Enter)</source>
+        <translation>确认（Ctrl+Enter）</translation>
     </message>
 </context>
 <context>
@@ -13462,6 +13635,45 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The declaration was removed from %1.</source>
         <translation>已从 %1 中移除该声明。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::GroupRows</name>
+    <message>
+        <source>Holder %1</source>
+        <translation>持有者 %1</translation>
+    </message>
+    <message>
+        <source>(several holders)</source>
+        <translation>（多个持有者）</translation>
+    </message>
+    <message>
+        <source>(unknown holders)</source>
+        <translation>（未知持有者）</translation>
+    </message>
+    <message>
+        <source>(other groups)</source>
+        <translation>（其他锁组）</translation>
+    </message>
+    <message>
+        <source>%L1 held</source>
+        <translation>持有 %L1 个</translation>
+    </message>
+    <message>
+        <source>Current finding: %1</source>
+        <translation>当前发现：%1</translation>
+    </message>
+    <message>
+        <source>These tokens do not name a process, so the locks may belong to different holders.</source>
+        <translation>这些令牌未指明进程，因此这些锁可能属于不同的持有者。</translation>
+    </message>
+    <message>
+        <source>expanded group %1, %2</source>
+        <translation>已展开的分组 %1，%2</translation>
+    </message>
+    <message>
+        <source>collapsed group %1, %2</source>
+        <translation>已折叠的分组 %1，%2</translation>
     </message>
 </context>
 <context>
@@ -13744,10 +13956,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>暂停或继续更新表格</translation>
     </message>
     <message>
-        <source>Show details of the selected lock</source>
-        <translation>显示所选锁的详情</translation>
-    </message>
-    <message>
         <source>Open the lock&apos;s menu</source>
         <translation>打开锁的菜单</translation>
     </message>
@@ -13770,6 +13978,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Table and filter box</source>
         <translation>表格和筛选框</translation>
+    </message>
+    <message>
+        <source>Open the history of the selected lock or group</source>
+        <translation>打开所选锁或锁组的历史</translation>
+    </message>
+    <message>
+        <source>Select all listed locks</source>
+        <translation>选择列出的所有锁</translation>
+    </message>
+    <message>
+        <source>Expand or collapse a group</source>
+        <translation>展开或折叠分组</translation>
     </message>
 </context>
 <context>
@@ -14601,10 +14821,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>问题始于此时或更早。</translation>
     </message>
     <message>
-        <source>The alert %1 was resolved.</source>
-        <translation>告警 %1 已解除。</translation>
-    </message>
-    <message>
         <source>%1 of %2 by %3@%4 (%5). Reason: %6</source>
         <translation>%3@%4 对 %2 执行了%1（%5）。原因：%6</translation>
     </message>
@@ -14649,20 +14865,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>同时有 %1 个，使用以下连接：%2</translation>
     </message>
     <message>
-        <source>An alert fired. Its latest rule is %1.</source>
-        <translation>告警已触发，其最新规则为 %1。</translation>
-    </message>
-    <message>
         <source>unknown client</source>
         <translation>未知客户端</translation>
     </message>
     <message>
         <source>unknown client #%1</source>
         <translation>未知客户端 #%1</translation>
-    </message>
-    <message>
-        <source>The condition of the alert %1 began.</source>
-        <translation>告警 %1 的条件开始满足。</translation>
     </message>
     <message>
         <source>%1 was still alive and kept %2.</source>
@@ -14691,6 +14899,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 acquired %2.</source>
         <translation>%1 获取了 %2。</translation>
+    </message>
+    <message>
+        <source>The alert rule “%1” started to match.</source>
+        <translation>告警规则“%1”开始匹配。</translation>
+    </message>
+    <message>
+        <source>The alert for rule “%1” was resolved.</source>
+        <translation>规则“%1”的告警已解除。</translation>
+    </message>
+    <message>
+        <source>An alert fired. Its latest rule is “%1”.</source>
+        <translation>告警已触发，其最新规则为“%1”。</translation>
     </message>
 </context>
 <context>
@@ -14854,47 +15074,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>打开此链接</translation>
     </message>
     <message>
-        <source>Search keys, holders, hosts, commands, connections, views and links</source>
-        <translation>搜索键、持有者、主机、命令、连接、视图和链接</translation>
-    </message>
-    <message>
         <source>Results</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>the server is not responding</source>
-        <translation>服务器没有响应</translation>
+        <source>Type a command, connection or view, or paste a link</source>
+        <translation>输入命令、连接或视图，或粘贴链接</translation>
     </message>
     <message>
-        <source>not held</source>
-        <translation>未被持有</translation>
-    </message>
-    <message>
-        <source>exact key: %1</source>
-        <translation>精确匹配的键：%1</translation>
-    </message>
-    <message>
-        <source>look up this exact key on the server</source>
-        <translation>在服务器上精确查找此键</translation>
-    </message>
-    <message>
-        <source>all locks whose holder name contains this text</source>
-        <translation>持有者名称包含此文本的所有锁</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <comment>a tab</comment>
-        <translation>%1后</translation>
-    </message>
-    <message numerus="yes">
-        <source>holds %Ln locks</source>
-        <translation>
-            <numerusform>持有 %Ln 个锁</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>look up this exact key when the server responds</source>
-        <translation>连接后精确查找此键</translation>
+        <source>search the locks of %1</source>
+        <translation>搜索 %1 的锁</translation>
     </message>
 </context>
 <context>
@@ -15247,10 +15436,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>相同的种子会生成相同的调度序列</translation>
     </message>
     <message>
-        <source>Leases and rate</source>
-        <translation>租约和速率</translation>
-    </message>
-    <message>
         <source>Retry after:</source>
         <translation>重试间隔：</translation>
     </message>
@@ -15273,10 +15458,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The test writes only keys that begin with “lockscope-lab:” and removes them afterward. Faults that disrupt the server require a sandbox.</source>
         <translation>测试只写入以“lockscope-lab:”开头的键，结束后将其删除。会干扰服务器的故障需要使用沙箱。</translation>
-    </message>
-    <message>
-        <source>Leases, rate and faults</source>
-        <translation>租约、速率和故障</translation>
     </message>
     <message>
         <source>the main window is not connected to a server; connect first, or select a sandbox</source>
@@ -15306,82 +15487,33 @@ To declare what is normal for some keys, add lines like these to
         <source>The command that starts your adapter. The command is not run through a shell. Use double quotes around arguments that contain spaces. For examples, see %1.</source>
         <translation>用于启动适配器的命令。该命令不通过 shell 执行。含空格的参数请加双引号。示例见 %1。</translation>
     </message>
-</context>
-<context>
-    <name>lockscope::LabVerdict</name>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
+        <source>Timeout</source>
+        <translation>超时</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
+        <source>Run the chec&amp;ks before the load</source>
+        <translation>在负载之前运行检查(&amp;K)</translation>
     </message>
     <message>
-        <source>A client kept working after its lease expired. Raise the TTL, or renew the lock.</source>
-        <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
+        <source>Retries, rate and faults</source>
+        <translation>重试、速率和故障</translation>
     </message>
     <message>
-        <source>A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.</source>
-        <translation>锁没有 TTL，持有者退出后仍然存在。请用一条 SET NX PX 命令加锁。</translation>
+        <source>How long the server or the adapter may take to reply</source>
+        <translation>服务器或适配器最多可用多长时间响应</translation>
     </message>
     <message>
-        <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
-        <translation>两个客户端获得了同一个锁。请确认代码检查了加锁命令的响应，并且只有持有者才能释放锁。</translation>
+        <source>Retries and rate</source>
+        <translation>重试和速率</translation>
     </message>
     <message>
-        <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
-        <translation>一个客户端暂停了 %1，超过了锁的 TTL（%2）。请使用防护令牌。</translation>
+        <source>Timeout:</source>
+        <translation>超时：</translation>
     </message>
     <message>
-        <source>A client paused for longer than the lock&apos;s TTL of %1. Use fencing tokens.</source>
-        <translation>一个客户端的暂停时间超过了锁的 TTL（%1）。请使用防护令牌。</translation>
-    </message>
-    <message>
-        <source>A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock and fencing tokens.</source>
-        <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
-    </message>
-    <message>
-        <source>The lock was not tested, because no critical section was checked.</source>
-        <translation>没有检查任何临界区，因此该锁未经测试。</translation>
-    </message>
-    <message>
-        <source>A client proceeded even though the server refused the lock request. Check the reply to the acquire command.</source>
-        <translation>一个客户端在加锁请求被服务器拒绝后仍继续执行。请检查加锁命令的响应。</translation>
-    </message>
-    <message>
-        <source>A client deleted another client&apos;s lock. Check the token and delete the key in a single script.</source>
-        <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除键。</translation>
-    </message>
-    <message>
-        <source>A client renewed a lock that it no longer held. Check the token and renew the lock in a single script.</source>
-        <translation>一个客户端为已不再持有的锁续期。请在同一个脚本中校验令牌并为锁续期。</translation>
-    </message>
-    <message>
-        <source>The server lost an active lock during a restart or failover. Use Redlock with persistence, or a consensus store.</source>
-        <translation>服务器在重启或故障转移期间丢失了仍在使用的锁。请使用开启持久化的 Redlock，或基于共识的存储。</translation>
-    </message>
-    <message>
-        <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether the server is evicting keys.</source>
-        <translation>两个客户端获得了同一个锁。请保证加锁的原子性，并检查服务器是否在淘汰键。</translation>
-    </message>
-    <message>
-        <source>%1 Select the violation below to investigate the cause.</source>
-        <translation>%1请在下方选择该违规以排查原因。</translation>
-    </message>
-    <message>
-        <source>No violations occurred, but some of the requested faults were not injected.</source>
-        <translation>未发生违规，但部分指定的故障未注入。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 passed: no violations in %2 critical sections.</source>
-        <translation>
-            <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No valid order of operations can explain the lock service&apos;s replies. Export the report to see the operations.</source>
-        <translation>锁服务的响应与任何有效的操作顺序都不一致。请导出报告以查看这些操作。</translation>
+        <source>the fault %1 disrupts the server; select a sandbox as the server</source>
+        <translation>故障 %1 会干扰服务器；请选择沙箱作为服务器</translation>
     </message>
 </context>
 <context>
@@ -15672,14 +15804,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>键</translation>
     </message>
     <message>
-        <source>Holder token</source>
-        <translation>持有者令牌</translation>
-    </message>
-    <message>
-        <source>Remaining</source>
-        <translation>剩余时间</translation>
-    </message>
-    <message>
         <source>Held for</source>
         <translation>已持有</translation>
     </message>
@@ -15812,10 +15936,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>锁 %1，%2，%3，%4，已持有 %5</translation>
     </message>
     <message>
-        <source>The host, process or name found in the token. If the token contains none of these, the token itself is shown.</source>
-        <translation>从令牌中识别出的主机、进程或名称。如果令牌不含这些信息，则显示令牌本身。</translation>
-    </message>
-    <message>
         <source>The lock&apos;s state. This column sorts by severity, then by age.</source>
         <translation>锁的状态。此列先按严重程度排序，再按持有时长排序。</translation>
     </message>
@@ -15850,6 +15970,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started watching. The ≤ sign marks an upper bound, and ~ marks an estimate.</source>
         <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。≤ 表示上限，~ 表示估计值。</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>The host, process or name found in the token or by a trace.</source>
+        <translation>从令牌或追踪中得到的主机、进程或名称。</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
     </message>
 </context>
 <context>
@@ -15973,6 +16105,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Database %1</source>
         <translation>数据库 %1</translation>
+    </message>
+    <message>
+        <source>Token details</source>
+        <translation>令牌详情</translation>
     </message>
 </context>
 <context>
@@ -16258,10 +16394,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>按 F6 查看持有者是否活跃，以及谁在等待。</translation>
     </message>
     <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
         <source>Usual hold</source>
         <translation>通常持有时长</translation>
     </message>
@@ -16461,85 +16593,30 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::LockTree</name>
-    <message>
-        <source>Problems, groups and locks</source>
-        <translation>问题、锁组和锁</translation>
-    </message>
-    <message>
-        <source>Group or lock</source>
-        <translation>锁组或锁</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>TTL</source>
-        <translation>TTL</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Blue: in use. Gray: worth checking. Amber: a problem. Red: clients were blocked. Hatched: not observed. Drag across a timeline to select a period.</source>
-        <translation>蓝色：使用中。灰色：值得检查。琥珀色：存在问题。红色：客户端被阻塞。斜线：未观测。在时间线上拖动可选择时间段。</translation>
-    </message>
-    <message>
-        <source>held %1</source>
-        <translation>已持有 %1</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>%L1 more…</source>
-        <translation>还有 %L1 个…</translation>
-    </message>
-    <message>
-        <source>Show in the table</source>
-        <translation>在表格中显示</translation>
-    </message>
-    <message>
-        <source>%L1 more held</source>
-        <translation>另持有 %L1 个</translation>
-    </message>
-    <message>
-        <source>%L1 held</source>
-        <translation>持有 %L1 个</translation>
-    </message>
-    <message>
-        <source>%1 (%L2 not listed)</source>
-        <translation>%1（%L2 个未列出）</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::LocksPage</name>
     <message>
         <source>Close this panel</source>
         <translation>关闭此面板</translation>
     </message>
     <message>
-        <source>Tree</source>
-        <translation>树形</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
         <source>Actions</source>
         <translation>操作</translation>
+    </message>
+    <message>
+        <source>Grouping</source>
+        <translation>分组方式</translation>
+    </message>
+    <message>
+        <source>No grouping</source>
+        <translation>不分组</translation>
+    </message>
+    <message>
+        <source>By lock group</source>
+        <translation>按锁组</translation>
+    </message>
+    <message>
+        <source>By holder</source>
+        <translation>按持有者</translation>
     </message>
 </context>
 <context>
@@ -17053,6 +17130,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Problem while force-releasing %1: %2</source>
         <translation>强制释放 %1 时出现问题：%2</translation>
+    </message>
+    <message>
+        <source>Acquire is not available.</source>
+        <translation>无法获取锁。</translation>
     </message>
 </context>
 <context>
@@ -17568,6 +17649,21 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::PointerGuard</name>
+    <message numerus="yes">
+        <source>%Ln new locks are not shown yet</source>
+        <translation>
+            <numerusform>%Ln 个新锁尚未显示</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln new locks are not shown yet</source>
+        <translation>
+            <numerusform>至少 %Ln 个新锁尚未显示</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::PreferencesDialog</name>
     <message>
         <source>Reduce &amp;motion</source>
@@ -17674,12 +17770,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>更改语言后，重启 Lockscope 即可生效。</translation>
     </message>
     <message>
-        <source>The maximum number of locks that can be force-released at once. This limit also applies to lockscope-cli.</source>
-        <translation>单次可强制释放的锁数量上限。此上限也适用于 lockscope-cli。</translation>
-    </message>
-    <message>
         <source>The maximum rate at which Lockscope reads keys from each deployment during scans and verification.</source>
         <translation>扫描和校验时读取键的最大速率（按每个部署计算）。</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>不限制</translation>
+    </message>
+    <message>
+        <source>The most locks that one action can force-release, in the window and in lockscope-cli. Without a limit here, lockscope-cli allows %1.</source>
+        <translation>一次操作最多可强制释放的锁数，同时适用于窗口和 lockscope-cli。此处不限制时，lockscope-cli 的上限为 %1 个。</translation>
     </message>
 </context>
 <context>
@@ -17755,6 +17855,34 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::ProblemLine</name>
+    <message numerus="yes">
+        <source>%Ln leads</source>
+        <translation>
+            <numerusform>%Ln 条线索</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Collapse</source>
+        <translation>折叠</translation>
+    </message>
+    <message>
+        <source>Expand</source>
+        <translation>展开</translation>
+    </message>
+    <message>
+        <source>Test this lock</source>
+        <translation>测试此锁</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ProblemList</name>
+    <message>
+        <source>Problems and leads</source>
+        <translation>问题和线索</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ProblemPanel</name>
     <message>
         <source>Problems</source>
@@ -17763,6 +17891,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Some checks are missing; see the tooltip.</source>
+        <translation>部分检查未完成，详见工具提示。</translation>
     </message>
 </context>
 <context>
@@ -18643,27 +18775,81 @@ To declare what is normal for some keys, add lines like these to
         <translation>速率限制(&amp;M)：</translation>
     </message>
     <message>
-        <source>Last four characters of the fingerprint</source>
-        <translation>指纹的最后四个字符</translation>
-    </message>
-    <message>
         <source>Co&amp;nfirm:</source>
         <translation>确认(&amp;N)：</translation>
     </message>
     <message>
-        <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
-        <translation>%1（这些锁及其令牌的组合指纹）的最后四个字符</translation>
+        <source>Type the count: %1</source>
+        <translation>请输入数量：%1</translation>
     </message>
     <message>
-        <source>last four characters of %1</source>
-        <translation>%1 的最后四个字符</translation>
+        <source>Type this part of the key: %1</source>
+        <translation>请输入键的这一部分：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseHeading</name>
+    <message numerus="yes">
+        <source>%Ln locks are unchecked</source>
+        <translation>
+            <numerusform>%Ln 个锁未勾选</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks have a new holder and are skipped</source>
+        <translation>
+            <numerusform>%Ln 个锁已有新持有者，将被跳过</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Server: %1</source>
+        <translation>服务器：%1</translation>
+    </message>
+    <message>
+        <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
+        <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
+    </message>
+    <message>
+        <source>Some matching locks may not be selected.</source>
+        <translation>部分匹配的锁可能未被选中。</translation>
+    </message>
+    <message>
+        <source>No lock is checked. Live holders, leaders and possible locks start unchecked.</source>
+        <translation>未勾选任何锁。存活的持有者、领导者和疑似锁默认不勾选。</translation>
+    </message>
+    <message>
+        <source>PRODUCTION. %1</source>
+        <translation>生产环境。%1</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ReleaseList</name>
     <message>
+        <source>Locks to release. Clear a check box to skip a lock.</source>
+        <translation>要释放的锁。取消勾选可跳过对应的锁。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseListModel</name>
+    <message>
+        <source>checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation>未确认</translation>
+    </message>
+    <message>
+        <source>new holder selected</source>
+        <translation>已选择新持有者</translation>
+    </message>
+    <message>
+        <source>still held</source>
+        <translation>仍被持有</translation>
+    </message>
+    <message>
         <source>holder changed</source>
-        <translation>持有者已变</translation>
+        <translation>持有者已变更</translation>
     </message>
     <message>
         <source>gone</source>
@@ -18674,20 +18860,74 @@ To declare what is normal for some keys, add lines like these to
         <translation>未读到</translation>
     </message>
     <message>
+        <source>skipped: live holder</source>
+        <translation>已跳过：持有者存活</translation>
+    </message>
+    <message>
+        <source>skipped: leader</source>
+        <translation>已跳过：领导者</translation>
+    </message>
+    <message>
+        <source>skipped: possible lock</source>
+        <translation>已跳过：疑似锁</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>cannot be released</source>
+        <translation>无法释放</translation>
+    </message>
+    <message>
+        <source>now gone</source>
+        <translation>现已不存在</translation>
+    </message>
+    <message>
+        <source>has a new holder</source>
+        <translation>已有新的持有者</translation>
+    </message>
+    <message>
+        <source>, reacquired %1 later</source>
+        <translation>，%1后被其他客户端获取</translation>
+    </message>
+    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>键</translation>
+        <source>%1 of %2 holders</source>
+        <translation>%2 个持有者中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Unidentified holders</source>
+        <translation>身份不明的持有者</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln locks)</source>
+        <translation>
+            <numerusform>%1（%Ln 个锁）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Holder and key</source>
+        <translation>持有者和键</translation>
+    </message>
+    <message>
+        <source>DB</source>
+        <translation>库</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
     </message>
     <message>
         <source>Holder</source>
         <translation>持有者</translation>
     </message>
     <message>
-        <source>Remaining</source>
-        <translation>剩余</translation>
+        <source>TTL</source>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Waiting</source>
@@ -18696,50 +18936,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>State</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>DB</source>
-        <translation>库</translation>
-    </message>
-    <message>
-        <source>now gone</source>
-        <translation>现已不存在</translation>
-    </message>
-    <message>
-        <source>still held</source>
-        <translation>仍被持有</translation>
-    </message>
-    <message>
-        <source>checking…</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
-        <source>new holder selected</source>
-        <translation>已选择新持有者</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
-        <source>has a new holder</source>
-        <translation>已有新的持有者</translation>
-    </message>
-    <message>
-        <source>%1 of %2 holders</source>
-        <translation>%2 个持有者中的 %1 个</translation>
-    </message>
-    <message>
-        <source>Locks to release. Clear a check box to skip a lock.</source>
-        <translation>要释放的锁。取消勾选可跳过对应的锁。</translation>
-    </message>
-    <message>
-        <source>unconfirmed</source>
-        <translation>未确认</translation>
-    </message>
-    <message>
-        <source>, reacquired %1 later</source>
-        <translation>，%1后被其他客户端获取</translation>
     </message>
 </context>
 <context>
@@ -18929,6 +19125,52 @@ To declare what is normal for some keys, add lines like these to
         <comment>a number of locks and their outcome</comment>
         <translation>%L1 个%2</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>存活</translation>
+    </message>
+    <message numerus="yes">
+        <source> (%Ln locks)</source>
+        <translation>
+            <numerusform>（%Ln 个锁）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Holders: %1</source>
+        <translation>持有者：%1</translation>
+    </message>
+    <message>
+        <source>The holders of the checked locks appear to have stopped.</source>
+        <translation>已勾选的锁的持有者似乎均已停止。</translation>
+    </message>
+    <message>
+        <source>The holder appears to have stopped.</source>
+        <translation>持有者似乎已停止。</translation>
+    </message>
+    <message>
+        <source>Some checked locks have live holders, which will keep running.</source>
+        <translation>部分已勾选的锁的持有者仍然存活，并将继续运行。</translation>
+    </message>
+    <message>
+        <source>The holder is alive and will keep running.</source>
+        <translation>持有者仍然存活，并将继续运行。</translation>
+    </message>
+    <message>
+        <source>Holders in an unknown state may still be running, and are not notified.</source>
+        <translation>状态未知的持有者可能仍在运行，且不会收到通知。</translation>
+    </message>
+    <message>
+        <source>The holder may still be running.</source>
+        <translation>持有者可能仍在运行。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
@@ -19020,6 +19262,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>There is nothing to release: no matching lock is currently listed.</source>
         <translation>没有可释放的锁：当前列表中没有匹配的锁。</translation>
+    </message>
+    <message>
+        <source>The connection has changed since you selected the lock.</source>
+        <translation>选择该锁之后，连接已变更。</translation>
+    </message>
+    <message>
+        <source>Select the lock again.</source>
+        <translation>请重新选择该锁。</translation>
     </message>
 </context>
 <context>
@@ -19345,6 +19595,41 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>indicates the purpose of the inspected key</source>
         <translation>标识所查看的键的用途</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RowControl</name>
+    <message>
+        <source>This is normal…</source>
+        <translation>这是正常的…</translation>
+    </message>
+    <message>
+        <source>Declare the role of this lock group, so that its behavior is not reported</source>
+        <translation>声明此锁组的角色，使其行为不再被报告</translation>
+    </message>
+    <message>
+        <source>Press Enter or double-click the row to see what happened to this key.</source>
+        <translation>按 Enter 或双击该行，查看此键的情况。</translation>
+    </message>
+    <message>
+        <source>Release…</source>
+        <translation>释放…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Look up the key</source>
+        <translation>查询该键</translation>
+    </message>
+    <message>
+        <source>Test this lock</source>
+        <translation>测试此锁</translation>
+    </message>
+    <message>
+        <source>Copy suggested commands</source>
+        <translation>复制建议的命令</translation>
     </message>
 </context>
 <context>
@@ -20264,14 +20549,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>适配器出错：%1</translation>
     </message>
     <message>
-        <source>Select a strategy and a load, then click Start.
-
-The lab runs virtual clients that compete for the lock, injects the selected faults, and checks the safety and performance of every critical section.</source>
-        <translation>请选择策略和负载，然后点击“开始”。
-
-实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和性能。</translation>
-    </message>
-    <message>
         <source>The run was stopped before any load was generated.</source>
         <translation>运行在产生负载之前已停止。</translation>
     </message>
@@ -20298,6 +20575,26 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>This strategy is unsafe, but this load did not provoke its bug. Click Load example.</source>
         <translation>此策略不安全，但当前负载未触发其缺陷。请点击“加载示例”。</translation>
+    </message>
+    <message>
+        <source>Select a strategy and a load, then click Start.
+
+The lab first checks the lock for common mistakes. Then it runs virtual clients that compete for the lock, injects the selected faults, and checks every critical section.</source>
+        <translation>选择策略和负载，然后点击“开始”。
+
+实验室先检查锁是否有常见错误，然后运行争用该锁的虚拟客户端，注入所选故障，并检查每个临界区。</translation>
+    </message>
+    <message>
+        <source>The server may be blocked or stopped. Try a longer timeout.</source>
+        <translation>服务器可能被阻塞或已停止。请尝试更长的超时时间。</translation>
+    </message>
+    <message>
+        <source>Checking the lock: %1 of %2 finished…</source>
+        <translation>正在检查锁：已完成 %1 项，共 %2 项…</translation>
+    </message>
+    <message>
+        <source>Load: %1</source>
+        <translation>负载：%1</translation>
     </message>
 </context>
 <context>
@@ -20589,16 +20886,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
 <context>
     <name>lockscope::SearchResults</name>
     <message>
-        <source>Other matches</source>
-        <translation>其他匹配项</translation>
-    </message>
-    <message>
-        <source>Click a match to see what happened to it</source>
-        <translation>点击匹配项，查看其经过</translation>
-    </message>
-    <message>
-        <source>Search the recorded holders for &quot;%1&quot;</source>
-        <translation>在已录制的持有者中搜索“%1”</translation>
+        <source>Search the recorded holders</source>
+        <translation>搜索已记录的持有者</translation>
     </message>
 </context>
 <context>
@@ -21472,6 +21761,14 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>tried to release a free lock %1 times</source>
         <translation>尝试释放无人持有的锁 %1 次</translation>
     </message>
+    <message>
+        <source>holder of %1</source>
+        <translation>%1 的持有者</translation>
+    </message>
+    <message>
+        <source>holder of token %1</source>
+        <translation>令牌 %1 的持有者</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
@@ -21606,14 +21903,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>被删除或丢失</translation>
     </message>
     <message>
-        <source>Other clients: %1</source>
-        <translation>其他客户端：%1</translation>
-    </message>
-    <message>
-        <source>unknown client</source>
-        <translation>未知客户端</translation>
-    </message>
-    <message>
         <source>Client lanes</source>
         <translation>客户端泳道</translation>
     </message>
@@ -21640,6 +21929,30 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>later, at %1 ›</source>
         <translation>更晚，在 %1 ›</translation>
+    </message>
+    <message>
+        <source>Unidentified holders</source>
+        <translation>身份不明的持有者</translation>
+    </message>
+    <message>
+        <source>Holders on %1</source>
+        <translation>%1 上的持有者</translation>
+    </message>
+    <message>
+        <source>Lock %1</source>
+        <translation>锁 %1</translation>
+    </message>
+    <message>
+        <source>All others</source>
+        <translation>其他全部</translation>
+    </message>
+    <message>
+        <source>Also %1</source>
+        <translation>同为 %1</translation>
+    </message>
+    <message>
+        <source>Each field of the hash is a separate lock.</source>
+        <translation>该哈希的每个字段都是一把独立的锁。</translation>
     </message>
 </context>
 <context>
@@ -21829,12 +22142,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>存在手动注入的故障，因此仅凭种子无法重现此次运行。</translation>
     </message>
     <message numerus="yes">
-        <source>%1 violations in %2 critical sections.</source>
-        <translation>
-            <numerusform>%2 个临界区中出现 %1 次违规。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
         <translation>
             <numerusform>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未获取到锁</numerusform>
@@ -21901,10 +22208,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>适配器能够启动并响应 init。</translation>
     </message>
     <message>
-        <source>The adapter failed to acquire a free lock.</source>
-        <translation>适配器未能获取空闲的锁。</translation>
-    </message>
-    <message>
         <source>The adapter uses only %1 of the %2 servers.</source>
         <translation>适配器只使用了 %2 台服务器中的 %1 台。</translation>
     </message>
@@ -21917,20 +22220,12 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>锁的 TTL 与请求一致。</translation>
     </message>
     <message>
-        <source>A second process acquired the lock while the first process held it.</source>
-        <translation>第一个进程持有锁期间，第二个进程也获取了该锁。</translation>
-    </message>
-    <message>
         <source>A second process cannot acquire the lock while it is held.</source>
         <translation>锁被持有期间，第二个进程无法获取该锁。</translation>
     </message>
     <message>
         <source>The adapter failed to extend a lock that it held.</source>
         <translation>适配器未能为其持有的锁续期。</translation>
-    </message>
-    <message>
-        <source>The adapter failed to release a lock that it held.</source>
-        <translation>适配器未能释放其持有的锁。</translation>
     </message>
     <message>
         <source>Every key begins with the lab&apos;s prefix.</source>
@@ -22191,10 +22486,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>与 set-nx 类似，但锁从不续期，且会在工作完成之前过期</translation>
     </message>
     <message>
-        <source>The lock was still unavailable after it was released.</source>
-        <translation>锁释放后仍然无法获取。</translation>
-    </message>
-    <message>
         <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; value from the init request.</source>
         <translation>适配器写入了键 %1。所有键都必须以 init 请求中 &quot;prefix&quot; 的值开头。</translation>
     </message>
@@ -22373,10 +22664,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>clock-jump 故障只改变模拟时钟，无法影响适配器进程</translation>
     </message>
     <message>
-        <source>Not tested: no critical sections were checked.</source>
-        <translation>未测试：没有检查任何临界区。</translation>
-    </message>
-    <message>
         <source>%1 errors, %2 writes with an unknown outcome</source>
         <translation>%1 个错误，%2 次写入结果未知</translation>
     </message>
@@ -22530,6 +22817,932 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <source>no protection after the lock expires</source>
         <translation>锁过期后不提供任何保护</translation>
     </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>Observed holds of %1: %2 released, %3 expired.</source>
+        <translation>观察到的 %1 的持有：%2 次释放，%3 次过期。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL.</source>
+        <translation>该锁没有 TTL。</translation>
+    </message>
+    <message>
+        <source>The TTL was not observed.</source>
+        <translation>未观察到 TTL。</translation>
+    </message>
+    <message>
+        <source>The TTL is about %1.</source>
+        <translation>TTL 约为 %1。</translation>
+    </message>
+    <message>
+        <source>The longest released hold took %1.</source>
+        <translation>已释放的持有中最长的一次耗时 %1。</translation>
+    </message>
+    <message>
+        <source>A current hold has lasted %1.</source>
+        <translation>当前的一次持有已持续 %1。</translation>
+    </message>
+    <message>
+        <source>An expired hold is only a lower bound: its work may have taken much longer.</source>
+        <translation>过期的持有只是一个下限：其工作可能耗时长得多。</translation>
+    </message>
+    <message>
+        <source>The server could only be polled, so the hold times are imprecise.</source>
+        <translation>只能轮询该服务器，因此持有时间不精确。</translation>
+    </message>
+    <message>
+        <source>No TTL is proposed, because too few holds were measured; at least %1 are needed. Observe the lock for longer, or record it.</source>
+        <translation>不建议新的 TTL，因为测得的持有次数太少；至少需要 %1 次。请延长观察时间，或记录该锁。</translation>
+    </message>
+    <message>
+        <source>No TTL is proposed, because these keys are meant to expire.</source>
+        <translation>不建议新的 TTL，因为这些键本来就应当过期。</translation>
+    </message>
+    <message>
+        <source>No TTL is proposed, because the holders renew the lock. Its TTL must outlast a pause of the holder, and not the work.</source>
+        <translation>不建议新的 TTL，因为持有者会为锁续期。TTL 需要长于持有者的暂停，而不必长于工作时间。</translation>
+    </message>
+    <message>
+        <source>Keep the TTL of %1. It is at least three times as long as any observed hold.</source>
+        <translation>保持 %1 的 TTL。它至少是任何已观察到的持有时间的三倍。</translation>
+    </message>
+    <message>
+        <source>Proposed TTL: %1. Shorten the TTL only if no hold or pause ever takes that long; the observation may have missed rare slow holds.</source>
+        <translation>建议的 TTL：%1。只有在任何持有或暂停都不会达到这么长时才缩短 TTL；观察可能漏掉了少见的慢速持有。</translation>
+    </message>
+    <message>
+        <source>Proposed TTL: at least %1. This may still be too short, so measure the work or renew the lock.</source>
+        <translation>建议的 TTL：至少 %1。这可能仍然太短，请测量工作耗时或为锁续期。</translation>
+    </message>
+    <message>
+        <source>Proposed TTL: %1, which is at least three times as long as any observed hold.</source>
+        <translation>建议的 TTL：%1，至少是任何已观察到的持有时间的三倍。</translation>
+    </message>
+    <message>
+        <source>The price: after a crash, the lock would block other clients for up to %1 instead of forever.</source>
+        <translation>代价：崩溃后，该锁最多会阻塞其他客户端 %1，而不是永远阻塞。</translation>
+    </message>
+    <message>
+        <source>The price: after a crash, the lock blocks other clients for up to %1.</source>
+        <translation>代价：崩溃后，该锁最多会阻塞其他客户端 %1。</translation>
+    </message>
+    <message>
+        <source>The price: after a crash, the lock would block other clients for up to %1 instead of %2.</source>
+        <translation>代价：崩溃后，该锁最多会阻塞其他客户端 %1，而不是 %2。</translation>
+    </message>
+    <message>
+        <source>The observation does not give both a TTL and a hold time to test.</source>
+        <translation>观察结果未能同时给出可供测试的 TTL 和持有时间。</translation>
+    </message>
+    <message>
+        <source>This test runs the lock&apos;s timings on a sandbox with the built-in strategy %1. It does not test the application&apos;s code.</source>
+        <translation>此测试在沙箱中用内置策略 %1 运行该锁的时间参数，并不测试应用程序的代码。</translation>
+    </message>
+    <message>
+        <source>All times are scaled down by a factor of %1.</source>
+        <translation>所有时间都缩短为原来的 1/%1。</translation>
+    </message>
+    <message>
+        <source>Holds are limited to three times the TTL.</source>
+        <translation>持有时间最多为 TTL 的三倍。</translation>
+    </message>
+    <message>
+        <source>The work of an expired hold is assumed to take 1.5 times the TTL.</source>
+        <translation>假定过期持有的工作耗时为 TTL 的 1.5 倍。</translation>
+    </message>
+    <message>
+        <source>Waiters were not counted, so one rival is assumed.</source>
+        <translation>未统计等待者，因此假定有一个竞争者。</translation>
+    </message>
+    <message>
+        <source>no violation</source>
+        <translation>没有违规</translation>
+    </message>
+    <message>
+        <source>violated</source>
+        <translation>违规</translation>
+    </message>
+    <message>
+        <source>not tested</source>
+        <translation>未测试</translation>
+    </message>
+    <message>
+        <source>With the present TTL of %1: %2.</source>
+        <translation>使用当前的 TTL（%1）：%2。</translation>
+    </message>
+    <message>
+        <source>With the proposed TTL of %1: %2.</source>
+        <translation>使用建议的 TTL（%1）：%2。</translation>
+    </message>
+    <message>
+        <source>No lock with a TTL survives a pause or a late reply that outlasts the TTL, or a server that loses its data. The checks do not count these as mistakes; only fencing tokens protect against them.</source>
+        <translation>任何带 TTL 的锁都无法承受超过 TTL 的暂停或响应延迟，也无法承受服务器丢失数据。检查不把这些算作错误；只有防护令牌能防范它们。</translation>
+    </message>
+    <message>
+        <source>The lock has a fixed TTL, which is too long to wait for.</source>
+        <translation>该锁的 TTL 是固定的，并且过长，无法等待其过期。</translation>
+    </message>
+    <message>
+        <source>The adapter does not keep its lock on the server and database given in the init request.</source>
+        <translation>适配器没有把锁保存在 init 请求指定的服务器和数据库中。</translation>
+    </message>
+    <message>
+        <source>The adapter does not use the &quot;key&quot; of each request.</source>
+        <translation>适配器没有使用每个请求中的 &quot;key&quot;。</translation>
+    </message>
+    <message>
+        <source>The adapter exits, hangs or breaks the protocol when it is asked to renew a lock.</source>
+        <translation>适配器在被要求续期时退出、挂起或违反协议。</translation>
+    </message>
+    <message>
+        <source>The adapter replies to &apos;extend&apos; with an error: %1</source>
+        <translation>适配器对“extend”响应了错误：%1</translation>
+    </message>
+    <message>
+        <source>The adapter sends no command for &apos;extend&apos;.</source>
+        <translation>适配器没有为“extend”发送任何命令。</translation>
+    </message>
+    <message>
+        <source>A free lock can be acquired</source>
+        <translation>空闲的锁可以获取</translation>
+    </message>
+    <message>
+        <source>A held lock cannot be acquired</source>
+        <translation>已被持有的锁不能获取</translation>
+    </message>
+    <message>
+        <source>A released lock can be acquired again</source>
+        <translation>已释放的锁可以再次获取</translation>
+    </message>
+    <message>
+        <source>A shared lock admits its stated number of holders</source>
+        <translation>共享锁允许规定数量的持有者</translation>
+    </message>
+    <message>
+        <source>The lock has the requested lifetime</source>
+        <translation>锁具有所请求的存活时间</translation>
+    </message>
+    <message>
+        <source>A renewal extends the lock</source>
+        <translation>续期会延长锁</translation>
+    </message>
+    <message>
+        <source>A former holder cannot release the lock</source>
+        <translation>以前的持有者不能释放锁</translation>
+    </message>
+    <message>
+        <source>A former holder cannot renew the lock</source>
+        <translation>以前的持有者不能为锁续期</translation>
+    </message>
+    <message>
+        <source>A lost lock stays lost</source>
+        <translation>丢失的锁不会恢复</translation>
+    </message>
+    <message>
+        <source>A refused attempt changes nothing</source>
+        <translation>被拒绝的尝试不会改变任何内容</translation>
+    </message>
+    <message>
+        <source>A refused client cannot release or renew the lock</source>
+        <translation>被拒绝的客户端不能释放锁或为锁续期</translation>
+    </message>
+    <message>
+        <source>An acquisition can be interrupted at any point</source>
+        <translation>获取可以在任意位置中断</translation>
+    </message>
+    <message>
+        <source>A renewal can be interrupted at any point</source>
+        <translation>续期可以在任意位置中断</translation>
+    </message>
+    <message>
+        <source>A release can be interrupted at any point</source>
+        <translation>释放可以在任意位置中断</translation>
+    </message>
+    <message>
+        <source>An error or a lost reply is not taken for an acquisition</source>
+        <translation>错误或丢失的响应不会被当成获取成功</translation>
+    </message>
+    <message>
+        <source>An error or a lost command is not taken for a renewal</source>
+        <translation>错误或丢失的命令不会被当成续期成功</translation>
+    </message>
+    <message>
+        <source>A renewal does not change the TTL of any key, so its failure cannot be observed.</source>
+        <translation>续期不改变任何键的 TTL，因此无法观察续期是否失败。</translation>
+    </message>
+    <message>
+        <source>A failed release is reported, and can be repeated</source>
+        <translation>失败的释放会被报告，并且可以重试</translation>
+    </message>
+    <message>
+        <source>The lock recovers from a closed connection</source>
+        <translation>锁能从连接关闭中恢复</translation>
+    </message>
+    <message>
+        <source>The lock recovers from NOSCRIPT</source>
+        <translation>锁能从 NOSCRIPT 中恢复</translation>
+    </message>
+    <message>
+        <source>This check needs at least three masters.</source>
+        <translation>此项检查至少需要三个主节点。</translation>
+    </message>
+    <message>
+        <source>The lock survives the loss of a minority of its masters</source>
+        <translation>失去少数主节点后锁仍可使用</translation>
+    </message>
+    <message>
+        <source>A minority of the masters cannot grant the lock</source>
+        <translation>少数主节点不能授予锁</translation>
+    </message>
+    <message>
+        <source>A quorum that took longer than the TTL is no acquisition</source>
+        <translation>耗时超过 TTL 的多数派结果不算获取成功</translation>
+    </message>
+    <message>
+        <source>The adapter does not offer the feature &apos;%1&apos;.</source>
+        <translation>适配器不提供“%1”功能。</translation>
+    </message>
+    <message>
+        <source>A waiter gets the lock once it is released or has expired</source>
+        <translation>锁释放或过期后，等待者能得到锁</translation>
+    </message>
+    <message>
+        <source>A waiter gets the lock after waiting for several TTLs</source>
+        <translation>等待者在等待数个 TTL 之后仍能得到锁</translation>
+    </message>
+    <message>
+        <source>The lock does not support clients with different TTLs.</source>
+        <translation>该锁不支持使用不同 TTL 的客户端。</translation>
+    </message>
+    <message>
+        <source>Two threads of one process are two clients</source>
+        <translation>同一进程的两个线程是两个客户端</translation>
+    </message>
+    <message>
+        <source>The sandbox failed: %1</source>
+        <translation>沙箱出错：%1</translation>
+    </message>
+    <message>
+        <source>The check &apos;%1&apos; has to pass first.</source>
+        <translation>必须先通过“%1”检查。</translation>
+    </message>
+    <message>
+        <source>The server starts refusing %1&apos;s writes, also inside scripts.</source>
+        <translation>服务器开始拒绝 %1 的写入，包括脚本中的写入。</translation>
+    </message>
+    <message>
+        <source>The server starts replying to %1 with errors.</source>
+        <translation>服务器开始以错误响应 %1。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection closes before its command arrives.</source>
+        <translation>%1 的连接在命令到达之前关闭。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection closes before the reply arrives.</source>
+        <translation>%1 的连接在响应到达之前关闭。</translation>
+    </message>
+    <message>
+        <source>The replies reach %1.</source>
+        <translation>响应到达 %1。</translation>
+    </message>
+    <message>
+        <source>The errors end.</source>
+        <translation>错误结束。</translation>
+    </message>
+    <message>
+        <source>The server closes A&apos;s connections, and accepts new ones.</source>
+        <translation>服务器关闭 A 的连接，并接受新的连接。</translation>
+    </message>
+    <message>
+        <source>The server loses its scripts.</source>
+        <translation>服务器丢失了脚本。</translation>
+    </message>
+    <message>
+        <source>A minority of the masters becomes unreachable.</source>
+        <translation>少数主节点变得不可达。</translation>
+    </message>
+    <message>
+        <source>A reaches at most half of the masters, and B reaches only the others.</source>
+        <translation>A 最多只能连接一半的主节点，B 只能连接其余的主节点。</translation>
+    </message>
+    <message>
+        <source>%1 asks the masters for the lock, and their replies are delayed.</source>
+        <translation>%1 向各主节点请求锁，它们的响应被延迟。</translation>
+    </message>
+    <message>
+        <source>%1 starts waiting for the lock.</source>
+        <translation>%1 开始等待锁。</translation>
+    </message>
+    <message>
+        <source>The adapter stopped waiting before &quot;wait_ms&quot; had passed.</source>
+        <translation>适配器在 &quot;wait_ms&quot; 结束之前就停止了等待。</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting several TTLs later.</source>
+        <translation>数个 TTL 之后，%1 仍在等待。</translation>
+    </message>
+    <message>
+        <source>A and B are two threads of one process.</source>
+        <translation>A 和 B 是同一进程的两个线程。</translation>
+    </message>
+    <message>
+        <source>%1 pauses.</source>
+        <translation>%1 暂停。</translation>
+    </message>
+    <message>
+        <source>The TTL elapses.</source>
+        <translation>TTL 到期。</translation>
+    </message>
+    <message>
+        <source>A holds the lock for three times as long as B&apos;s TTL.</source>
+        <translation>A 持有锁的时间达到 B 的 TTL 的三倍。</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock, and the reply is delayed.</source>
+        <translation>%1 释放锁，响应被延迟。</translation>
+    </message>
+    <message>
+        <source>%1 resumes.</source>
+        <translation>%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>%1 is killed, and several TTLs have passed.</source>
+        <translation>%1 被终止，并且已过去数个 TTL。</translation>
+    </message>
+    <message>
+        <source>%2 begins its &apos;%1&apos; operation, and pauses before it gets a reply.</source>
+        <translation>%2 开始“%1”操作，并在收到响应之前暂停。</translation>
+    </message>
+    <message>
+        <source>%2 begins its &apos;%1&apos; operation, and pauses before its next command.</source>
+        <translation>%2 开始“%1”操作，并在发送下一条命令之前暂停。</translation>
+    </message>
+    <message>
+        <source>A little more than half of the TTL elapses.</source>
+        <translation>TTL 过去了一半多一点。</translation>
+    </message>
+    <message>
+        <source>The lock did not expire in time for this check.</source>
+        <translation>锁没有及时过期，无法完成此项检查。</translation>
+    </message>
+    <message>
+        <source>Half of the TTL elapses.</source>
+        <translation>TTL 过去了一半。</translation>
+    </message>
+    <message>
+        <source>The original TTL elapses.</source>
+        <translation>原来的 TTL 到期。</translation>
+    </message>
+    <message>
+        <source>The adapter does not renew locks.</source>
+        <translation>适配器不为锁续期。</translation>
+    </message>
+    <message>
+        <source>Compare the token and delete the key in one Lua script.</source>
+        <translation>在同一个 Lua 脚本中比较令牌并删除键。</translation>
+    </message>
+    <message>
+        <source>Compare the token and set the TTL in one Lua script, and report a failure if the token differs.</source>
+        <translation>在同一个 Lua 脚本中比较令牌并设置 TTL；令牌不一致时报告失败。</translation>
+    </message>
+    <message>
+        <source>Pass &quot;ttl_ms&quot; to PX or PEXPIRE. If your code has a fixed TTL, run the test with that TTL.</source>
+        <translation>将 &quot;ttl_ms&quot; 传给 PX 或 PEXPIRE。如果代码使用固定的 TTL，请用该 TTL 运行测试。</translation>
+    </message>
+    <message>
+        <source>Generate a random token for each acquisition, and compare it when releasing or renewing.</source>
+        <translation>每次获取时生成随机令牌，并在释放或续期时比较该令牌。</translation>
+    </message>
+    <message>
+        <source>Renew only a key that still has the holder&apos;s token, and otherwise tell the holder that the lock is lost.</source>
+        <translation>仅在键仍带有持有者的令牌时续期，否则告知持有者锁已丢失。</translation>
+    </message>
+    <message>
+        <source>Keep the token per thread or per acquisition, not in an object that threads share.</source>
+        <translation>按线程或按每次获取保存令牌，不要保存在线程共享的对象中。</translation>
+    </message>
+    <message>
+        <source>Limit each wait to the holder&apos;s remaining TTL, and then try again.</source>
+        <translation>每次等待不超过持有者剩余的 TTL，然后重试。</translation>
+    </message>
+    <message>
+        <source>Compute the expiry time and the elapsed time separately for each attempt.</source>
+        <translation>每次尝试时重新计算过期时间和已用时间。</translation>
+    </message>
+    <message>
+        <source>The acquisition is refused although nobody holds the lock, so its test for a free lock is never true.</source>
+        <translation>没有人持有锁，获取却被拒绝，说明判断锁空闲的条件永远不成立。</translation>
+    </message>
+    <message>
+        <source>Check how the code reads the reply. In Lua, a missing key is false, not nil.</source>
+        <translation>检查代码如何解读响应。在 Lua 中，不存在的键是 false，而不是 nil。</translation>
+    </message>
+    <message>
+        <source>Acquiring a free lock fails with an error: %1</source>
+        <translation>获取空闲的锁时出错：%1</translation>
+    </message>
+    <message>
+        <source>Correct this error in the lock or its adapter.</source>
+        <translation>请在锁或其适配器中修复此错误。</translation>
+    </message>
+    <message>
+        <source>The client reports success although the server did not give it the lock, so it ignores the reply to its command.</source>
+        <translation>服务器并未授予锁，客户端却报告成功，说明它忽略了命令的响应。</translation>
+    </message>
+    <message>
+        <source>Check the result of SET NX, not only its error. A nil or 0 reply means that the lock is held.</source>
+        <translation>检查 SET NX 的结果，而不只是检查错误。响应为 nil 或 0 表示锁已被持有。</translation>
+    </message>
+    <message>
+        <source>The acquisition writes its token although another client holds the lock.</source>
+        <translation>另一个客户端持有锁时，获取操作仍写入了自己的令牌。</translation>
+    </message>
+    <message>
+        <source>All clients use the same token, so a second client takes the held lock for its own.</source>
+        <translation>所有客户端使用相同的令牌，因此第二个客户端把已被持有的锁当成了自己的。</translation>
+    </message>
+    <message>
+        <source>The acquisition leaves no key on the server, because the key is never written or expires at once.</source>
+        <translation>获取操作没有在服务器上留下键：键从未写入，或立即过期。</translation>
+    </message>
+    <message>
+        <source>The lock admits more holders than it should.</source>
+        <translation>锁允许的持有者多于应有的数量。</translation>
+    </message>
+    <message>
+        <source>Count the holders and add the new one in one Lua script.</source>
+        <translation>在同一个 Lua 脚本中统计持有者并添加新的持有者。</translation>
+    </message>
+    <message>
+        <source>The lock admits fewer holders than it should.</source>
+        <translation>锁允许的持有者少于应有的数量。</translation>
+    </message>
+    <message>
+        <source>Refuse a client only if a writer holds the lock or every permit is taken.</source>
+        <translation>仅在写者持有锁或许可已用尽时拒绝客户端。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s release does not free the lock.</source>
+        <translation>持有者的释放操作没有释放锁。</translation>
+    </message>
+    <message>
+        <source>Release with the key and token of the acquisition, and check the comparison in the script.</source>
+        <translation>使用获取时的键和令牌来释放，并检查脚本中的比较。</translation>
+    </message>
+    <message>
+        <source>A client that has released the lock cannot acquire it again.</source>
+        <translation>已释放锁的客户端无法再次获取该锁。</translation>
+    </message>
+    <message>
+        <source>Reset the client&apos;s own state when it releases the lock.</source>
+        <translation>释放锁时重置客户端自身的状态。</translation>
+    </message>
+    <message>
+        <source>The release frees the lock, but reports a failure.</source>
+        <translation>释放操作释放了锁，却报告失败。</translation>
+    </message>
+    <message>
+        <source>Reply with &quot;ok&quot;: true after releasing a held lock.</source>
+        <translation>释放所持有的锁后，响应 &quot;ok&quot;: true。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL, so it is never freed after its holder crashes.</source>
+        <translation>锁没有 TTL，因此持有者崩溃后锁永远不会释放。</translation>
+    </message>
+    <message>
+        <source>The TTL is 1,000 times too long, because milliseconds are passed where Redis expects seconds.</source>
+        <translation>TTL 是应有值的 1000 倍，因为在 Redis 需要秒的地方传入了毫秒。</translation>
+    </message>
+    <message>
+        <source>Use PX or PEXPIRE for milliseconds, and EX or EXPIRE for seconds.</source>
+        <translation>毫秒使用 PX 或 PEXPIRE，秒使用 EX 或 EXPIRE。</translation>
+    </message>
+    <message>
+        <source>The lock ignores the requested TTL, and always sets about %1.</source>
+        <translation>锁忽略所请求的 TTL，总是设置约 %1。</translation>
+    </message>
+    <message>
+        <source>The lock outlasts its TTL: a request for one minute sets about %1.</source>
+        <translation>锁的存活时间超过其 TTL：请求一分钟，实际设置约 %1。</translation>
+    </message>
+    <message>
+        <source>The lock expires too early: a request for one minute sets about %1.</source>
+        <translation>锁过早过期：请求一分钟，实际设置约 %1。</translation>
+    </message>
+    <message>
+        <source>The renewal is refused although the client still holds the lock.</source>
+        <translation>客户端仍持有锁，续期却被拒绝。</translation>
+    </message>
+    <message>
+        <source>Renew with the key and token of the acquisition, and check how the code reads the reply.</source>
+        <translation>使用获取时的键和令牌来续期，并检查代码如何解读响应。</translation>
+    </message>
+    <message>
+        <source>The renewal releases the lock, and still reports success.</source>
+        <translation>续期操作释放了锁，却仍报告成功。</translation>
+    </message>
+    <message>
+        <source>The renewal reports success, but does not extend the lock&apos;s TTL.</source>
+        <translation>续期报告成功，但没有延长锁的 TTL。</translation>
+    </message>
+    <message>
+        <source>The renewal removes the TTL or makes it far too long, so a crashed holder blocks everybody.</source>
+        <translation>续期移除了 TTL 或使其过长，因此崩溃的持有者会阻塞所有客户端。</translation>
+    </message>
+    <message>
+        <source>Renew with PEXPIRE and the TTL in milliseconds.</source>
+        <translation>使用 PEXPIRE 和以毫秒为单位的 TTL 续期。</translation>
+    </message>
+    <message>
+        <source>A refused attempt changes the lock of the client that holds it.</source>
+        <translation>被拒绝的尝试改变了持有者的锁。</translation>
+    </message>
+    <message>
+        <source>Set the token and the TTL only if the key is absent, and clean up only your own token.</source>
+        <translation>仅在键不存在时设置令牌和 TTL，并且只清理自己的令牌。</translation>
+    </message>
+    <message>
+        <source>Every holder writes the same token, so a client cannot tell another client&apos;s lock from its own.</source>
+        <translation>所有持有者写入相同的令牌，因此客户端无法区分自己的锁和其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>The release does not check the token, so it removes another client&apos;s lock.</source>
+        <translation>释放操作不检查令牌，因此会删除其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>The renewal does not check the token, so it changes another client&apos;s lock.</source>
+        <translation>续期操作不检查令牌，因此会改变其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>The watchdog does not check the token, so it changes another client&apos;s lock.</source>
+        <translation>看门狗不检查令牌，因此会改变其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>The renewal reports success although the lock was lost, so the client continues without it.</source>
+        <translation>锁已丢失，续期却报告成功，因此客户端在没有锁的情况下继续运行。</translation>
+    </message>
+    <message>
+        <source>The renewal sets an expired lock again, so the holder never learns that another client held it in between.</source>
+        <translation>续期重新设置了已过期的锁，因此持有者无从得知其间有其他客户端持有过该锁。</translation>
+    </message>
+    <message>
+        <source>The watchdog sets an expired lock again, so the holder never learns that another client held it in between.</source>
+        <translation>看门狗重新设置了已过期的锁，因此持有者无从得知其间有其他客户端持有过该锁。</translation>
+    </message>
+    <message>
+        <source>The client takes a failed command for a successful acquisition.</source>
+        <translation>客户端把失败的命令当成了获取成功。</translation>
+    </message>
+    <message>
+        <source>Report success only after the server has confirmed it. After an error or a lost reply, the lock is not held.</source>
+        <translation>仅在服务器确认后报告成功。出错或响应丢失后，应视为未持有锁。</translation>
+    </message>
+    <message>
+        <source>The client takes a failed command for a successful renewal.</source>
+        <translation>客户端把失败的命令当成了续期成功。</translation>
+    </message>
+    <message>
+        <source>Report the error, and stop working before the last confirmed TTL elapses.</source>
+        <translation>报告错误，并在最后一次确认的 TTL 结束前停止工作。</translation>
+    </message>
+    <message>
+        <source>The release reports success although its command failed, so other clients wait until the lock expires.</source>
+        <translation>命令已失败，释放操作却报告成功，因此其他客户端要等到锁过期。</translation>
+    </message>
+    <message>
+        <source>Report the error, so that the caller can log it or try again.</source>
+        <translation>报告错误，以便调用方记录或重试。</translation>
+    </message>
+    <message>
+        <source>A release that failed cannot be repeated, so other clients wait until the lock expires.</source>
+        <translation>失败的释放操作无法重试，因此其他客户端要等到锁过期。</translation>
+    </message>
+    <message>
+        <source>Keep the token until the server has confirmed the release.</source>
+        <translation>在服务器确认释放之前保留令牌。</translation>
+    </message>
+    <message>
+        <source>After its connection is closed, the client never acquires a lock again.</source>
+        <translation>连接关闭后，客户端再也无法获取锁。</translation>
+    </message>
+    <message>
+        <source>Discard a failed connection, and open a new one for the next command.</source>
+        <translation>丢弃失败的连接，并为下一条命令建立新连接。</translation>
+    </message>
+    <message>
+        <source>The client does not load its scripts again after NOSCRIPT, so the lock stops working after a restart or failover.</source>
+        <translation>客户端在 NOSCRIPT 之后不重新加载脚本，因此重启或故障转移后锁无法再使用。</translation>
+    </message>
+    <message>
+        <source>After NOSCRIPT, send the script with EVAL.</source>
+        <translation>收到 NOSCRIPT 后，用 EVAL 发送脚本。</translation>
+    </message>
+    <message>
+        <source>The lock stops working when a minority of its masters is unreachable, although the others form a quorum.</source>
+        <translation>少数主节点不可达时锁就无法使用，尽管其余节点仍构成多数派。</translation>
+    </message>
+    <message>
+        <source>Count an error as one missing vote, and continue with the other masters.</source>
+        <translation>把错误计为缺少一票，并继续请求其他主节点。</translation>
+    </message>
+    <message>
+        <source>The client accepts the lock without a majority of all masters.</source>
+        <translation>客户端在未得到全部主节点中多数同意时就接受了锁。</translation>
+    </message>
+    <message>
+        <source>Require more than half of all configured masters, including unreachable ones.</source>
+        <translation>要求所有已配置的主节点（包括不可达的节点）中超过半数同意。</translation>
+    </message>
+    <message>
+        <source>The client accepts a quorum that took longer than the TTL, so it is granted a lock that has already expired.</source>
+        <translation>客户端接受了耗时超过 TTL 的多数派结果，因此得到的是已过期的锁。</translation>
+    </message>
+    <message>
+        <source>Subtract the elapsed time from the TTL, and fail if nothing is left.</source>
+        <translation>从 TTL 中减去已用时间；若没有剩余则判为失败。</translation>
+    </message>
+    <message>
+        <source>The acquisition checks the lock and writes it in separate commands, so two clients can both find it free.</source>
+        <translation>获取操作用不同的命令检查和写入锁，因此两个客户端可能都认为锁空闲。</translation>
+    </message>
+    <message>
+        <source>A later command of the acquisition does not check the token, so it changes another client&apos;s lock.</source>
+        <translation>获取操作的后续命令不检查令牌，因此会改变其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>The key and its TTL are set by separate commands, so a crash between them leaves a lock that never expires.</source>
+        <translation>键和 TTL 由不同的命令设置，因此在两者之间崩溃会留下永不过期的锁。</translation>
+    </message>
+    <message>
+        <source>Set the key and its TTL in one command, such as SET key token NX PX milliseconds.</source>
+        <translation>用一条命令同时设置键和 TTL，例如 SET key token NX PX milliseconds。</translation>
+    </message>
+    <message>
+        <source>A crash in the middle of an operation blocks other clients for much longer than the TTL.</source>
+        <translation>在操作中途崩溃会阻塞其他客户端，时间远超 TTL。</translation>
+    </message>
+    <message>
+        <source>Use the requested TTL in every command that writes a key.</source>
+        <translation>在每条写入键的命令中都使用所请求的 TTL。</translation>
+    </message>
+    <message>
+        <source>The release checks the token and deletes the key in separate commands, so it can delete the next holder&apos;s lock.</source>
+        <translation>释放操作用不同的命令检查令牌和删除键，因此可能删除下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>The renewal checks the token and sets the TTL in separate commands, so it can change the next holder&apos;s lock.</source>
+        <translation>续期操作用不同的命令检查令牌和设置 TTL，因此可能改变下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>The blocking acquisition reports success while another client still holds the lock.</source>
+        <translation>另一个客户端仍持有锁时，阻塞式获取就报告了成功。</translation>
+    </message>
+    <message>
+        <source>Report a failure when the wait ends without the lock.</source>
+        <translation>等待结束而未得到锁时，报告失败。</translation>
+    </message>
+    <message>
+        <source>The waiter does not acquire the lock after it is released.</source>
+        <translation>锁释放后，等待者没有获取到锁。</translation>
+    </message>
+    <message>
+        <source>The waiter does not notice that the lock has expired, because it only waits for a release.</source>
+        <translation>等待者只等待释放，因此没有察觉锁已过期。</translation>
+    </message>
+    <message>
+        <source>A client that has waited for longer than the TTL no longer acquires the lock when it is released.</source>
+        <translation>等待时间超过 TTL 的客户端在锁释放后无法再获取锁。</translation>
+    </message>
+    <message>
+        <source>The waiter reports success, but its lock has already expired or was never written.</source>
+        <translation>等待者报告成功，但它的锁已过期或从未写入。</translation>
+    </message>
+    <message>
+        <source>A second thread acquires a held lock, because the lock identifies its holder by process.</source>
+        <translation>锁按进程识别持有者，因此第二个线程获取了已被持有的锁。</translation>
+    </message>
+    <message>
+        <source>Threads share one token, so one thread releases another thread&apos;s lock.</source>
+        <translation>线程共用一个令牌，因此一个线程会释放另一个线程的锁。</translation>
+    </message>
+    <message>
+        <source>A thread&apos;s refused attempt replaces the token of the thread that holds the lock, which then cannot release it.</source>
+        <translation>一个线程被拒绝的尝试替换了持有锁的线程的令牌，导致后者无法释放锁。</translation>
+    </message>
+    <message>
+        <source>A release clears the shared token after the key is gone, which erases the token of a thread that has just acquired the lock.</source>
+        <translation>释放操作在键删除之后才清除共享的令牌，从而抹掉了刚获取锁的线程的令牌。</translation>
+    </message>
+    <message>
+        <source>A client could not acquire a free lock to begin this check.</source>
+        <translation>客户端无法获取空闲的锁，因此无法开始此项检查。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s lock is gone, although %1 still holds it.</source>
+        <translation>%1 的锁已消失，但 %1 仍在持有它。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s lock now has another token.</source>
+        <translation>%1 的锁现在带有另一个令牌。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s lock now expires at another time.</source>
+        <translation>%1 的锁的过期时间已改变。</translation>
+    </message>
+    <message>
+        <source>%1 acquires the lock.</source>
+        <translation>%1 获取了锁。</translation>
+    </message>
+    <message>
+        <source>%1 tries to acquire the lock, and reports an error.</source>
+        <translation>%1 尝试获取锁，并报告错误。</translation>
+    </message>
+    <message>
+        <source>%1 tries to acquire the lock, and is refused.</source>
+        <translation>%1 尝试获取锁，但被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 renews the lock, and reports success.</source>
+        <translation>%1 为锁续期，并报告成功。</translation>
+    </message>
+    <message>
+        <source>%1 tries to renew the lock, and reports an error.</source>
+        <translation>%1 尝试为锁续期，并报告错误。</translation>
+    </message>
+    <message>
+        <source>%1 tries to renew the lock, and reports it as lost.</source>
+        <translation>%1 尝试为锁续期，并报告锁已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock, and reports success.</source>
+        <translation>%1 释放锁，并报告成功。</translation>
+    </message>
+    <message>
+        <source>%1 tries to release the lock, and reports an error.</source>
+        <translation>%1 尝试释放锁，并报告错误。</translation>
+    </message>
+    <message>
+        <source>%1 tries to release the lock, and reports it as lost.</source>
+        <translation>%1 尝试释放锁，并报告锁已丢失。</translation>
+    </message>
+    <message>
+        <source>The adapter failed during this check, and was restarted: %1</source>
+        <translation>适配器在此项检查期间出错，已重新启动：%1</translation>
+    </message>
+    <message>
+        <source>The clients did not finish their steps within the lock&apos;s lifetime, even with longer TTLs. The machine may be overloaded.</source>
+        <translation>即使使用更长的 TTL，客户端也未能在锁的存活时间内完成各个步骤。机器可能负载过高。</translation>
+    </message>
+    <message>
+        <source>Checks: %1</source>
+        <translation>检查：%1</translation>
+    </message>
+    <message>
+        <source>A violation was expected, but none occurred.</source>
+        <translation>预期会出现违规，但实际没有发生。</translation>
+    </message>
+    <message>
+        <source>Verdict of the load: %1. Runs with violations: %2 of %3.</source>
+        <translation>负载的结论：%1。%3 次运行中有 %2 次出现违规。</translation>
+    </message>
+    <message>
+        <source>Both clients were inside the critical section at the same time.</source>
+        <translation>两个客户端同时处于临界区内。</translation>
+    </message>
+    <message>
+        <source>The second client overwrote an update that it had not read.</source>
+        <translation>第二个客户端覆盖了它未曾读取的更新。</translation>
+    </message>
+    <message>
+        <source>The second client deleted a lock held by the first client.</source>
+        <translation>第二个客户端删除了第一个客户端持有的锁。</translation>
+    </message>
+    <message>
+        <source>The second client extended a lock that it no longer held.</source>
+        <translation>第二个客户端在已不再持有锁的情况下为其续期。</translation>
+    </message>
+    <message>
+        <source>A new fencing token was not greater than a previously issued token.</source>
+        <translation>新的防护令牌不大于先前发放的令牌。</translation>
+    </message>
+    <message>
+        <source>An orphaned lock did not expire at the end of its lease.</source>
+        <translation>没有持有者的锁未在租约结束时过期。</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
+        <translation>一个客户端暂停了 %1，超过了锁的 TTL（%2）。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client paused for longer than the lock&apos;s TTL of %1. Use fencing tokens.</source>
+        <translation>一个客户端的暂停时间超过了锁的 TTL（%1）。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client kept working after its lease expired. Raise the TTL, or renew the lock.</source>
+        <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
+    </message>
+    <message>
+        <source>A client proceeded even though the server refused the lock request. Check the reply to the acquire command.</source>
+        <translation>一个客户端在加锁请求被服务器拒绝后仍继续执行。请检查加锁命令的响应。</translation>
+    </message>
+    <message>
+        <source>A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock and fencing tokens.</source>
+        <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client deleted another client&apos;s lock. Check the token and delete the key in a single script.</source>
+        <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除键。</translation>
+    </message>
+    <message>
+        <source>A client renewed a lock that it no longer held. Check the token and renew the lock in a single script.</source>
+        <translation>一个客户端为已不再持有的锁续期。请在同一个脚本中校验令牌并为锁续期。</translation>
+    </message>
+    <message>
+        <source>The server lost an active lock during a restart or failover. Use Redlock with persistence, or a consensus store.</source>
+        <translation>服务器在重启或故障转移期间丢失了仍在使用的锁。请使用开启持久化的 Redlock，或基于共识的存储。</translation>
+    </message>
+    <message>
+        <source>A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.</source>
+        <translation>锁没有 TTL，持有者退出后仍然存在。请用一条 SET NX PX 命令加锁。</translation>
+    </message>
+    <message>
+        <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
+        <translation>两个客户端获得了同一个锁。请确认代码检查了加锁命令的响应，并且只有持有者才能释放锁。</translation>
+    </message>
+    <message>
+        <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether the server is evicting keys.</source>
+        <translation>两个客户端获得了同一个锁。请保证加锁的原子性，并检查服务器是否在淘汰键。</translation>
+    </message>
+    <message>
+        <source>The cause could not be determined.</source>
+        <translation>无法确定原因。</translation>
+    </message>
+    <message>
+        <source>The lock was not tested, because no critical section was checked.</source>
+        <translation>没有检查任何临界区，因此该锁未经测试。</translation>
+    </message>
+    <message>
+        <source>The lock was not tested, because the run ended before any hold did. Run it for longer than the hold time of %1, or divide the TTL and the hold time by the same number.</source>
+        <translation>该锁未经测试，因为运行结束时还没有任何一次持有结束。请让运行时间长于 %1 的持有时间，或将 TTL 和持有时间除以同一个数。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 passed: no violations in %2 critical sections.</source>
+        <translation>
+            <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No valid order of operations can explain the lock service&apos;s replies.</source>
+        <translation>没有任何有效的操作顺序能解释锁服务的响应。</translation>
+    </message>
+    <message>
+        <source>The lock failed %1 of the %2 checks.</source>
+        <translation>该锁在 %2 项检查中有 %1 项失败。</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 项失败</translation>
+    </message>
+    <message>
+        <source>%1 passed</source>
+        <translation>%1 项通过</translation>
+    </message>
+    <message>
+        <source>%1 with a remark</source>
+        <translation>%1 项有备注</translation>
+    </message>
+    <message>
+        <source>%1 not tested</source>
+        <translation>%1 项未测试</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>FAILED</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>remark</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>原因：%1</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>修复：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -22634,18 +23847,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         <translation>防护令牌变小</translation>
     </message>
     <message>
-        <source>The second client overwrote an update that it had not read.</source>
-        <translation>第二个客户端覆盖了它未曾读取的更新。</translation>
-    </message>
-    <message>
-        <source>The second client deleted a lock held by the first client.</source>
-        <translation>第二个客户端删除了第一个客户端持有的锁。</translation>
-    </message>
-    <message>
-        <source>The second client extended a lock that it no longer held.</source>
-        <translation>第二个客户端在已不再持有锁的情况下为其续期。</translation>
-    </message>
-    <message>
         <source>Deleted by another client</source>
         <translation>被其他客户端删除</translation>
     </message>
@@ -22688,20 +23889,8 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
         </translation>
     </message>
     <message>
-        <source>A new fencing token was not greater than a previously issued token.</source>
-        <translation>新的防护令牌不大于先前发放的令牌。</translation>
-    </message>
-    <message>
-        <source>Both clients were inside the critical section at the same time.</source>
-        <translation>两个客户端同时处于临界区内。</translation>
-    </message>
-    <message>
         <source>A client renewed another client&apos;s lock because it did not check the token.</source>
         <translation>某个客户端未校验令牌，误为其他客户端的锁续期。</translation>
-    </message>
-    <message>
-        <source>An orphaned lock did not expire at the end of its lease.</source>
-        <translation>没有持有者的锁未在租约结束时过期。</translation>
     </message>
     <message>
         <source>The client resumed from a pause after its lease had expired.</source>
@@ -22801,6 +23990,38 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>&amp;Open the history</source>
         <translation>打开历史(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y as command</source>
+        <translation>复制为命令(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Test results (J&amp;Unit XML)…</source>
+        <translation>测试结果（JUnit XML）(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Copy the lockscope-cli command that runs these settings</source>
+        <translation>复制按这些设置运行的 lockscope-cli 命令</translation>
+    </message>
+    <message>
+        <source>Stop the current run before you test another lock.</source>
+        <translation>请先停止当前运行，再测试另一个锁。</translation>
+    </message>
+    <message>
+        <source>The form has the lock&apos;s timings. Click Start to test them.</source>
+        <translation>表单中已填入该锁的时间参数。点击“开始”进行测试。</translation>
+    </message>
+    <message>
+        <source>Enter the lock&apos;s TTL and hold time, and click Start.</source>
+        <translation>请输入锁的 TTL 和持有时间，然后点击“开始”。</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>命令已复制。</translation>
+    </message>
+    <message>
+        <source>JUnit XML (*.xml)</source>
+        <translation>JUnit XML (*.xml)</translation>
     </message>
 </context>
 <context>
@@ -22962,14 +24183,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Use the filter to narrow the list first.</source>
         <translation>请先使用筛选条件缩小列表范围。</translation>
-    </message>
-    <message>
-        <source>The matches are listed above</source>
-        <translation>匹配项已列在上方</translation>
-    </message>
-    <message>
-        <source>Click a match to open it.</source>
-        <translation>点击匹配项即可打开。</translation>
     </message>
 </context>
 <context>
@@ -23153,6 +24366,18 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>The holder changed after you selected the lock and is now %1. To release the lock, select the new holder.</source>
         <translation>您选择该锁之后，持有者已变为 %1。要释放该锁，请选择新持有者。</translation>
+    </message>
+    <message>
+        <source>Every holder writes the same token, so make sure that the holder has not changed.</source>
+        <translation>所有持有者写入的令牌都相同，请确认持有者没有变更。</translation>
+    </message>
+    <message>
+        <source>Alive?</source>
+        <translation>存活？</translation>
+    </message>
+    <message>
+        <source>Your selection did not include a holder, and the lock is now held by %1. To release the lock, select that holder.</source>
+        <translation>你的选择未包含持有者，该锁现在由 %1 持有。要释放该锁，请选择该持有者。</translation>
     </message>
 </context>
 <context>
@@ -24170,29 +25395,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     </message>
 </context>
 <context>
-    <name>lockscope::TreeControl</name>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Show in the table</source>
-        <translation>在表格中显示</translation>
-    </message>
-    <message>
-        <source>This is normal…</source>
-        <translation>这是正常的…</translation>
-    </message>
-    <message>
-        <source>Copy suggested commands</source>
-        <translation>复制建议的命令</translation>
-    </message>
-    <message>
-        <source>Release…</source>
-        <translation>释放…</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::TrendStrip</name>
     <message>
         <source>%1: %2</source>
@@ -24205,10 +25407,6 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Blocked clients</source>
         <translation>被阻塞的客户端</translation>
-    </message>
-    <message>
-        <source>Locks held</source>
-        <translation>持有的锁</translation>
     </message>
     <message>
         <source>Acquisitions</source>
@@ -24765,6 +25963,10 @@ The lab runs virtual clients that compete for the lock, injects the selected fau
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
     </message>
 </context>
 <context>
