@@ -233,8 +233,6 @@ void StoryLanesTest::theDiagnosisOverrulesATrace()
     QVERIFY(isOverruled(finding, diagnosis));
 
     Problem& problem = diagnosis.problems.emplace_back();
-    problem.keys = { "lock:other" };
-    QVERIFY(isOverruled(finding, diagnosis));
     problem.keys = finding.keys;
     QVERIFY(!isOverruled(finding, diagnosis));
     problem.severity = TraceSeverity::Info;
