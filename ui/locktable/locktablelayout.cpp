@@ -30,7 +30,7 @@ constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, L
 /// In a narrow table these are left out, in this order.
 constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, LockColumn::Owner };
 constexpr int squeezedCharacters = 8; // of key and token
-constexpr int readableCharacters = 36; // that key, holder and token need beyond their least widths
+constexpr int extraTextCharacters = 36; // that key, holder and token need beyond their least widths
 /// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
 constexpr quint8 knowsTokenColumn = 1;
 
@@ -335,7 +335,7 @@ void LockTableLayout::dropColumns()
         const int section = int(column);
         // The library matters less than a readable token and holder.
         const bool isLibrary = column == LockColumn::Family;
-        const int reserve = isLibrary ? readableCharacters * m_view->fontInfo().pixelSize() / 2 : 0;
+        const int reserve = isLibrary ? extraTextCharacters * m_view->fontInfo().pixelSize() / 2 : 0;
         const bool isKept = shortage() + reserve <= 0 && !(isLibrary && m_isFamilyRedundant);
         if (isKept || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
             continue;
