@@ -13,6 +13,7 @@
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "operations/typedconfirmation.h"
 #include "reports/audittext.h"
 
 #include <QCheckBox>
@@ -147,6 +148,14 @@ void RestoreDialog::offerElsewhere()
         m_elsewhere->show();
         growWindow(*this);
     });
+}
+
+void RestoreDialog::keyPressEvent(QKeyEvent* event)
+{
+    if (isConfirmationKey(*event))
+        m_restore->click();
+    else
+        EnterSafeDialog::keyPressEvent(event);
 }
 
 void RestoreDialog::restore()

@@ -21,13 +21,17 @@ class SentActs;
 class Session;
 
 /// Puts back what one entry has ended: looks first whether the key is free and what would be left of the lease, says
-/// so, and asks. An entry of another server may come here, too, but only if the operator says so. Enter never confirms.
+/// so, and asks. An entry of another server may come here, too, but only if the operator says so.
+/// Ctrl+Enter confirms, but Enter does not.
 class RestoreDialog final : public EnterSafeDialog {
     Q_OBJECT
 public:
     /// Once the deployment is gone it can only be closed.
     RestoreDialog(const Session& session, const AuditEntry& entry, QWidget* parent = nullptr);
     [[nodiscard]] MessageStrip* message() const { return m_message; }
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void build(const AuditEntry& entry);

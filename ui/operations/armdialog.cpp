@@ -6,6 +6,7 @@
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/deployment.h"
+#include "operations/typedconfirmation.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -61,6 +62,14 @@ void ArmDialog::build()
     auto* buttons = addParts(new QHBoxLayout, { boxStretch(), m_arm, m_cancel });
     addParts(new QVBoxLayout(this), { strip, explanation, form, m_message, buttons });
     m_reason->setFocus();
+}
+
+void ArmDialog::keyPressEvent(QKeyEvent* event)
+{
+    if (isConfirmationKey(*event))
+        m_arm->click();
+    else
+        EnterSafeDialog::keyPressEvent(event);
 }
 
 void ArmDialog::arm()

@@ -15,7 +15,8 @@ namespace lockscope {
 class Deployment;
 class MessageStrip;
 
-/// Asks why the writes of a production connection shall be armed and for how long, and arms them. Enter never confirms.
+/// Asks why the writes of a production connection shall be armed and for how long, and arms them.
+/// Ctrl+Enter confirms, but Enter does not.
 class ArmDialog final : public EnterSafeDialog {
     Q_OBJECT
 public:
@@ -23,6 +24,9 @@ public:
     ArmDialog(Deployment* deployment, QWidget* parent = nullptr);
 
     [[nodiscard]] QString reason() const;
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void build();

@@ -47,6 +47,7 @@ private Q_SLOTS:
     void restoreAsksAndActs();
     void anEntryOfAnotherServerComesHereOnlyIfWanted();
     void enterNeverRestores();
+    void controlEnterRestores();
     void aSilentServerIsAskedUntilItAnswers();
     void whatCannotComeBackIsGrey();
     void aReadOnlyConnectionRefuses();
@@ -342,6 +343,27 @@ void AuditWindowTest::enterNeverRestores()
     QTest::keyClick(button, Qt::Key_Return);
     QVERIFY(dialog->isVisible());
     QCOMPARE(deployment.restores().size(), 1);
+}
+
+void AuditWindowTest::controlEnterRestores()
+{
+    FakeDeployment deployment({});
+    RestoreResult possible;
+    possible.outcome = RestoreOutcome::Possible;
+    deployment.setRestoreResult(possible);
+    AuditEntry entry;
+    entry.id = 1;
+    entry.key = "lock:a";
+    Session session;
+    session.setDeployment(&deployment);
+    RestoreDialog dialog(session, entry);
+    dialog.show();
+
+    auto* reason = dialog.findChild<QLineEdit*>();
+    reason->setText(QStringLiteral("it was alive"));
+    QTRY_VERIFY(named<QPushButton>(dialog, QStringLiteral("Re&store"))->isEnabled());
+    QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier);
+    QTRY_VERIFY(!deployment.restores().last().planOnly);
 }
 
 void AuditWindowTest::whatCannotComeBackIsGrey()

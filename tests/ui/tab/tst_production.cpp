@@ -38,6 +38,7 @@ private Q_SLOTS:
     void otherConnectionsAreNot();
     void writesAreArmedThroughTheDialog();
     void enterDoesNotArm();
+    void controlEnterArms();
     void aFailedArmingIsTold();
     void theCountdownEndsByItself();
     void theEnvironmentIsRemembered();
@@ -133,6 +134,20 @@ void ProductionTest::enterDoesNotArm()
     QTest::keyClick(buttonIn(*dialog, QStringLiteral("Enable writes")), Qt::Key_Return);
     QVERIFY(dialog->isVisible());
     QVERIFY(fixture.fake->armings().isEmpty());
+}
+
+void ProductionTest::controlEnterArms()
+{
+    WindowFixture fixture(production(), false);
+    connectToProduction(fixture);
+    fixture.action(ActionId::ArmWrites)->trigger();
+    auto* reason = fixture.window.findChild<ArmDialog*>()->findChild<QLineEdit*>();
+    QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier); // without a reason, this does nothing
+
+    QTest::keyClicks(reason, QStringLiteral("INC-118"));
+    QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier);
+    QTRY_COMPARE(fixture.fake->armings().size(), 1);
+    QCOMPARE(fixture.fake->armings().first().reason, QStringLiteral("INC-118"));
 }
 
 void ProductionTest::aFailedArmingIsTold()
