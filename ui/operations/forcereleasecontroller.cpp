@@ -10,6 +10,9 @@
 #include "common/sessiontrace.h"
 #include "monitor/decisionfacts.h"
 
+#include <QSet>
+#include <QTimer>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -18,6 +21,8 @@ namespace {
 
 constexpr int maximumKeyCharacters = 80;
 constexpr qsizetype maximumKeys = 5;
+constexpr auto endedHoldsInterval = std::chrono::milliseconds(500);
+constexpr qsizetype mostEndedHoldReads = 100; // per interval
 
 QString keysText(const ReleaseReview& review)
 {
@@ -27,6 +32,28 @@ QString keysText(const ReleaseReview& review)
     if (review.count() > maximumKeys)
         keys.append(QStringLiteral("…"));
     return keys.join(QStringLiteral(", "));
+}
+
+/// A batch rereads only a few locks per second, so it would show an ended hold as held long after the list has dropped
+/// it. This reads each such lock once, out of turn, for as long as `dialog` exists.
+void rereadEndedHolds(LockRelease& release, const SessionTrace& trace, QObject* dialog)
+{
+    auto* timer = new QTimer(dialog);
+    QObject::connect(timer, &QTimer::timeout, &release, [&release, &trace, reread = QSet<qsizetype>()]() mutable {
+        if (release.step() != LockRelease::Step::Deciding)
+            return;
+
+        const qsizetype limit = reread.size() + mostEndedHoldReads;
+        for (qsizetype i = 0; i < release.review().count() && reread.size() < limit; ++i) {
+            const ReleaseCandidate& lock = release.review().at(i);
+            const bool isShownAsHeld = lock.look == ReleaseCandidate::Look::Same && lock.seen.id.isValid();
+            if (isShownAsHeld && !reread.contains(i) && !trace.latest(lock.seen)) {
+                reread.insert(i);
+                release.lookAt(i);
+            }
+        }
+    });
+    timer->start(endedHoldsInterval);
 }
 
 } // namespace
@@ -125,6 +152,8 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     if (geometry.isValid())
         m_dialog->setGeometry(geometry);
     listen(release, m_dialog);
+    if (release->review().count() > LockRelease::mostWeighed)
+        rereadEndedHolds(*release, m_session.trace(), m_dialog);
     connect(m_dialog, &QDialog::finished, this, [this, dialog = m_dialog.data()] {
         m_draftKey = dialog->review().at(0).seen.key;
         m_draftReason = dialog->review().finished() ? QString() : dialog->entries().order.reason;

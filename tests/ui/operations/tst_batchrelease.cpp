@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "common/sessiontrace.h"
 #include "common/style/theme.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/releaselist.h"
@@ -25,6 +26,7 @@ private Q_SLOTS:
     void theCountIsTyped_data();
     void theCountIsTyped();
     void handoversAreSkippedAndCounted();
+    void theDialogFollowsAHandoverInTheList();
     void stopLeavesTheRestAlone();
     void aUsersLimitCapsEachAction();
     void aClusterLosesAMasterHalfway();
@@ -206,6 +208,21 @@ void BatchReleaseTest::handoversAreSkippedAndCounted()
     QVERIFY(entries.constFirst().batch != 0);
     QCOMPARE(std::ranges::count(entries, entries.constFirst().batch, &AuditEntry::batch), entries.size());
     QVERIFY(AuditLog(m_live->auditFile()).verify());
+}
+
+void BatchReleaseTest::theDialogFollowsAHandoverInTheList()
+{
+    // The reads in turn would not reach the last of so many locks in time.
+    const auto listed = std::make_shared<QList<LockRecord>>(takeMany(700));
+    for (qsizetype i = 0; i < listed->size(); ++i)
+        (*listed)[i].id = { quint32(i), 1 };
+    m_live->session.trace().setLockFinder([listed](LockId id) { return &listed->at(id.slot); });
+    QVERIFY(m_live->open(*listed));
+    QVERIFY(!visibleText(m_live->dialog()).contains(u"new holder"));
+
+    listed->last().token = take(listed->constLast().key, "the-next-holder").token;
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(m_live->dialog()).contains(u"new holder"), releasePatience);
+    QVERIFY(visibleText(m_live->dialog()).contains(u"Type the count: 699"));
 }
 
 void BatchReleaseTest::stopLeavesTheRestAlone()
