@@ -101,6 +101,13 @@ void StressDirector::runChecks()
 {
     m_checks->check([this](const QList<LockCheck>& finished) {
         m_report.checks = finished;
+
+        // A lock that expired on time needs no TTL on its key: it keeps the expiry time in the value.
+        const auto provesExpiry
+            = [](const LockCheck& check) { return check.name == "ttl" && check.result == CheckResult::Passed; };
+        if (std::ranges::any_of(finished, provesExpiry))
+            m_report.habits.removeIf([](const LockHabit& habit) { return habit.kind == "no_ttl"; });
+
         m_report.checksElapsedMs = m_checks->elapsed().count();
         publish(StressProgress::Stage::Preparing);
         if (finished.size() == m_checksPlanned)

@@ -19,6 +19,15 @@ if has("script-hides-error"):
     DELETE = f"if not ({IS_MINE}) then return 0 end redis.pcall('DEL', KEYS[1]) return 1"
 RENEW = f"if not ({IS_MINE}) then return 0 end return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
 REVIVE = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 1 end " + RENEW
+if has("expiry-in-hash"):  # the key's own TTL only removes leftovers
+    IS_LIVE = """local time = redis.call('TIME') local now = time[1] * 1000 + math.floor(time[2] / 1000)
+    local owner, expiry = unpack(redis.call('HMGET', KEYS[1], 'owner', 'expiry'))
+    local live = owner and tonumber(expiry) > now """
+    WRITE = "redis.call('HSET', KEYS[1], 'owner', ARGV[1], 'expiry', now + ARGV[2]) return "
+    WRITE += "1" if has("no-ttl") else "redis.call('EXPIRE', KEYS[1], 3600)"
+    ENTER = IS_LIVE + "if live then return 0 end " + WRITE
+    RENEW = IS_LIVE + "if not live or owner ~= ARGV[1] then return 0 end " + WRITE
+    DELETE = IS_LIVE + "if owner ~= ARGV[1] then return 0 end return redis.call('DEL', KEYS[1])"
 local, output, loaded = threading.local(), threading.Lock(), set()
 shared = type("Shared", (), {})()
 
@@ -72,18 +81,29 @@ class Lock:
     def __init__(self, key, ttl):
         self.key = "library:" + key if has("own-prefix") else key
         self.ttl = (ttl // 1000 + 1) * 1000 if has("whole-seconds") else 7000 if has("own-ttl") else ttl
+        self.ttl = 3_600_000 if has("one-hour") else self.ttl
         self.token = "taken" if has("one-token") else str(os.getpid()) if has("process-token") else os.urandom(8).hex()
         self.renewals, self.done, self.since = 0, threading.Event(), time.monotonic()
 
     def take(self, port):
-        if has("hash"):
+        if has("hash") or has("expiry-in-hash"):
             return script(port, ENTER, self.key, self.token, self.ttl)
+        if has("deletes-expired"):
+            self.token = str(time.time() + self.ttl / 1000)
+            if call(port, "SETNX", self.key, self.token):
+                return True
+            is_expired = float(call(port, "GET", self.key) or "inf") < time.time()
+            return is_expired and call(port, "DEL", self.key) and call(port, "SETNX", self.key, self.token)
         if has("get-then-set"):
             return call(port, "GET", self.key) is None and call(port, "SET", self.key, self.token, "PX", self.ttl)
         if has("ttl-later"):
             return call(port, "SETNX", self.key, self.token) and script(port, RENEW, self.key, self.token, self.ttl)
         expiry = [] if has("no-ttl") else ["EX" if has("wrong-unit") else "PX", self.ttl]
+        if has("side-keys"):
+            script(port, "redis.call('INCR', KEYS[1]) return redis.call('EXPIRE', KEYS[1], 3600)", "fence:" + self.key)
         taken = call(port, "SET", self.key, self.token, *([] if has("no-nx") else ["NX"]), *expiry)
+        if taken and has("side-keys"):
+            call(port, "SET", self.key + ":holder", f"process {os.getpid()}", *expiry)
         if not taken and has("refusal-renews"):
             call(port, "PEXPIRE", self.key, self.ttl)
         return (taken or has("ignores-reply")) and not has("never-acquires")
@@ -93,6 +113,8 @@ class Lock:
         try:
             taken = majority(self.take)
         except OSError:
+            if has("error-deletes"):
+                call(ports[0], "DEL", self.key)
             if has("error-acquires"):
                 return True
             raise

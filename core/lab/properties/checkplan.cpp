@@ -11,6 +11,8 @@ namespace {
 
 /// A lock with a fixed TTL beyond this takes too long to expire.
 constexpr Milliseconds longestAwaitedTtl { 5000 };
+/// What replacing an expired value may add to an acquisition: reading it, deleting it, and trying again.
+constexpr int takeoverCommands = 3;
 
 /// Each add function appends checks. The helpers apply to the check that was appended last.
 class CheckPlanner {
@@ -173,6 +175,9 @@ void CheckPlanner::addInterruptions()
         { "ttl", "refused_attempt" });
     for (const StopPoint point : points(m_profile.acquireCommands))
         trial(m_short, schedules::interruptedAcquisition, point);
+    const bool keyOutlivesLease = !m_profile.hasRequestedTtl && !m_profile.fixedTtl;
+    for (int command = 1; keyOutlivesLease && command < m_profile.acquireCommands + takeoverCommands; ++command)
+        trial({ Ttl::Short, Ttl::Short, Ttl::Short }, schedules::interruptedTakeover, command);
 
     check("interrupted_renewal", StressText::tr("A renewal can be interrupted at any point"),
         { "ttl", "renewal", "late_renewal" });
@@ -194,6 +199,8 @@ void CheckPlanner::addErrors()
     for (int command = 0; command < m_profile.acquireCommands; ++command)
         trial(m_long, schedules::failedAcquisition, Failure::ErrorReply, command, false);
     trial(m_long, schedules::failedAcquisition, Failure::RefusedWrites, 0, false);
+    for (const Failure failure : { Failure::ErrorReply, Failure::LostCommand })
+        trial(m_long, schedules::cleanupAfterFailure, failure);
 
     check("renewal_error", StressText::tr("An error or a lost command is not taken for a renewal"), { "renewal" });
     skipWithoutRenewal();

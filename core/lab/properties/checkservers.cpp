@@ -11,6 +11,7 @@ namespace {
 constexpr Milliseconds checkServerTimeout { 60'000 };
 
 // ARGV: the tag, whether to shorten TTLs, and the fallback keys. Returns name, type, TTL, expiry time and parts by key.
+// A hash's value may be the token. Numbers are left out, because they count reentries or waiters.
 constexpr char readLockKeysScript[] = R"(local names = redis.call('KEYS', '*' .. ARGV[1] .. '*')
 if #names == 0 then names = { unpack(ARGV, 3) } end
 table.sort(names)
@@ -18,7 +19,9 @@ local keys = {}
 for _, name in ipairs(names) do
     local kind, parts = redis.call('TYPE', name).ok, {}
     if kind == 'string' then parts = { redis.call('GET', name) }
-    elseif kind == 'hash' then parts = redis.call('HKEYS', name)
+    elseif kind == 'hash' then
+        local flat = redis.call('HGETALL', name)
+        for i = 1, #flat, 2 do parts[#parts + 1] = flat[i] .. ' ' .. (tonumber(flat[i + 1]) and '' or flat[i + 1]) end
     elseif kind == 'set' then parts = redis.call('SMEMBERS', name)
     elseif kind == 'zset' then
         local flat = redis.call('ZRANGE', name, 0, -1, 'WITHSCORES')

@@ -116,6 +116,26 @@ Task<> failedAcquisition(Trial& trial, Failure failure, int command, bool isHeld
     co_await trial.convict(Mistake::ErrorTakenForLock);
 }
 
+Task<> cleanupAfterFailure(Trial& trial, Failure failure)
+{
+    // A lock that an ordinary refusal harms has a different mistake, which another check reports.
+    const Tenure tenure = co_await hold(trial, B);
+    co_await trial.perform(A, Acquire);
+    trial.forgetLastStep();
+    const KeySnapshot refused = co_await trial.readKeys();
+    if (tenure.keys.harmIn(refused) != LockHarm::None)
+        co_return;
+
+    StepProxy& proxy = trial.proxy(A);
+    proxy.failFrom(0, failure);
+    trial.noteFault(A, commandFailureText(failure));
+    const LockCallPtr attempt = trial.begin(A, Acquire);
+    const auto isStruck = [&] { return attempt->reply || proxy.log().size() > attempt->firstCommand; };
+    co_await trial.waitUntil(isStruck, SteadyTime::max());
+    proxy.heal();
+    co_await requireUnharmed(trial, tenure, attempt, Mistake::CleanupHarmsHolder);
+}
+
 Task<> failedRenewal(Trial& trial, Failure failure, int command)
 {
     const LockCallPtr grant = co_await acquireFree(trial, A);

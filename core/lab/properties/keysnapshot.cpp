@@ -12,6 +12,22 @@ namespace {
 /// Before Redis 7, an expiry time is the sum of two readings.
 constexpr qint64 expiryToleranceMs = 10;
 
+bool holdsOnlyAnInteger(const SnapshotKey& key)
+{
+    bool isInteger = false;
+    key.parts.value(0).toLongLong(&isInteger);
+    return key.type == "string" && isInteger;
+}
+
+/// Whether `key` only accompanies the key with the token, as a fencing counter or a note about the holder does.
+bool accompaniesTokenKey(const SnapshotKey& key, const SnapshotKey& other)
+{
+    const bool isTokenKey = other.ttlMs >= 0 && !other.parts.isEmpty() && !holdsOnlyAnInteger(other);
+    if (!isTokenKey || other.server != key.server || other.name.startsWith(key.name))
+        return false;
+    return key.name.startsWith(other.name) || holdsOnlyAnInteger(key);
+}
+
 LockHarm harmToKey(const SnapshotKey& held, const SnapshotKey* later)
 {
     if (!later)
@@ -82,7 +98,8 @@ LockHarm KeySnapshot::harmIn(const KeySnapshot& later) const
     LockHarm harm = LockHarm::Unknown;
     for (const SnapshotKey& key : keys) {
         const bool mayHaveExpired = key.ttlMs >= 0 && later.receivedAt >= requestedAt + Milliseconds(key.ttlMs - 1);
-        if (mayHaveExpired)
+        const auto isItsTokenKey = [&key](const SnapshotKey& other) { return accompaniesTokenKey(key, other); };
+        if (mayHaveExpired || std::ranges::any_of(keys, isItsTokenKey))
             continue;
         harm = harmToKey(key, later.find(key));
         if (harm != LockHarm::None)

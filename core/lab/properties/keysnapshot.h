@@ -16,7 +16,7 @@ struct SnapshotKey {
     QByteArray type; ///< as TYPE replies
     qint64 ttlMs = -1; ///< -1: none
     qint64 expiresAtMs = -1; ///< by the server's clock; -1: never
-    QByteArrayList parts; ///< a string's value, a hash's fields, or a set's members with any scores
+    QByteArrayList parts; ///< a string's value, a hash's fields with any text values, or members with any scores
     friend bool operator==(const SnapshotKey& a, const SnapshotKey& b)
     {
         return a.server == b.server && a.name == b.name && a.expiresAtMs == b.expiresAtMs && a.parts == b.parts;

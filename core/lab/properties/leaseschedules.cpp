@@ -95,7 +95,8 @@ Task<> requireRenewedLock(Trial& trial, LockCallPtr extension, bool isUnchanged)
     const bool isKnownToExtend = trial.profile().renewal->isExtended;
     const LockCallPtr rival = co_await trial.perform(B, Acquire);
     if (!rival->isYes()) {
-        if (isUnchanged && !isKnownToExtend && trial.profile().renewal->hadTtl)
+        const bool expiresWithKey = trial.profile().hasRequestedTtl || trial.profile().fixedTtl;
+        if (isUnchanged && !isKnownToExtend && trial.profile().renewal->hadTtl && expiresWithKey)
             co_await trial.convict(Mistake::RenewalHasNoEffect);
         co_return;
     }
@@ -148,7 +149,9 @@ Task<> lifetime(Trial& trial)
 
     const Tenure first = co_await hold(trial, A);
     const bool isMeasurable = first.keys.receivedAt - first.grant->sentAt < measured / 2;
-    if (isSuspect && isMeasurable && first.keys.hasTtl(measured, first.grant->sentAt))
+    const bool hasOwnTtl = isSuspect && isMeasurable && first.keys.hasTtl(measured, first.grant->sentAt);
+    const bool mayOnlyCleanUp = measured > longCheckTtl;
+    if (hasOwnTtl && !mayOnlyCleanUp)
         co_await trial.convict(Mistake::TtlIgnored, durationText(measured));
     pauseHolder(trial);
 
@@ -164,8 +167,10 @@ Task<> lifetime(Trial& trial)
 
     const Tenure second = co_await outliveHolder(trial);
     const bool isLate = second.lastRefusalAt > first.grant->repliedAt + ttl * 7 / 4;
-    if (second.grant->isYes() && !(isLate && isSuspect && measured > longCheckTtl))
+    if (second.grant->isYes() && (hasOwnTtl || !(isLate && isSuspect && mayOnlyCleanUp)))
         co_return;
+    if (hasOwnTtl)
+        co_await trial.convict(Mistake::TtlIgnored, durationText(measured));
 
     const KeySnapshot left = co_await trial.readKeys();
     const bool isStuckForGood = !left.keys.isEmpty() && !left.longestTtl();
@@ -310,6 +315,32 @@ Task<> interruptedAcquisition(Trial& trial, StopPoint point)
     co_await requireUnharmed(trial, tenure, attempt, mistake);
     if (wasFree && attempt->isYes())
         co_await trial.convict(Mistake::AcquisitionNotAtomic);
+}
+
+// Only two grants prove a mistake here: in the GETSET algorithm, the loser harmlessly overwrites the winner's value.
+Task<> interruptedTakeover(Trial& trial, int command)
+{
+    co_await acquireFree(trial, C);
+    trial.freeze(C);
+    trial.noteFault(C, StressText::tr("%1 pauses."));
+    co_await trial.sleep(trial.ttl(C) + expiryRounding);
+    trial.noteWait(StressText::tr("The TTL elapses."));
+
+    const StopPoint point { command, false };
+    trial.proxy(A).stopAt(point, StepProxy::Scope::Client);
+    const LockCallPtr attempt = trial.begin(A, Acquire);
+    const bool isInterrupted = co_await interrupt(trial, attempt, point);
+    if (!isInterrupted)
+        co_return;
+
+    const LockCallPtr rival = co_await trial.perform(B, Acquire);
+    trial.thaw(A);
+    trial.noteFault(A, StressText::tr("%1 resumes."));
+    co_await trial.finish(attempt);
+    if (!rival->isYes() || !attempt->isYes())
+        co_return;
+    co_await requireWithinLease(trial, attempt);
+    co_await trial.convict(Mistake::TakeoverNotAtomic);
 }
 
 Task<> interruptedHolder(Trial& trial, LockPhase phase, StopPoint point)

@@ -143,6 +143,12 @@ constexpr MistakeEntry mistakeEntries[] {
         QT_TRANSLATE_NOOP("lockscope::Stress",
             "Report success only after the server has confirmed it. After an error or a lost reply, the lock is not "
             "held.") },
+    { Mistake::CleanupHarmsHolder,
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "After an error, the acquisition cleans up without checking the token, so it removes another client's "
+            "lock."),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Stress", "After an error, delete the key only if it has your own token, or let it expire.") },
     { Mistake::ErrorTakenForRenewal,
         QT_TRANSLATE_NOOP("lockscope::Stress", "The client takes a failed command for a successful renewal."),
         QT_TRANSLATE_NOOP(
@@ -185,6 +191,12 @@ constexpr MistakeEntry mistakeEntries[] {
             "The acquisition checks the lock and writes it in separate commands, so two clients can both find it "
             "free."),
         atomicAcquisitionFix },
+    { Mistake::TakeoverNotAtomic,
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "The acquisition checks and replaces an expired lock in separate commands, so two clients can both take it "
+            "over."),
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "Acquire with SET NX PX, so that Redis expires the lock, or check and replace it in one Lua script.") },
     { Mistake::ResumedAcquisitionHarms,
         QT_TRANSLATE_NOOP("lockscope::Stress",
             "A later command of the acquisition does not check the token, so it changes another client's lock."),

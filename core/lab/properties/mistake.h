@@ -39,6 +39,7 @@ enum class Mistake : quint8 {
     WatchdogRevivesLock,
 
     ErrorTakenForLock,
+    CleanupHarmsHolder,
     ErrorTakenForRenewal,
     ReleaseHidesError,
     ReleaseNotRepeatable,
@@ -49,6 +50,7 @@ enum class Mistake : quint8 {
     IgnoresElapsedTime,
 
     AcquisitionNotAtomic,
+    TakeoverNotAtomic,
     ResumedAcquisitionHarms,
     TtlSetSeparately,
     CrashBlocksLonger,

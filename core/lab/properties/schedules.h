@@ -25,12 +25,16 @@ Task<> nonHolder(Trial& trial, LockPhase phase);
 Task<> formerHolder(Trial& trial, LockPhase phase);
 Task<> lostLock(Trial& trial);
 Task<> interruptedAcquisition(Trial& trial, StopPoint point);
+/// C's lock expires but stays in Redis. A is stopped before that command of its acquisition, and B tries too.
+Task<> interruptedTakeover(Trial& trial, int command);
 /// `phase` is a renewal or a release.
 Task<> interruptedHolder(Trial& trial, LockPhase phase, StopPoint point);
 
 // faultschedules.cpp
 
 Task<> failedAcquisition(Trial& trial, StepProxy::Failure failure, int command, bool isHeld);
+/// B holds the lock. Only the first command of A's attempt fails, so any cleanup reaches the server.
+Task<> cleanupAfterFailure(Trial& trial, StepProxy::Failure failure);
 Task<> failedRenewal(Trial& trial, StepProxy::Failure failure, int command);
 Task<> failedRelease(Trial& trial, StepProxy::Failure failure);
 Task<> closedConnection(Trial& trial);

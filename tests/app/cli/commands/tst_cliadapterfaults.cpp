@@ -22,6 +22,7 @@ private Q_SLOTS:
     void aPauseStopsTheWatchdogToo();
     void aCrashKillsTheWatchdogAndTheClientReturns();
     void aCrashExposesALockWithoutTtl();
+    void anExpiryTimeInTheValueIsNoHabit();
     void networkFaultsGiveUnknownOutcomes_data();
     void networkFaultsGiveUnknownOutcomes();
     void aKilledLabLeavesNoProcess();
@@ -77,6 +78,15 @@ void CliAdapterFaultsTest::aCrashExposesALockWithoutTtl()
     const QJsonObject report = result.json();
     QCOMPARE(report[u"violations"][0][u"kind"].toString(), u"orphan");
     QCOMPARE(report[u"habits"][0][u"kind"].toString(), u"no_ttl");
+}
+
+void CliAdapterFaultsTest::anExpiryTimeInTheValueIsNoHabit()
+{
+    const QStringList adapter { testPython(), QStringLiteral("-S"), sourceDir("/tests/support/quirkylock.py"),
+        QStringLiteral("expiry-in-hash"), QStringLiteral("no-ttl"), QStringLiteral("silent-extend") };
+    const CliResult result
+        = m_cli->stress(QStringLiteral("--uri sandbox: --json --clients 2 --sections 5 --fail-on-findings"), adapter);
+    QVERIFY2(result.status == 0, result.out.constData());
 }
 
 void CliAdapterFaultsTest::networkFaultsGiveUnknownOutcomes_data()

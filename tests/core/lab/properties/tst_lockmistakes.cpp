@@ -30,6 +30,8 @@ void LockMistakesTest::mistakesAreNamed_data()
     addLock("keeps-lock", { { "release", ReleaseKeepsLock } });
     addLock("own-ttl refusal-renews hides-error",
         { { "ttl", TtlIgnored }, { "refused_attempt", AttemptHarmsHolder }, { "release_error", ReleaseHidesError } });
+    addLock("one-hour error-deletes", { { "ttl", TtlIgnored }, { "acquire_error", CleanupHarmsHolder } });
+    addLock("deletes-expired silent-extend", { { "interrupted_acquire", TakeoverNotAtomic } });
     addLock("wrong-unit error-acquires loads-once",
         { { "ttl", TtlInWrongUnit }, { "acquire_error", ErrorTakenForLock }, { "noscript", NeverReloadsScripts } });
     addLock("blind-release blind-renewal get-then-set error-renews wait barges-in",

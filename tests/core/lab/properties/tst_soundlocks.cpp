@@ -10,6 +10,8 @@ class SoundLocksTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { SKIP_WITHOUT(testPython()); }
     void peculiaritiesAreNoMistakes();
+    void aKeyMayOutliveItsLease();
+    void sideKeysAreNotTheLock();
     void anAdapterThatExitsIsRestarted();
 };
 
@@ -20,6 +22,20 @@ void SoundLocksTest::peculiaritiesAreNoMistakes()
         compareFindings(checks, {});
         QCOMPARE(untestedNames(checks), "minority_down majority slow_quorum");
     }
+}
+
+void SoundLocksTest::aKeyMayOutliveItsLease()
+{
+    const QList<LockCheck> checks = runChecks(quirkyConfig(QStringLiteral("expiry-in-hash"), 1));
+    compareFindings(checks, {});
+    QCOMPARE(untestedNames(checks), "minority_down majority slow_quorum waiter long_wait threads");
+}
+
+void SoundLocksTest::sideKeysAreNotTheLock()
+{
+    const QList<LockCheck> checks = runChecks(quirkyConfig(QStringLiteral("side-keys"), 1));
+    compareFindings(checks, {});
+    QCOMPARE(untestedNames(checks), "minority_down majority slow_quorum waiter long_wait threads");
 }
 
 void SoundLocksTest::anAdapterThatExitsIsRestarted()
