@@ -118,6 +118,9 @@ class Lock:
             if has("error-acquires"):
                 return True
             raise
+        if taken and has("times-from-start") and time.monotonic() - self.since >= self.ttl / 1000 * 0.9:
+            majority(self.delete)
+            raise OSError("the lock has expired")
         if taken and (has("ignores-time") or time.monotonic() - start < self.ttl / 1000 * 0.99):
             return True
         if taken or len(ports) > 1:

@@ -108,10 +108,17 @@ Task<> waiterAfterExpiry(Trial& trial)
     trial.freeze(A);
     trial.noteFault(A, StressText::tr("%1 pauses."));
 
+    // B should wait for less than its TTL, because a failure after a longer wait is a different mistake.
+    co_await trial.sleepUntil(grant->sentAt + trial.ttl(A) / 2);
     const LockCallPtr waiter = co_await beginWaiting(trial, wait);
     co_await trial.sleepUntil(grant->sentAt + trial.ttl(A) * 3 / 4);
     co_await requireStillWaiting(trial, waiter, grant);
     trial.noteWait(StressText::tr("The TTL elapses."));
+
+    const auto hasReplied = [&waiter] { return waiter->reply.has_value(); };
+    const bool isOver = co_await trial.waitUntil(hasReplied, waiter->sentAt + 2 * trial.ttl(B));
+    if (isOver && !waiter->isYes())
+        co_await requireWithinLease(trial, waiter);
     co_await requireGrant(trial, waiter, wait, Mistake::WaiterMissesExpiry);
 }
 

@@ -31,6 +31,7 @@ void LockMistakesTest::mistakesAreNamed_data()
     addLock("own-ttl refusal-renews hides-error",
         { { "ttl", TtlIgnored }, { "refused_attempt", AttemptHarmsHolder }, { "release_error", ReleaseHidesError } });
     addLock("one-hour error-deletes", { { "ttl", TtlIgnored }, { "acquire_error", CleanupHarmsHolder } });
+    addLock("wait times-from-start", { { "long_wait", WaiterFailsAfterLongWait } });
     addLock("deletes-expired silent-extend", { { "interrupted_acquire", TakeoverNotAtomic } });
     addLock("wrong-unit error-acquires loads-once",
         { { "ttl", TtlInWrongUnit }, { "acquire_error", ErrorTakenForLock }, { "noscript", NeverReloadsScripts } });
