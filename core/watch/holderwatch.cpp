@@ -155,8 +155,11 @@ bool HolderWatch::follow(const ClientIndex& clients)
     const SteadyTime now = m_readAt;
     m_joins.removeIf([this](const auto& entry) {
         const LockStore::Slot* slot = m_tracker.store().find(entry.key());
-        return !slot || !m_tracker.owns(*slot) || !slot->record().hasToken
-            || slot->record().token != entry.value().token;
+        if (!slot || !m_tracker.owns(*slot) || !slot->record().hasToken || slot->record().token != entry.value().token)
+            return true;
+        // The tracker forgets the connections to a former server process. Their absence here proves nothing.
+        const LockDoubts* doubts = slot->record().extras->doubts.get();
+        return entry.value().found.link != HolderLink::Unknown && doubts && doubts->isLinkUnobserved();
     });
     for (auto it = m_joins.begin(); it != m_joins.end(); ++it) {
         Join& join = it.value();

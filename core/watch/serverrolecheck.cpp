@@ -71,6 +71,8 @@ void ServerRoleCheck::compareWithLast(const QByteArray& runId)
     if (last.isEmpty() || last == runId)
         return;
     expectLoss(LossCause::Restart);
+    // A restart closes every connection, and a working holder may not reconnect until its next command.
+    m_tracker.forgetHolderLinks();
 }
 
 void ServerRoleCheck::noteDatabases()

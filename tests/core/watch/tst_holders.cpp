@@ -22,6 +22,7 @@ class TestHolders : public QObject {
 private Q_SLOTS:
     void aHolderThatStopsRenewing();
     void aConnectionThatGoesAway();
+    void aServerRestartProvesNoHolderGone();
     void anotherNodesLocksAreNotJudged();
     void withoutTheRightToListClients();
 };
@@ -80,6 +81,36 @@ void TestHolders::aConnectionThatGoesAway()
     QTRY_COMPARE_WITH_TIMEOUT(
         suspicionsOf(*fixture.lock("lock:job")).front().kind, SuspicionKind::RenewedWithoutHolder, patienceMs);
     QVERIFY2(!fixture.lock("lock:other")->extras->doubts, "who was never seen is not said to be gone");
+}
+
+void TestHolders::aServerRestartProvesNoHolderGone()
+{
+    WatchFixture fixture;
+    const auto takeAs = [&fixture](const QByteArray& name) {
+        auto client = std::make_unique<BlockingClient>(fixture.server().socketPath());
+        client->run({ "CLIENT", "SETNAME", name });
+        client->run({ "SET", "lock:" + name, name + ":4711:99" });
+        return client;
+    };
+    const auto link = [&fixture](const char* key) {
+        const LockRecord* lock = fixture.lock(key);
+        return lock && lock->extras->doubts ? lock->extras->doubts->link : HolderLink::Unknown;
+    };
+    const auto holder = takeAs("worker-7");
+    fixture.watch();
+    QTRY_COMPARE_WITH_TIMEOUT(link("lock:worker-7"), HolderLink::Connected, patienceMs);
+
+    fixture.server().kill();
+    QVERIFY(fixture.server().restart());
+    BlockingClient(fixture.server().socketPath()).run({ "SET", "lock:worker-7", "worker-7:4711:99" }); // as persisted
+
+    // Once a later holder is gone, enough client lists have been read.
+    auto later = takeAs("worker-8");
+    QTRY_COMPARE_WITH_TIMEOUT(link("lock:worker-8"), HolderLink::Connected, patienceMs);
+    later.reset();
+    QTRY_COMPARE_WITH_TIMEOUT(link("lock:worker-8"), HolderLink::Gone, patienceMs);
+    QVERIFY(fixture.lock("lock:worker-7"));
+    QCOMPARE(link("lock:worker-7"), HolderLink::Unknown);
 }
 
 // Two nodes of a cluster, with one table: the client closes its connection to the one and keeps that to the other.
