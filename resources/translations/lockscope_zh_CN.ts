@@ -8595,8 +8595,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>正在观察 %1</translation>
     </message>
     <message>
-        <source>check a lock for mistakes, and test it under load and faults</source>
-        <translation>检查锁是否有错误，并在负载和故障下测试它</translation>
+        <source>check a lock for mistakes, and test it under load</source>
+        <translation>检查锁是否有错误，并在负载下测试它</translation>
     </message>
     <message>
         <source>observe this lock&apos;s group without writing, test its TTL and hold times on a sandbox, and propose a TTL</source>

@@ -75,7 +75,7 @@ private:
 
 StressCommand::StressCommand()
     : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--adapter -- COMMAND...]",
-        Cli::tr("check a lock for mistakes, and test it under load and faults"),
+        Cli::tr("check a lock for mistakes, and test it under load"),
         { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
               Cli::tr("run the test on a temporary, isolated server") },
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
