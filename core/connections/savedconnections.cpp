@@ -442,13 +442,6 @@ const SavedConnection* SavedConnections::byId(const QString& id) const
     return index < 0 ? nullptr : &connections[index];
 }
 
-const SavedConnection* SavedConnections::byUris(const QStringList& uris) const
-{
-    const auto found = std::find_if(connections.cbegin(), connections.cend(),
-        [&uris](const SavedConnection& connection) { return connection.uris() == uris; });
-    return found == connections.cend() ? nullptr : &*found;
-}
-
 Result<SavedConnection> SavedConnections::find(const QString& name) const
 {
     QList<SavedConnection> found;

@@ -86,7 +86,6 @@ struct SavedConnections {
     bool heldSecrets = false;
 
     [[nodiscard]] const SavedConnection* byId(const QString& id) const; ///< null: none
-    [[nodiscard]] const SavedConnection* byUris(const QStringList& uris) const; ///< null: none
     /// By name, or by `GROUP/NAME` where a name stands twice. Errors: Usage, naming what there is.
     [[nodiscard]] Result<SavedConnection> find(const QString& name) const;
     [[nodiscard]] QStringList groups() const; ///< sorted, each once

@@ -23743,6 +23743,22 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>Fix: %1</source>
         <translation>修复：%1</translation>
     </message>
+    <message>
+        <source>After an error, the acquisition cleans up without checking the token, so it removes another client&apos;s lock.</source>
+        <translation>获取出错后，清理时未检查令牌，因此会删除其他客户端的锁。</translation>
+    </message>
+    <message>
+        <source>After an error, delete the key only if it has your own token, or let it expire.</source>
+        <translation>出错后，仅当键中是自己的令牌时才删除它，否则让它过期。</translation>
+    </message>
+    <message>
+        <source>The acquisition checks and replaces an expired lock in separate commands, so two clients can both take it over.</source>
+        <translation>获取操作用不同的命令检查并替换已过期的锁，因此两个客户端可能同时接管它。</translation>
+    </message>
+    <message>
+        <source>Acquire with SET NX PX, so that Redis expires the lock, or check and replace it in one Lua script.</source>
+        <translation>使用 SET NX PX 获取锁，让 Redis 使其过期；或在一个 Lua 脚本中检查并替换它。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>

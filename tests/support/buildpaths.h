@@ -5,8 +5,8 @@
 
 namespace lockscope {
 
-// Absolute paths of this checkout; callable from any thread. Only buildpaths.cpp is compiled with them, so that the compiler cache
-// can share every other object file between checkouts.
+// Absolute paths of this checkout; callable from any thread. Only buildpaths.cpp is compiled with them, so that the
+// compiler cache can share every other object file between checkouts.
 
 /// The top folder of the sources, followed by `suffix`, which is empty or starts with a slash.
 [[nodiscard]] QString sourceDir(const char* suffix = "");

@@ -41,7 +41,7 @@ struct StoryEvent {
     QString other {}; ///< see StoryStep; for an overlap, the client that held the lock meanwhile
     qint64 ttlMs = 0; ///< that the client set; 0 if unknown or none
     qint64 overlapMs = 0; ///< for how long `client` and `other` both relied on the lock until this step; else 0
-    quint64 tokenId = 0; ///< traceTokenId() of an acquisition that a trace saw; else 0. Not stored
+    quint64 tokenId = 0; ///< traceTokenId() of the hold that a traced step concerns; else 0. Not stored
     bool hasOtherClients = false; ///< not all repetitions came from `client`
     bool isCertain = true; ///< false: inferred
     bool isTraced = false; ///< from MONITOR, which alone shows refusals and late clients
