@@ -146,15 +146,16 @@ def main() -> int:
     flags = compile_flags(build)
     units = batches(files)
     print(f"lint.sh: clang-tidy and clazy on {len(files)} files in {len(units)} batches", flush=True)
+    results = []
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(lambda unit: check_unless_passed(build, flags, unit), units))
+        for result in pool.map(lambda unit: check_unless_passed(build, flags, unit), units):
+            results.append(result)
+            for line in dict.fromkeys(result or []):
+                print(line, flush=True)
     PassedChecks().remove_unused()
 
     print(f"lint.sh: {results.count(None)} of {len(units)} batches were unchanged")
-    lines = [line for result in results for line in result or []]
-    for line in dict.fromkeys(lines):
-        print(line)
-    return 1 if lines else 0
+    return 1 if any(results) else 0
 
 
 if __name__ == "__main__":
