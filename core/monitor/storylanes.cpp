@@ -58,6 +58,7 @@ struct StoryLaneRank {
     qsizetype depth = 0; ///< among the lanes of its party, so that one busy party does not displace all others
     qsizetype position = 0;
 
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the generated comparison with 0 for a null pointer
     friend auto operator<=>(const StoryLaneRank&, const StoryLaneRank&) = default;
 };
 

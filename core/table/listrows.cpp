@@ -82,10 +82,11 @@ QList<LockView::Pending::Lock> ListRows::waitingLocks() const
     }
 
     QList<LockView::Pending::Lock> waiting;
-    for (auto lock = m_pending.entering.crbegin(); lock != m_pending.entering.crend(); ++lock) {
-        if (!admitted.contains(lock->id) && !collapsed.contains(lock->group) && m_view.record(lock->id))
-            waiting += *lock;
+    for (const LockView::Pending::Lock& lock : m_pending.entering) {
+        if (!admitted.contains(lock.id) && !collapsed.contains(lock.group) && m_view.record(lock.id))
+            waiting += lock;
     }
+    std::ranges::reverse(waiting);
     return waiting;
 }
 

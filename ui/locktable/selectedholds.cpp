@@ -17,7 +17,7 @@ QList<int> SelectedHolds::rows() const
             rows += row;
     }
     std::ranges::sort(rows);
-    rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+    rows.resize(std::unique(rows.begin(), rows.end()) - rows.begin());
     return rows;
 }
 

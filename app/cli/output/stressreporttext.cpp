@@ -123,8 +123,8 @@ QString loadMetricLines(const StressReport& report)
                     .arg(counters.interruptedAttempts())
                     .arg(counters.unfinishedWaits);
     text += Cli::tr("fairness index %1, longest wait %2 ms, seed %3\n")
-                .arg(counters.sections > 0 ? QString::number(report.fairness, 'f', 3) : QStringLiteral("-"))
-                .arg(milliseconds(report.longestWait))
+                .arg(counters.sections > 0 ? QString::number(report.fairness, 'f', 3) : QStringLiteral("-"),
+                    milliseconds(report.longestWait))
                 .arg(report.config.seed);
     if (report.oracle.staleWritesBlocked > 0)
         text += Cli::tr("fencing blocked %1 stale writes that would otherwise have succeeded\n", nullptr,

@@ -82,10 +82,12 @@ bool KeySnapshot::hasTtl(Milliseconds ttl, SteadyTime writtenAfter) const
 KeySnapshot KeySnapshot::writtenSince(const KeySnapshot& earlier) const
 {
     KeySnapshot written { {}, requestedAt, receivedAt };
-    for (SnapshotKey key : keys) {
-        const SnapshotKey* const former = earlier.find(key);
-        if (former && *former == key)
+    for (const SnapshotKey& present : keys) {
+        const SnapshotKey* const former = earlier.find(present);
+        if (former && *former == present)
             continue;
+
+        SnapshotKey key = present;
         if (former && key.type != "string")
             key.parts.removeIf([former](const QByteArray& part) { return former->parts.contains(part); });
         written.keys.append(key);

@@ -187,7 +187,7 @@ Task<> Trial::finish(LockCallPtr call)
         for (const auto& command : commands)
             m_fallbackKeys += possibleKeys(command->words);
         std::ranges::sort(m_fallbackKeys);
-        m_fallbackKeys.erase(std::unique(m_fallbackKeys.begin(), m_fallbackKeys.end()), m_fallbackKeys.end());
+        m_fallbackKeys.resize(std::unique(m_fallbackKeys.begin(), m_fallbackKeys.end()) - m_fallbackKeys.begin());
     }
 
     const int lane = int(call->actor);

@@ -132,7 +132,7 @@ void StoryLanesTest::theClientsOfAViolationKeepTheirLanes()
     for (const qint64 untilMs : { chronicle.untilMs, startMs + 1000 }) {
         const StoryPeriod period { chronicle.fromMs, untilMs, chronicle.focusMs };
         const QList<StoryLane> shown = foldedStoryLanes(chronicle.lanes, period);
-        QCOMPARE(namesOf(shown).first(2), (QStringList { u"client 10"_s, u"client 11"_s }));
+        QCOMPARE(namesOf(shown).mid(0, 2), (QStringList { u"client 10"_s, u"client 11"_s }));
         QVERIFY(!spansOf(shown[0], Kind::Overlap).isEmpty());
         checkFolding(chronicle.lanes, period);
     }

@@ -89,13 +89,15 @@ void ListRowsTest::aHolderIsAProcess()
         lock.family = plainFamily;
         return listGroupOf(lock, ListGrouping::Holder);
     };
-    for (const QByteArray random : { "0a1b2c3d", "deadbeef", "12345678", "00000a", "Zk3pQ9xTb1", "7f9c2ba4e88f827d" }) {
-        QCOMPARE(groupOf("render-3:4121:" + random).name, "process/render-3:4121");
-        QCOMPARE(ownerText(ownerHintsByShape("render-3:4121:" + random)), u"render-3 \u00b7 pid 4121"_s);
+    for (const char* random : { "0a1b2c3d", "deadbeef", "12345678", "00000a", "Zk3pQ9xTb1", "7f9c2ba4e88f827d" }) {
+        QCOMPARE(groupOf(QByteArray("render-3:4121:").append(random)).name, "process/render-3:4121");
+        QCOMPARE(
+            ownerText(ownerHintsByShape(QByteArray("render-3:4121:").append(random))), u"render-3 \u00b7 pid 4121"_s);
     }
-    for (const QByteArray thread : { "main", "Thread-12", "worker3", "31", "140230471186240" }) {
-        QCOMPARE(groupOf("render-3:4121:" + thread).name, "process/render-3:4121");
-        QVERIFY(ownerText(ownerHintsByShape("render-3:4121:" + thread)).endsWith(QLatin1StringView(thread)));
+    for (const char* thread : { "main", "Thread-12", "worker3", "31", "140230471186240" }) {
+        QCOMPARE(groupOf(QByteArray("render-3:4121:").append(thread)).name, "process/render-3:4121");
+        QVERIFY(ownerText(ownerHintsByShape(QByteArray("render-3:4121:").append(thread)))
+                    .endsWith(QLatin1StringView(thread)));
     }
     QVERIFY(groupOf("render-3:4122:0a1b2c3d") != groupOf("render-3:4121:0a1b2c3d"));
     QCOMPARE(groupOf("c0e7e536-4886-4a7e-9d2b-5f1c0a9e7b31").kind, ListGroup::Kind::UnknownHolder);

@@ -17,8 +17,8 @@ private Q_SLOTS:
     void credentialsForTheServerAlone();
 
 private:
-    static constexpr int patience
-        = 90'000; // a Sentinel that was stalled for 2 s does nothing for the next 30 s (TILT mode)
+    /// A Sentinel that was stalled for 2 s does nothing for the next 30 s (TILT mode).
+    static constexpr int patience = 90'000;
 };
 
 void SentinelWatchTest::aFailoverIsFollowed()

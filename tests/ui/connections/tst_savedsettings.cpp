@@ -54,9 +54,10 @@ void SavedSettingsTest::savingKeepsScopeAndPasswordCommand()
     DialogFixture fixture;
     const auto form = std::make_unique<ConnectionEditor>(connectionToSave(present), QStringList(), fixture.secrets);
     ConnectionEditor* editor = form.get();
-    connect(editor, &ConnectionEditor::saveRequested, this, [&fixture](const SavedConnection& connection) {
-        QVERIFY(fixture.file.update([&connection](SavedConnections& book) { book.put(connection); }));
-    });
+    connect(
+        editor, &ConnectionEditor::saveRequested, editor, [file = &fixture.file](const SavedConnection& connection) {
+            QVERIFY(file->update([&connection](SavedConnections& book) { book.put(connection); }));
+        });
     editor->show();
     field(editor, "name")->setText(QStringLiteral("Jobs"));
     QCOMPARE(field(editor, "databases")->text(), QStringLiteral("0,3"));

@@ -224,10 +224,10 @@ void StressOutcomeTest::junitIsWellFormedAndKeepsText()
     const QMap<QString, QStringList> cases = casesOf(junit);
     QCOMPARE(cases.size(), 5);
     QCOMPARE(cases[u"failed"_s].mid(0, 2), (QStringList { u"failure"_s, checkOf("failed").cause }));
-    QVERIFY(cases[u"failed"_s].last().contains(checkOf("failed").steps.first().text));
-    QCOMPARE(cases[u"untested"_s].first(), u"skipped");
-    QCOMPARE(cases[u"remark"_s].first(), u"system-out");
-    QVERIFY(cases[u"load"_s].last().contains(u"\\x1b[31m", Qt::CaseInsensitive));
+    QVERIFY(cases[u"failed"_s].constLast().contains(checkOf("failed").steps.first().text));
+    QCOMPARE(cases[u"untested"_s].constFirst(), u"skipped");
+    QCOMPARE(cases[u"remark"_s].constFirst(), u"system-out");
+    QVERIFY(cases[u"load"_s].constLast().contains(u"\\x1b[31m", Qt::CaseInsensitive));
 
     const QByteArray crashed = stressErrorToJUnit({}, makeError(ErrorKind::Adapter, markup() + u"\n\x07"));
     QCOMPARE(casesOf(crashed).value(u"load"_s).value(0), u"error");
