@@ -155,8 +155,10 @@ LockTimings lockTimingsOf(const QByteArray& name, std::optional<qint32> database
         for (const SharedLock& hold : *some) {
             if (!isInGroup(hold))
                 continue;
-            addHoldTimings(
-                timings, hold, some == &sources.current ? hold->surelyHeldFor(sources.now) : Milliseconds(0));
+
+            // A watch learns of an expiry late, and the hold did not last until then.
+            const Milliseconds age = hold->surelyHeldFor(std::min(sources.now, hold->deadline));
+            addHoldTimings(timings, hold, some == &sources.current ? age : Milliseconds(0));
             holds.push_back(hold);
         }
     }

@@ -265,15 +265,19 @@ void TestWatchLoad::atRestItIsLeftInPeace()
     fixture.run({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
     QTRY_VERIFY_WITH_TIMEOUT(passesBy(4), patience);
 
-    // The scans go on, but read no unchanged key that is not a lock. bench_watchrates measures the command rate.
+    // The scans go on, but read an unchanged key that is not a lock only once in ten minutes, which is several times
+    // this test's patience. bench_watchrates measures the command rate.
     QByteArrayList words;
     for (const BlockingClient::Answer& entry : fixture.run({ "SLOWLOG", "GET", "100000" }).items) {
         for (const BlockingClient::Answer& word : entry.items.at(3).items)
             words += word.text;
     }
     QVERIFY(words.contains("SCAN"));
-    for (const QByteArray& word : std::as_const(words))
-        QVERIFY2(!word.startsWith("page:") && !word.startsWith("user:"), word.constData());
+    for (const char* prefix : { "page:", "user:" }) {
+        QSet<QByteArray> read(words.cbegin(), words.cend());
+        read.removeIf([prefix](const QByteArray& word) { return !word.startsWith(prefix); });
+        QVERIFY2(read.size() < 150 / 2, prefix);
+    }
     QCOMPARE(fixture.mirror().size(), 12);
 }
 

@@ -47,20 +47,20 @@ void CliStressLikeTest::expiringHoldsGetALongerTtlWithoutAWrite()
 
     int job = 0;
     while (!process->waitForFinished(50) && process->state() != QProcess::NotRunning)
-        acquire(++job, "1000");
+        acquire(++job, "1200"); // three times this is far from a whole second, to which the proposal is rounded
     const CliResult result = CliFixture::finish(*process);
     const QJsonObject report = result.json();
     QVERIFY2(result.status == 4, QByteArray(result.err + result.out).constData());
     QCOMPARE(m_cli->ask({ "ACL", "LOG" }), "");
 
-    QCOMPARE(report[u"proposed_ttl_ms"].toInt(), 3000);
+    QCOMPARE(report[u"proposed_ttl_ms"].toInt(), 4000);
     QCOMPARE(report[u"violations"][0][u"cause"].toString(), u"lease_too_short");
     QVERIFY(report[u"config"][u"servers"][0].toString().startsWith(u"sandbox:"));
     const QJsonValue observed = report[u"like"];
     QCOMPARE(observed[u"group"].toString(), u"lock:job:*");
     QVERIFY(observed[u"lower_bound"].toBool() && observed[u"time_divisor"].toInt() > 1);
     QVERIFY(observed[u"proposed_verdict"].isString());
-    QVERIFY(result.out.contains("block other clients for up to 3 s instead of"));
+    QVERIFY(result.out.contains("block other clients for up to 4 s instead of"));
 
     const QJsonArray summary = observed[u"summary"].toArray();
     for (const auto& line : summary)

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void longTimesAreScaledDown();
     void aShorterTtlNeedsMoreEvidence();
     void aCurrentHoldCounts();
+    void aHoldCountsOnlyUntilItsDeadline();
     void aRenewedLockGetsNoProposal();
     void aLockWithoutATtlIsTestedWithTheProposal();
     void theClosestStrategyIsChosen();
@@ -159,6 +160,12 @@ void StressLikeTest::aCurrentHoldCounts()
     const LikePlan made = plan("lock:job:7", { slow });
     QCOMPARE(made.proposedTtl.value_or(0ms).count(), 120'000);
     QCOMPARE(made.load.clients, 6);
+}
+
+void StressLikeTest::aHoldCountsOnlyUntilItsDeadline()
+{
+    endHolds(10, LockEventKind::Expired, 1s, 1s);
+    QCOMPARE(plan("lock:job:7", { heldFor(1400ms, 1s) }).proposedTtl.value_or(0ms).count(), 3000);
 }
 
 void StressLikeTest::aRenewedLockGetsNoProposal()
