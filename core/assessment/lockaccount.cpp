@@ -214,6 +214,8 @@ void LockAccount::take(const LockEvent& event)
     }
     Totals& totals = add(event.database, event.key, event.family);
     totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
+    if (begins)
+        totals.lastAcquiredMs = event.atMs;
     if (ending)
         noteHoldEnding(totals, *ending, event);
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))

@@ -92,6 +92,7 @@ public:
         qint64 longestEndedMs = -1;
         std::array<quint32, 128> holds {}; ///< a histogram with four buckets for each doubling
         ShortLease shortLease {};
+        qint64 lastAcquiredMs = 0; ///< wall clock; 0: never
         Lapses lapses {};
 
         /// Whether the keys are left to expire, and neither holders nor waiters act as if that were a surprise.

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/lockaccount.h"
 #include "assessment/recollection.h"
+#include "assessment/results/problemstate.h"
 #include "locks/holdend.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
@@ -33,6 +34,8 @@ struct PeriodValues {
     bool mayBeData = false; ///< RefusingKey: a diagnosis of that key would treat it as a lock
     qint64 burstMs = 0; ///< RepeatedRun
     QStringList alerts {}; ///< the names of the alert rules that a recorder saw firing for it
+    bool isAlertOnly = false; ///< no rule of a diagnosis agrees; only a custom alert stands for the entry
+    ExpiryRecord expiries {}; ///< of the group of a short lease, if a watch has seen it expire
     qint64 lastSeenMs = 0; ///< of a remembered problem, or the latest expiry after a trace; wall clock
 };
 
@@ -60,7 +63,9 @@ struct Problem {
     PeriodValues values;
 
     qint64 startedAtMs = 0; ///< wall clock; the problem began no later than this. 0: unknown
-    qint64 endedAtMs = 0; ///< 0 while the problem lasts
+    quint64 entry = 0; ///< the problem's entry in the log of its watch; 0 if it has none
+    qint64 endedAtMs = 0; ///< 0 while the problem is current. Without an observed end, when it was last seen
+    Resolution resolution = Resolution::HoldEnded; ///< only with `endedAtMs`
     HoldEnd ending = HoldEnd::StillHeld; ///< of the hold, if the problem ended with it
     /// Only for a problem that memory knows, and that this observation has not found by itself. `locks` then has the
     /// holds that continue.
@@ -76,7 +81,23 @@ struct Problem {
         problem.certainty = certainty;
         return problem;
     }
+    /// Whether the problem has ended or was not seen again.
     [[nodiscard]] bool hasEnded() const { return endedAtMs != 0; }
+    [[nodiscard]] bool isCurrent() const { return endedAtMs == 0; }
+    [[nodiscard]] ProblemState state() const
+    {
+        if (isCurrent())
+            return ProblemState::Current;
+        return resolution == Resolution::NotSeen ? ProblemState::NotSeenAgain : ProblemState::Ended;
+    }
+    /// Ends the problem although its holds may continue. It keeps none of them, so that nothing offers their release.
+    void resolve(Resolution how, qint64 atMs)
+    {
+        endedAtMs = std::max<qint64>(atMs, 1);
+        resolution = how;
+        ending = HoldEnd::Unknown;
+        locks.clear();
+    }
     /// Whether the problem is that the current holds do not end, so that a release could solve it.
     [[nodiscard]] bool isAboutCurrentHolds() const
     {
@@ -96,6 +117,8 @@ struct Problem {
 /// The problems of a deployment at one moment. A value.
 struct ProblemReport {
     std::vector<Problem> problems; ///< the worst first
+    /// Recent problems that are over and do not count for the answer, such as those that a declaration has ended.
+    std::vector<Problem> settled;
     QList<GroupSummary> groups; ///< problems first, then leads; empty until addGroupResults() has run
     std::shared_ptr<const Recollection> memory; ///< what was known before the observation; null if nothing was
     Coverage coverage;
@@ -115,6 +138,21 @@ struct ProblemReport {
     {
         return std::ranges::any_of(
             problems, [](const Problem& problem) { return problem.severity != TraceSeverity::Info; });
+    }
+    /// Of `problems` and `settled`.
+    [[nodiscard]] ProblemCounts counts() const
+    {
+        ProblemCounts all;
+        for (const std::vector<Problem>* list : { &problems, &settled }) {
+            for (const Problem& problem : *list) {
+                if (problem.severity == TraceSeverity::Info)
+                    continue;
+                all.current += problem.state() == ProblemState::Current ? 1 : 0;
+                all.ended += problem.state() == ProblemState::Ended ? 1 : 0;
+                all.notSeenAgain += problem.state() == ProblemState::NotSeenAgain ? 1 : 0;
+            }
+        }
+        return all;
     }
 };
 

@@ -76,6 +76,23 @@ template <typename Field> void eachIncidentField(StoryEvent& event, Field& field
     field("event", storedName(event.step, storyStepName, storyStepCount));
 }
 
+template <typename Field> void eachIncidentField(ExpiryRecord& expiries, Field& field)
+{
+    field("count", expiries.count);
+    field("last_ms", expiries.lastMs);
+    field("lease_ms", expiries.leaseMs);
+    field("most_releases_between", expiries.mostReleasesBetween);
+}
+
+/// Files from before the field `resolution` closed an incident in the same way whether or not its end was seen.
+Resolution impliedResolutionOf(const RecordedIncident& incident)
+{
+    const auto hasEnded = [](const IncidentHold& hold) { return hold.endedMs != 0; };
+    const bool wasEndSeen = incident.ending != HoldEnd::Unknown || incident.kind == ProblemKind::Lost
+        || std::ranges::any_of(incident.holds, hasEnded);
+    return wasEndSeen ? Resolution::HoldEnded : Resolution::NotSeen;
+}
+
 template <typename Field> void eachIncidentField(RecordedIncident& incident, Field& field)
 {
     field("kind", storedName(incident.kind, problemKindName, problemKindCount));
@@ -96,6 +113,8 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("waiter_clients", incident.waiterClients);
     field("loss", storedName(incident.loss, lossCauseName, int(LossCause::Flush) + 1));
     field("alerts", incident.alerts);
+    field("alert_only", incident.isAlertOnly);
+    field("expiries", incident.expiries);
     field("held_ms", incident.heldMs);
     field("started_ms", incident.startedMs);
     field("alive_ms", incident.aliveMs);
@@ -108,6 +127,9 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("clock_set_back_ms", backMs);
     incident.clockSetByMs = forwardMs - backMs;
     field("ending", storedName(incident.ending));
+    if constexpr (std::is_const_v<Field>) // the decoder
+        incident.resolution = impliedResolutionOf(incident);
+    field("resolution", storedName(incident.resolution, resolutionName, resolutionCount));
     field("story", incident.story);
 }
 
@@ -188,6 +210,11 @@ struct IncidentDecoder {
     }
 };
 
+QByteArray encodedIncident(const RecordedIncident& incident)
+{
+    return QJsonDocument(IncidentEncoder::of(incident).toObject()).toJson(QJsonDocument::Compact);
+}
+
 } // namespace
 
 QString incidentFileOf(const QString& recording)
@@ -210,8 +237,13 @@ Status saveIncidents(const QString& file, const QList<RecordedIncident>& inciden
 {
     QByteArrayList lines;
     for (qsizetype i = incidents.size() - 1; i >= 0; --i) {
-        const QByteArray line
-            = QJsonDocument(IncidentEncoder::of(incidents[i]).toObject()).toJson(QJsonDocument::Compact);
+        RecordedIncident incident = incidents[i];
+        QByteArray line = encodedIncident(incident);
+        // The further holds of one incident must not displace the others.
+        if (line.size() > mostBytes / 2 && incident.holds.size() > RecordedIncident::mostNamed) {
+            incident.holds.resize(RecordedIncident::mostNamed);
+            line = encodedIncident(incident);
+        }
         if (line.size() > mostBytes)
             continue;
         mostBytes -= line.size();

@@ -117,6 +117,9 @@ RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdent
     incident.wasContended = problem.isContended;
     incident.loss = problem.values.loss;
     incident.alerts = problem.values.alerts;
+    incident.isAlertOnly = problem.values.isAlertOnly;
+    incident.expiries = problem.values.expiries;
+    incident.resolution = problem.resolution;
     incident.lastSeenMs = incident.endedMs = problem.endedAtMs;
     incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, problem.endedAtMs) : problem.endedAtMs;
     incident.ending = problem.ending == HoldEnd::StillHeld ? HoldEnd::Unknown : problem.ending;
@@ -341,9 +344,9 @@ IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
     const LockRecord& lock = *problem.locks.front();
     const auto ended = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {
         return incident.kind == problem.kind && incident.database == lock.database
-            && problem.startedAtMs < incident.lastSeenMs && incident.holds.size() == 1
-            && incident.holds.first().endedMs == 0 && incident.holds.first().key == lock.key
-            && incident.holds.first().fingerprint == fingerprintOfHold(lock);
+            && incident.isAlertOnly == problem.values.isAlertOnly && problem.startedAtMs < incident.lastSeenMs
+            && incident.holds.size() == 1 && incident.holds.first().endedMs == 0
+            && incident.holds.first().key == lock.key && incident.holds.first().fingerprint == fingerprintOfHold(lock);
     });
     if (ended == m_ended.end() || m_byKey.contains({ lock.database, lock.key }))
         return nullptr;
@@ -401,6 +404,11 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
 void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
 {
     RecordedIncident& incident = open.incident;
+    // A custom alert neither prolongs nor describes a problem.
+    if (problem.values.isAlertOnly && !incident.isAlertOnly && !incident.rule.isEmpty())
+        return addIncidentAlerts(incident, problem);
+    if (std::exchange(incident.isAlertOnly, problem.values.isAlertOnly) && !problem.values.isAlertOnly)
+        incident.rule.clear();
     // What happens to the holders of a deadlock afterwards, such as a restart, does not replace the cause.
     const bool hidesDeadlock = incident.kind == ProblemKind::Deadlock && problem.kind != ProblemKind::Deadlock;
     // The same goes for a hung holder.

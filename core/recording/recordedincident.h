@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/assessment.h"
+#include "assessment/results/problemstate.h"
 #include "audit/auditentry.h"
 #include "families/model/lockfamily.h"
 #include "locks/holdend.h"
@@ -28,6 +29,8 @@ struct IncidentHold {
 struct RecordedIncident {
     /// Of `keys`, `holds` and `waiterClients`, so many are stored.
     static constexpr qsizetype mostNamed = 20;
+    /// An open incident of abandoned locks keeps more holds, because a later process can only recognize those.
+    static constexpr qsizetype mostAbandonedHolds = 500;
 
     // These four describe the incident at its worst.
     ProblemKind kind = ProblemKind::Blocking;
@@ -49,6 +52,8 @@ struct RecordedIncident {
     QList<TracedClient> waiterClients;
     LossCause loss = LossCause::None; ///< if the server dropped the locks
     QStringList alerts; ///< the names of the alert rules that fired for it
+    bool isAlertOnly = false; ///< no rule of a diagnosis has agreed; only a custom alert stands for the incident
+    ExpiryRecord expiries {}; ///< of a short lease
     qint64 heldMs = -1; ///< without a handover; a lower bound. -1: does not apply
 
     qint64 startedMs = 0; ///< the problem began no later than this
@@ -57,6 +62,7 @@ struct RecordedIncident {
     qint64 endedMs = 0; ///< 0 if no end was observed
     qint64 clockSetByMs = 0; ///< during the incident. Its times include this change, but earlier actions do not
     HoldEnd ending = HoldEnd::StillHeld;
+    Resolution resolution = Resolution::HoldEnded; ///< only with `endedMs`
     LockStory story {}; ///< at most mostStoredStoryEvents; empty for old incidents
     bool isFromDiagnosis = false; ///< read from the evidence of an earlier command instead of a recorder; not stored
     QList<AuditEntry> actions; ///< oldest first; read from the audit log, and not stored

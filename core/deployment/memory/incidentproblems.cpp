@@ -104,6 +104,7 @@ Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present
 
 void rankRememberedProblems(std::vector<Problem>& problems)
 {
+    std::erase_if(problems, [](const Problem& problem) { return problem.remembered->isAlertOnly; });
     std::ranges::stable_sort(problems, std::greater(), [](const Problem& problem) {
         return std::tuple(!problem.hasEnded(), problem.severity, problem.values.lastSeenMs);
     });

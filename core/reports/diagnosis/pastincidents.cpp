@@ -269,6 +269,7 @@ void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident,
     for (const QString& rule : incident.alerts)
         json.string(rule);
     json.endArray();
+    json.field("alert_only", incident.isAlertOnly);
     writeStory(json, incident.story);
     writeNextSteps(json, steps);
 }
