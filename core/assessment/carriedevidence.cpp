@@ -16,8 +16,9 @@ bool mayPresume(const HoldEvidence& hold, const HoldIdentity& earlier, const Hol
     // Without waiters, only the holder can have accessed the key.
     if (hold.deadline == noDeadline && hold.waiterCount <= 0 && !hold.wasPolled && hold.lastSign == unknownTime)
         return false;
-    const bool isLong
-        = identifiesHold(observed.scope) || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
+    // The holds of a deadlock cannot end by themselves, however briefly they were observed.
+    const bool isLong = identifiesHold(observed.scope) || !hold.findings.isEmpty()
+        || hold.observedUntil - hold.heldSince >= threshold::blockingHold;
     return mayContinue(earlier, observed) && isLong
         && observed.observedAt - hold.observedUntil <= threshold::longestPresumedGap;
 }

@@ -126,20 +126,39 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
 
 void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEvent& event)
 {
-    if (m_holds >= mostHolds) {
-        m_isCapped = true;
+    // Losses have few causes, and each new one must be reported.
+    const bool isFull = m_holds >= mostHolds;
+    m_isCapped = m_isCapped || isFull;
+    if (isFull && problem.rule != Rule::DroppedByServer)
         return;
-    }
     Ended& ended = m_ended[{ event.database, cause }];
+    // A cause that keeps recurring must not collect the keys of days.
+    if (!ended.keys.isEmpty() && Milliseconds(event.atMs - ended.firstMs) > threshold::mistakeLifetime)
+        m_holds -= std::exchange(ended.keys, {}).size();
     if (ended.keys.isEmpty()) {
+        ended.firstMs = event.atMs;
         ended.problem = std::move(problem);
         ended.problem.database = event.database;
     }
     ended.problem.endedAtMs = event.atMs;
+    if (isFull && !ended.keys.isEmpty())
+        return;
     for (const QByteArray& key : ended.problem.finding ? ended.problem.finding->keys : QList { event.key }) {
         m_holds += ended.keys.contains(key) ? 0 : 1;
         ended.keys.insert(key);
     }
+}
+
+void EndedProblems::forgetBefore(qint64 ms)
+{
+    for (auto ended = m_ended.begin(); ended != m_ended.end();) {
+        const bool isOld = ended->problem.endedAtMs < ms;
+        m_holds -= isOld ? ended->keys.size() : 0;
+        ended = isOld ? m_ended.erase(ended) : std::next(ended);
+    }
+    m_isCapped = m_isCapped && m_holds >= mostHolds;
+    if (m_expiredParts.size() >= mostHolds)
+        m_expiredParts.removeIf([ms](const auto& part) { return part.value().second < ms; });
 }
 
 /// Clients waited only for the first part of a multi-lock, but the other parts have expired for the same reason.

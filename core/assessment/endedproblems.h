@@ -8,8 +8,8 @@
 
 namespace lockscope {
 
-/// Keeps the holds that had a problem when they ended, and those that the server dropped, so that a diagnosis reports
-/// its whole period. No I/O and no clock; one thread.
+/// Keeps the holds that had a problem when they ended, and those that the server dropped, so that a report covers
+/// a whole period. No I/O and no clock; one thread.
 class EndedProblems {
 public:
     static constexpr qsizetype mostHolds = 10'000;
@@ -19,6 +19,8 @@ public:
     /// Holds of one group that had the same problem and the same ending form one problem. It omits the
     /// expiries in groups that `account` has since found to be throttles.
     [[nodiscard]] std::vector<Problem> problems(const LockAccount& account) const;
+    /// Forgets what ended before this time of the wall clock, so that a watch without an end stays within the limit.
+    void forgetBefore(qint64 ms);
     /// Whether holds were left out because of `mostHolds`.
     [[nodiscard]] bool isCapped() const { return m_isCapped; }
 
@@ -30,6 +32,7 @@ private:
     struct Ended {
         Problem problem; ///< of the first hold
         QSet<QByteArray> keys;
+        qint64 firstMs = 0; ///< when that hold ended
     };
 
     void noteEnding(const LockEvent& event, HoldEnd ending);

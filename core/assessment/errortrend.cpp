@@ -16,6 +16,7 @@ void ErrorTrend::take(const WatchStatus& status)
         const bool isFirst = node.latest.uptimeSeconds < 0 || seconds < 0;
         if (now.uptimeSeconds < 0 || (!isFirst && seconds < shortestSampleSeconds))
             continue;
+        node.wasCompared = !isFirst;
         const ErrorCounts before = std::exchange(node.latest, now);
         const QMap<QByteArray, Run> earlier = std::exchange(node.runs, {});
         node.commonErrors.removeIf([&](const auto& run) {
@@ -69,6 +70,12 @@ bool ErrorTrend::isUndecided() const
     return std::ranges::any_of(m_nodes, [](const Node& node) {
         return std::ranges::any_of(node.runs, [](const Run& run) { return run.samples < threshold::failingSamples; });
     });
+}
+
+bool ErrorTrend::isQuiet() const
+{
+    return !m_nodes.isEmpty()
+        && std::ranges::all_of(m_nodes, [](const Node& node) { return node.wasCompared && node.runs.isEmpty(); });
 }
 
 } // namespace lockscope

@@ -23,6 +23,8 @@ public:
     [[nodiscard]] Failure recentErrors(const QByteArray& code) const;
     /// Whether the latest sample had new errors, but it is too early to say that they continue.
     [[nodiscard]] bool isUndecided() const;
+    /// Whether the latest sample of each server was compared with an earlier one, and had no errors that can continue.
+    [[nodiscard]] bool isQuiet() const;
 
 private:
     struct Run {
@@ -32,6 +34,7 @@ private:
     };
     struct Node {
         ErrorCounts latest;
+        bool wasCompared = false; ///< `latest` with the sample before it
         QMap<QByteArray, Run> runs;
         QMap<QByteArray, Run> commonErrors; ///< their samples need not be successive
     };

@@ -5,6 +5,7 @@
 #include "assessment/advice/fittingrole.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/holdidentity.h"
+#include "assessment/results/sameproblem.h"
 #include "assessment/rules/multilocks.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
@@ -457,6 +458,10 @@ QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict
 
 QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
 {
+    // A fix needs no further step, and nothing is known about a hold whose problem was not seen again.
+    const bool mayRecur = problem.resolution == Resolution::NotSeen && !isKindOfStuckHolds(problem.kind);
+    if (problem.hasEnded() && problem.resolution != Resolution::HoldEnded && !mayRecur)
+        return {};
     const auto size = size_t(std::max(batchSize, 1));
     QList<NextStep> steps
         = problem.remembered ? rememberedSteps(problem, target, size) : observedSteps(problem, target, size);

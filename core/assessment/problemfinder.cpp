@@ -390,7 +390,7 @@ void dropSlowHolders(std::vector<Problem>& problems)
     const auto groupOf
         = [](const Problem& problem) { return LockPlace(problem.database, groupPatternOf(problem.keys.value(0))); };
     for (const Problem& problem : problems) {
-        if (problem.rule == Rule::WorkOutlastsTtl)
+        if (problem.rule == Rule::WorkOutlastsTtl && problem.isCurrent() && !problem.remembered)
             overrun.insert(groupOf(problem));
     }
     std::erase_if(problems, [&](const Problem& problem) {
@@ -578,7 +578,14 @@ Coverage traceCoverageOf(const TraceReport* trace)
 void ProblemFinder::remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
 {
     m_memory = std::move(memory);
+    m_leases.remember(problems);
     m_remembered.replace(std::move(problems));
+}
+
+void ProblemFinder::forgetEndedBefore(qint64 ms)
+{
+    if (m_ended)
+        m_ended->forgetBefore(ms);
 }
 
 void ProblemFinder::take(const LockDelta& delta)
@@ -586,6 +593,7 @@ void ProblemFinder::take(const LockDelta& delta)
     m_remembered.take(delta);
     for (const LockEvent& event : delta.events) {
         m_account.take(event);
+        m_leases.take(event, m_account);
         m_nested.take(event);
     }
     m_errors.take(delta.status);
@@ -677,8 +685,11 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     addPeriodProblems(diagnosis.problems, traceAge <= currentReportAge ? trace : nullptr,
         m_ended ? m_ended->problems(m_account) : std::vector<Problem>());
     addUnexplained(diagnosis.problems, rules::leaderExpired(m_account, now.wallMs));
+    m_leases.judge(diagnosis.problems, m_account, now.wallMs);
+    std::vector<Problem> remembered = m_remembered.problems(m_errors);
+    m_leases.judge(remembered, m_account, now.wallMs);
+    addRememberedProblems(diagnosis, std::move(remembered));
     dropSlowHolders(diagnosis.problems);
-    m_remembered.addTo(diagnosis.problems);
     if (m_memory)
         std::ranges::move(
             rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));

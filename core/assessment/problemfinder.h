@@ -3,6 +3,7 @@
 
 #include "assessment/endedproblems.h"
 #include "assessment/errortrend.h"
+#include "assessment/results/leasehistory.h"
 #include "assessment/results/nestedholds.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/tracedevidence.h"
@@ -19,6 +20,8 @@ public:
 
     /// From now on, diagnose() also reports problems that have ended.
     void keepEndedProblems() { m_ended.emplace(); }
+    /// Forgets the problems that ended before this time of the wall clock.
+    void forgetEndedBefore(qint64 ms);
     /// What memory knows, in place of what it knew before. `memory` may be null.
     void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems);
     /// Every delta of one watch, in order.
@@ -51,6 +54,7 @@ private:
 
     QHash<quint32, Candidate> m_candidates; // by slot
     LockAccount m_account;
+    LeaseHistory m_leases;
     NestedHolds m_nested;
     ErrorTrend m_errors;
     std::optional<EndedProblems> m_ended;

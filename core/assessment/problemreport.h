@@ -119,6 +119,8 @@ struct ProblemReport {
     std::vector<Problem> problems; ///< the worst first
     /// Recent problems that are over and do not count for the answer, such as those that a declaration has ended.
     std::vector<Problem> settled;
+    /// For each group whose holds expire under their holders, the streak from its first expiry on.
+    std::vector<Problem> expiryStreaks;
     QList<GroupSummary> groups; ///< problems first, then leads; empty until addGroupResults() has run
     std::shared_ptr<const Recollection> memory; ///< what was known before the observation; null if nothing was
     Coverage coverage;

@@ -74,6 +74,8 @@ QString phraseOfProblem(const Problem& problem)
     if (!problem.hasEnded())
         return problemPhrase(verdict);
     verdict.evidenceAge = verdict.findingAge = Milliseconds(0);
+    if (problem.resolution != Resolution::HoldEnded)
+        return ProblemText::tr("%1; %2", "a problem and its end").arg(problemPhrase(verdict), resolvedPhrase(problem));
     const QString text = problem.ending == HoldEnd::Expired ? ProblemText::tr("%1; ended when the lock expired")
         : problem.ending == HoldEnd::Forced                 ? ProblemText::tr("%1; ended by a force-release")
         : problem.ending == HoldEnd::Unknown                ? ProblemText::tr("%1; has ended")
@@ -189,7 +191,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
 /// Empty unless two clients form the cycle.
 QString deadlockHeadline(const Problem& problem)
 {
-    if (!problem.finding || problem.finding->clients.size() != 2 || problem.verdict.isPresumed)
+    if (!problem.finding || problem.finding->clients.size() != 2 || problem.verdict.isPresumed || problem.hasEnded())
         return {};
     const QString first = shortClientName(problem.finding->clients[0]);
     const QString second = shortClientName(problem.finding->clients[1]);
@@ -200,7 +202,7 @@ QString deadlockHeadline(const Problem& problem)
 /// Empty unless one process or one observed client stands for the problem.
 QString holderHeadline(const Problem& problem)
 {
-    if (problem.verdict.isPresumed || problem.verdict.holdsData || problem.remembered)
+    if (problem.verdict.isPresumed || problem.verdict.holdsData || problem.remembered || problem.hasEnded())
         return {};
     if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
         return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))
@@ -293,7 +295,10 @@ ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool names
     const bool isDeadlock = problem.kind == ProblemKind::Deadlock;
     row.headline = !namesClients ? QString() : isDeadlock ? deadlockHeadline(problem) : holderHeadline(problem);
     if (row.headline.isEmpty()) {
-        row.headline = ProblemText::tr("%1: %2", "locks and their problem").arg(subject, phraseOfProblem(problem));
+        // A row stays for minutes, so a loss needs its time.
+        const bool isLoss = problem.rule == Rule::DroppedByServer;
+        row.headline = ProblemText::tr("%1: %2", "locks and their problem")
+                           .arg(subject, isLoss ? rememberedPhrase(problem) : phraseOfProblem(problem));
         row.detail = holder.isEmpty() && namesClients ? periodEvidence(problem) : holder;
     } else if (doesKeyLeadRow(problem)) {
         row.headline = ProblemText::tr("%1: %2", "locks and their problem").arg(subject, row.headline);

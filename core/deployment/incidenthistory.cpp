@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/incidenthistory.h"
 
+#include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "deployment/auditbook.h"
 #include "deployment/memory/leadfile.h"
@@ -9,7 +10,7 @@
 #include "recording/announcements/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/incidentfile.h"
-#include "recording/incidenttracker.h"
+#include "recording/problems/incidentstate.h"
 
 #include <algorithm>
 
@@ -80,7 +81,9 @@ bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& inciden
     };
     // An open incident is saved only every 30 s, and stays open for another 30 s after a release has broken a deadlock.
     constexpr qint64 unsavedMs = 60'000;
-    const qint64 endMs = incident.endedMs == 0 ? incident.lastSeenMs + unsavedMs : incident.endedMs;
+    // After a diagnosis, nothing watches the holds until the operator acts.
+    const qint64 unseenMs = incident.isFromDiagnosis ? qint64(threshold::mistakeLifetime.count()) : unsavedMs;
+    const qint64 endMs = incident.endedMs == 0 ? incident.lastSeenMs + unseenMs : incident.endedMs;
     return entry.database == incident.database && entry.atMs >= incident.startedMs
         && entry.atMs <= std::max(endMs, incident.lastSeenMs)
         && (incident.holds.isEmpty() ? incident.keys.contains(entry.key)
@@ -102,6 +105,36 @@ void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entr
     }
 }
 
+/// The audit log may be the only witness of the release that has solved a problem.
+void endByAuditedReleases(RecordedIncident& incident)
+{
+    if (incident.endedMs != 0)
+        return;
+    for (const AuditEntry& entry : std::as_const(incident.actions)) {
+        const auto hold = std::ranges::find(incident.holds, entry.key, &IncidentHold::key);
+        if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld)
+            continue;
+        hold->ending = HoldEnd::Forced;
+        hold->endedMs = entry.atMs;
+        hold->forcedBy = entry.osUser + u'@' + entry.host;
+    }
+
+    const qsizetype forced = std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending);
+    if (forced > 0 && (incident.kind == ProblemKind::Deadlock || forced >= incident.keyCount))
+        endIncidentWithItsHolds(incident);
+}
+
+QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const QString& auditFile)
+{
+    if (incidents.isEmpty())
+        return {};
+    AuditQuery actions;
+    actions.sinceMs = incidents.constFirst().startedMs;
+    for (const RecordedIncident& incident : incidents)
+        actions.sinceMs = std::min(actions.sinceMs.value_or(0), incident.startedMs - incident.clockSetByMs);
+    return AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+}
+
 Status addPastIncidents(Incident& incident, const QString& recording, const QString& auditFile)
 {
     HistoryQuery query;
@@ -119,23 +152,49 @@ Status addPastIncidents(Incident& incident, const QString& recording, const QStr
 
 } // namespace
 
-QList<RecordedIncident> withDiagnosedIncidents(
-    QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs, const HistoryQuery& query)
+Result<QList<RecordedIncident>> diagnosedIncidents(const QString& file, const QString& auditFile, qint64 sinceMs)
 {
-    QList<RecordedIncident> diagnosed
-        = readIncidents(EvidenceFiles::of(specs).events).value_or(QList<RecordedIncident>());
-    for (RecordedIncident& one : diagnosed) {
-        const auto isSame = [&one](const RecordedIncident& known) {
-            const qint64 gapMs = std::max(one.startedMs - known.lastSeenMs, known.startedMs - one.lastSeenMs);
-            return known.kind == one.kind && known.database == one.database && gapMs <= IncidentTracker::graceMs
-                && known.keys.contains(one.keys.value(0));
-        };
-        one.isFromDiagnosis = true;
-        const auto known = std::ranges::find_if(recorded, isSame);
-        if (known != recorded.end() && !known->story.value(0).isTraced && !one.story.isEmpty())
-            known->story = one.story;
-        else if (known == recorded.end() && one.endedMs != 0 && isSelectedIncident(one, query))
+    Result<QList<RecordedIncident>> incidents = readIncidents(file);
+    if (!incidents)
+        return incidents;
+    const qint64 releasedSinceMs = sinceMs - threshold::mistakeLifetime.count();
+    incidents->removeIf([releasedSinceMs](const RecordedIncident& one) {
+        return std::max(one.lastSeenMs, one.endedMs) < releasedSinceMs;
+    });
+
+    const QList<AuditEntry> entries = actionsDuring(*incidents, auditFile);
+    for (RecordedIncident& incident : *incidents) {
+        incident.isFromDiagnosis = true;
+        addAuditedActions(incident, entries);
+        endByAuditedReleases(incident);
+    }
+    incidents->removeIf(
+        [sinceMs](const RecordedIncident& one) { return std::max(one.lastSeenMs, one.endedMs) < sinceMs; });
+    return incidents;
+}
+
+QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs,
+    const HistoryQuery& query, const QString& auditFile)
+{
+    const QList<RecordedIncident> diagnosed
+        = diagnosedIncidents(EvidenceFiles::of(specs).events, auditFile, std::max<qint64>(query.sinceMs, 0))
+              .value_or(QList<RecordedIncident>());
+    QList<ProblemIdentity> identities;
+    for (qsizetype i = 0; !diagnosed.isEmpty() && i < recorded.size(); ++i)
+        identities.append(identityOfIncident(recorded.at(i)));
+
+    for (const RecordedIncident& one : diagnosed) {
+        const ProblemIdentity identity = identityOfIncident(one);
+        // Without a trace, a recorder sees the locks of a deadlock only as blocking.
+        const auto same = std::ranges::find_if(std::as_const(identities), [&](const ProblemIdentity& known) {
+            return isSameProblem(known, identity) && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
+        });
+        if (same == identities.cend() && isSelectedIncident(one, query))
             recorded.append(one);
+        else if (same != identities.cend() && one.story.value(0).isTraced) {
+            LockStory& story = recorded[same - identities.cbegin()].story;
+            story = story.value(0).isTraced ? story : one.story;
+        }
     }
     std::stable_sort(
         recorded.begin(), recorded.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
@@ -172,11 +231,7 @@ Result<QList<RecordedIncident>> recordedIncidents(
         incidents->removeIf([&query](const RecordedIncident& one) { return !isSelectedIncident(one, query); });
     if (!incidents || incidents->isEmpty())
         return incidents;
-    AuditQuery actions;
-    actions.sinceMs = incidents->constFirst().startedMs;
-    for (const RecordedIncident& incident : std::as_const(*incidents))
-        actions.sinceMs = std::min(actions.sinceMs.value_or(0), incident.startedMs - incident.clockSetByMs);
-    const QList<AuditEntry> entries = AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+    const QList<AuditEntry> entries = actionsDuring(*incidents, auditFile);
     const QList<Announcement> announcements = announcementsBeside(recording);
     for (RecordedIncident& incident : *incidents) {
         addAuditedActions(incident, entries);

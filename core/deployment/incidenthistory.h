@@ -17,10 +17,15 @@ namespace lockscope {
 [[nodiscard]] Status addIncidentHistory(
     Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile, const QString& file = {});
 
-/// Adds the losses and overlaps that diagnoses on this computer have reported for the deployment, with their stories.
+/// The incidents of EvidenceFiles::events that lasted until `sinceMs` or later, with their actions if the audit log can
+/// be read. Blocks; any thread. Errors: as readIncidents().
+[[nodiscard]] Result<QList<RecordedIncident>> diagnosedIncidents(
+    const QString& file, const QString& auditFile, qint64 sinceMs);
+
+/// Adds the problems that diagnoses on this computer have reported for the deployment, with their stories.
 /// A recorder has no trace, and can miss them. The result is in the order of the start. Blocks.
-[[nodiscard]] QList<RecordedIncident> withDiagnosedIncidents(
-    QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs, const HistoryQuery& query);
+[[nodiscard]] QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
+    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const QString& auditFile);
 
 /// The leads about past events that diagnoses on this computer have reported for the locks and the period of `query`,
 /// the latest first. Blocks; any thread. Errors: as readLeads().

@@ -4,8 +4,6 @@
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
 #include "base/async/workerpool.h"
-#include "monitor/problemstarts.h"
-#include "monitor/problemtally.h"
 
 namespace lockscope {
 
@@ -16,48 +14,6 @@ constexpr Milliseconds problemUpdateInterval { 1000 };
 constexpr qsizetype mostForegroundCandidates = 200;
 /// The same for the groups and the traced locks together.
 constexpr qsizetype mostForegroundGroups = 200;
-
-/// The account has taken the holds beyond the sample for holds that ended in an unknown way, or has never seen them.
-void addUnsampledHolds(GroupSummary& group, qint64 count)
-{
-    const qint64 acquired = std::min(count, group.unknownEndings);
-    group.held += count;
-    group.ongoing += count;
-    group.unknownEndings -= acquired;
-    group.found += count - acquired;
-}
-
-ProblemReport reportWithResults(
-    const ProblemFinder& finder, const WatchMemory& memory, const HeldGroups::Sample& held, const TraceReport* trace)
-{
-    ProblemReport report = finder.diagnose(trace, EvidenceMoment::of(SystemClock::instance()));
-    // The Incidents page has the problems that a release has solved.
-    std::erase_if(report.problems, [](const Problem& problem) {
-        return problem.hasEnded() && problem.ending != HoldEnd::Expired && problem.kind != ProblemKind::Lost
-            && problem.kind != ProblemKind::LeaseTooShort;
-    });
-    trace = report.wasTraced ? trace : nullptr;
-    report.groups = finder.account().groups(held.oldest, trace, report.takenAt);
-    for (GroupSummary& group : report.groups)
-        addUnsampledHolds(group, std::max<qint64>(held.counts.value({ group.database, group.glob }) - group.held, 0));
-    addGroupResults(report, finder, held.oldest, trace);
-    memory.markStoppedGroups(report, finder.account());
-    return report;
-}
-
-struct DiagnosisJob {
-    ProblemFinder finder;
-    WatchMemory memory;
-    HeldGroups::Sample held;
-    std::optional<TraceReport> trace;
-    ProblemReport result;
-};
-
-void runDiagnosisJob(DiagnosisJob& job)
-{
-    job.result
-        = reportWithResults(std::exchange(job.finder, {}), job.memory, job.held, job.trace ? &*job.trace : nullptr);
-}
 
 } // namespace
 
@@ -75,15 +31,10 @@ ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
 
 void ProblemWatch::take(const LockDelta& delta)
 {
-    m_finder.take(delta);
-    m_held.take(delta);
-    if (delta.status.link != LinkState::Ready || delta.status.gapOpen || delta.eventsDropped > 0 || !m_wasScanned)
-        m_recalled.restartAt(QDateTime::currentMSecsSinceEpoch());
-    // Only the recording keeps the problem of locks that the server has dropped.
-    if (std::ranges::any_of(delta.events, [](const LockEvent& event) { return event.loss != LossCause::None; }))
-        m_memory.recallSoon();
+    const bool wasScanned = m_problems.wasScanned();
+    m_problems.take(delta);
     // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
-    if (delta.status.completeness.complete && !std::exchange(m_wasScanned, true)) {
+    if (m_problems.wasScanned() && !wasScanned) {
         m_update.start(0);
         m_memory.follow(m_trace.deployment());
     }
@@ -92,19 +43,16 @@ void ProblemWatch::take(const LockDelta& delta)
 
 void ProblemWatch::remember(const Recall& recall)
 {
-    m_finder.remember(m_recalled.take(*recall.memory, account(), QDateTime::currentMSecsSinceEpoch()), recall.problems);
+    m_problems.remember(*recall.memory, recall.problems);
     m_recording = recall.recording;
     scheduleUpdate();
 }
 
 void ProblemWatch::clear()
 {
-    m_finder = {};
-    m_held = {};
-    m_recalled = {};
+    m_problems = WatchedProblems();
     m_memory.follow(nullptr);
     m_recording.clear();
-    m_wasScanned = false;
     m_diagnosis = {};
     m_update.stop();
     ++m_latestUpdate;
@@ -121,8 +69,8 @@ void ProblemWatch::scheduleUpdate()
 // Displaying a problem also takes time for each of its locks.
 Milliseconds ProblemWatch::updateInterval() const
 {
-    const qsizetype surplus
-        = std::clamp<qsizetype>(m_finder.candidateCount() - mostForegroundCandidates, 0, ProblemFinder::mostCandidates);
+    const qsizetype surplus = std::clamp<qsizetype>(
+        m_problems.candidateCount() - mostForegroundCandidates, 0, ProblemFinder::mostCandidates);
     return problemUpdateInterval + Milliseconds(isDiagnosing() ? 0 : surplus);
 }
 
@@ -136,20 +84,18 @@ const TraceReport* ProblemWatch::traceOfAllLocks() const
 void ProblemWatch::update()
 {
     const TraceReport* trace = traceOfAllLocks();
-    const qsizetype groups = std::max(m_held.groupCount(), m_finder.account().totals().size());
-    if (m_finder.candidateCount() <= mostForegroundCandidates
-        && groups + (trace ? trace->locks.size() : 0) <= mostForegroundGroups)
+    if (m_problems.candidateCount() <= mostForegroundCandidates
+        && m_problems.groupCount() + (trace ? trace->locks.size() : 0) <= mostForegroundGroups)
         return updateNow();
     m_update.start(updateInterval());
     if (std::exchange(m_isUpdating, true))
         return;
-    runInPool<DiagnosisJob>(
-        this, { m_finder.snapshot(), m_recalled, m_held.sample(), trace ? std::optional(*trace) : std::nullopt, {} },
-        &runDiagnosisJob,
-        [this, number = ++m_latestUpdate](DiagnosisJob job) {
+    runInPool<WatchedProblems::Job>(
+        this, m_problems.beginUpdate(trace), &WatchedProblems::Job::run,
+        [this, number = ++m_latestUpdate](WatchedProblems::Job job) {
             m_isUpdating = false;
             if (number == m_latestUpdate)
-                show(std::move(job.result));
+                show(m_problems.finishUpdate(std::move(job.result)));
         },
         Haste::Background);
 }
@@ -157,20 +103,20 @@ void ProblemWatch::update()
 void ProblemWatch::updateNow()
 {
     ++m_latestUpdate;
-    show(reportWithResults(m_finder, m_recalled, m_held.sample(), traceOfAllLocks()));
+    show(m_problems.update(traceOfAllLocks()));
 }
 
 void ProblemWatch::show(ProblemReport diagnosis)
 {
-    rankByEvidence(diagnosis.problems);
-    keepEarlierStarts(diagnosis, m_diagnosis);
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
-    if (m_finder.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
+    if (m_problems.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
+        || m_diagnosis.counts() != ProblemCounts()
         || (m_diagnosis.memory && m_diagnosis.memory->groups.size() + m_diagnosis.memory->leads.size() > 0))
         m_update.start(updateInterval());
     const ResultCounts counts = countResults(m_diagnosis);
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
-        || counts.unverified > 0 || counts != countResults(before) || isDiagnosing())
+        || counts.unverified > 0 || counts != countResults(before) || before.counts() != m_diagnosis.counts()
+        || isDiagnosing())
         Q_EMIT changed();
 }
 

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/problemfinder.h"
-#include "assessment/results/heldgroups.h"
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
-#include "monitor/watchmemory.h"
+#include "monitor/watchedproblems.h"
 
 namespace lockscope {
 
-/// The current problems and group results of a watched deployment, for the window and the terminal UI. Use it from the
+/// Keeps the WatchedProblems of a deployment up to date, for the window and the terminal UI. Use it from the
 /// deployment's thread.
 class ProblemWatch final : public QObject {
     Q_OBJECT
@@ -26,7 +24,7 @@ public:
     void diagnose(const QList<qint32>& databases);
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
-    [[nodiscard]] const LockAccount& account() const { return m_finder.account(); }
+    [[nodiscard]] const LockAccount& account() const { return m_problems.account(); }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;
     [[nodiscard]] const QString& recording() const { return m_recording; } ///< as Recall::recording; may be empty
@@ -49,15 +47,12 @@ private:
     void onReport();
 
     TraceFlow& m_trace;
-    ProblemFinder m_finder;
-    HeldGroups m_held;
+    WatchedProblems m_problems;
     MemoryFollower m_memory;
-    WatchMemory m_recalled;
     QString m_recording;
     ProblemReport m_diagnosis;
     QTimer m_update;
     quint64 m_latestUpdate = 0; // the result of an earlier one is outdated
-    bool m_wasScanned = false;
     bool m_isUpdating = false; // in the background
     std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
 };

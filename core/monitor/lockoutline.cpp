@@ -121,7 +121,7 @@ const GroupTrend* OutlineRow::groupIn(const LockTrends& trends) const
 qsizetype suggestedReleaseCount(const Problem& problem)
 {
     const qsizetype locks = problem.locks.empty() ? problem.keys.size() : qsizetype(problem.locks.size());
-    if (problem.kind == ProblemKind::Deadlock)
+    if (problem.kind == ProblemKind::Deadlock && problem.isCurrent())
         return std::min<qsizetype>(locks, 1); // enough to break the cycle
     const bool helps
         = problem.isAboutCurrentHolds() && problem.severity != TraceSeverity::Info && !problem.verdict.holdsData;
@@ -134,7 +134,7 @@ void LockOutline::update(const Reading& reading)
     for (const Problem& problem : reading.report.problems)
         builder.addProblem(problem, m_problemCount);
     for (const GroupSummary& group : reading.report.groups) {
-        if (group.result == GroupResult::Unverified)
+        if (group.result == GroupResult::Unverified && !group.lead.isRepresentedByAnother())
             builder.addLead(group);
     }
     m_rows = builder.rows();

@@ -22,6 +22,8 @@ struct TallyText {
 
 void addToTally(ProblemTally& tally, const Problem& problem)
 {
+    if (problem.hasEnded() && problem.severity != TraceSeverity::Info)
+        return;
     const Urgency urgency = urgencyOf(problem);
     tally.worst = std::max(tally.worst, urgency);
     ++(urgency == Urgency::WorthChecking ? tally.worthChecking : tally.problems);
@@ -45,9 +47,11 @@ Urgency urgencyOf(const Problem& problem)
 
 void rankByEvidence(std::vector<Problem>& problems)
 {
-    const auto polled
-        = std::stable_partition(problems.begin(), std::ranges::find(problems, TraceSeverity::Info, &Problem::severity),
-            [](const Problem& problem) { return problem.waiters >= 0 || !isBlockingUnconfirmed(problem); });
+    const auto remarks = std::ranges::find(problems, TraceSeverity::Info, &Problem::severity);
+    const auto past
+        = std::stable_partition(problems.begin(), remarks, [](const Problem& problem) { return problem.isCurrent(); });
+    const auto polled = std::stable_partition(problems.begin(), past,
+        [](const Problem& problem) { return problem.waiters >= 0 || !isBlockingUnconfirmed(problem); });
     std::stable_partition(
         problems.begin(), polled, [](const Problem& problem) { return urgencyOf(problem) == Urgency::Blocking; });
 }
@@ -129,6 +133,8 @@ QString tallySentence(const ProblemTally& tally)
                          .arg(wallTimeText(tally.quietSinceMs).section(u'.', 0, -2));
     else if (tally.problems == 0 && tally.groups.unverified > 0)
         sentences += unverifiedText(tally.groups);
+    else if (tally.problems == 0 && tally.all.past() > 0)
+        sentences += noCurrentProblemsText(tally.state == State::Complete);
     else if (tally.problems == 0 && tally.groups.total() == 0)
         sentences += TallyText::tr("No lock activity has been seen.");
     else if (tally.problems == 0 && tally.state == State::Complete)
@@ -138,6 +144,8 @@ QString tallySentence(const ProblemTally& tally)
     if (tally.worthChecking > 0 && tally.problems == 0
         && (tally.groups.unverified == 0 || tally.state == State::Checking))
         sentences += TallyText::tr("%n findings are worth checking.", nullptr, pluralCount(tally.worthChecking));
+    if (tally.all.past() > 0)
+        sentences += pastProblemsText(tally.all);
     return sentences.join(u' ');
 }
 
@@ -160,6 +168,7 @@ ProblemTally ProblemCounter::count(const ProblemReport& report, Health health, b
     const bool isComplete = health == Health::Live && report.wasTraced && !isTracing && report.coverage.isComplete();
     tally.state = !m_isChecked ? State::Checking : isComplete ? State::Complete : State::Incomplete;
     tally.groups = countResults(report);
+    tally.all = report.counts();
     for (const Problem& problem : report.problems)
         addToTally(tally, problem);
     return tally;

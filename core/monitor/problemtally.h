@@ -38,7 +38,8 @@ struct ProblemTally {
         Complete,
     };
     State state = State::Unknown;
-    qsizetype problems = 0; ///< warnings and worse
+    qsizetype problems = 0; ///< current warnings and worse
+    ProblemCounts all {}; ///< also those that are over
     qsizetype worthChecking = 0;
     qint64 blocked = 0; ///< clients; one that waits in several problems counts for each
     bool isBlockedExact = true; ///< false: there may be more

@@ -11,6 +11,7 @@
 #include "families/lockrole.h"
 #include "families/model/jobname.h"
 #include "recording/incidenthold.h"
+#include "recording/problems/incidentstate.h"
 
 #include <algorithm>
 
@@ -45,9 +46,14 @@ void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
     }
 }
 
-QByteArray groupOfKeys(const QByteArrayList& keys)
+bool isIncidentOfVacancy(const RecordedIncident& incident) { return incident.rule == ruleName(Rule::LeaderExpired); }
+
+/// Whether the lock's record shows that it is not abandoned after all.
+bool contradictsAbandonment(const RecordedIncident& incident, const LockRecord& lock)
 {
-    return keys.isEmpty() ? QByteArray() : groupPatternOf(keys.first());
+    const bool isConnected = lock.extras->doubts && lock.extras->doubts->link == HolderLink::Connected;
+    return assess(lock).mayStillRenew() || (incident.rule == ruleName(Rule::NoTtl) && lock.hasDeadline())
+        || (incident.rule == ruleName(Rule::HolderGone) && isConnected) || isLongHoldNormal(lock, lock.verifiedAt);
 }
 
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
@@ -94,11 +100,25 @@ void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemRepo
 
 RecordedIncident withNamedHolds(RecordedIncident incident)
 {
-    incident.holds = incident.holds.mid(0, RecordedIncident::mostNamed);
+    const bool keepsMore = incident.endedMs == 0 && incident.kind == ProblemKind::Abandoned;
+    const QList<IncidentHold> all = std::exchange(incident.holds, incident.holds.mid(0, RecordedIncident::mostNamed));
+    for (qsizetype i = RecordedIncident::mostNamed; keepsMore && i < all.size(); ++i) {
+        if (all[i].ending == HoldEnd::StillHeld && incident.holds.size() < RecordedIncident::mostAbandonedHolds)
+            incident.holds.append(all[i]);
+    }
     return incident;
 }
 
 } // namespace
+
+qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs)
+{
+    const qint64 tracedMs = nowMs - std::max(problem.verdict.evidenceAge, problem.verdict.findingAge).count();
+    // Only an expiry or a trace confirms a short lease, whoever holds the lock now.
+    if (problem.kind == ProblemKind::LeaseTooShort && problem.values.expiries.count > 0)
+        return std::max(problem.values.expiries.lastMs, problem.finding ? tracedMs : 0);
+    return problem.locks.empty() ? tracedMs : nowMs;
+}
 
 RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers)
 {
@@ -142,13 +162,17 @@ void IncidentTracker::resume(const QList<RecordedIncident>& stored)
     m_byKey.clear();
     m_ended.clear();
     m_unconfirmed.clear();
+    m_vacant.clear();
     m_scannedMs = 0;
     for (const RecordedIncident& incident : stored) {
         if (incident.endedMs != 0) {
             m_ended.append(incident);
             continue;
         }
-        Open& open = m_open.emplace_back(Open { .incident = incident });
+        Open& open = m_open.emplace_back(Open { .incident = incident, .isInherited = !incident.isAlertOnly });
+        m_hasInherited = true;
+        for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
+            m_vacant.insert({ incident.database, incident.keys[i] });
         for (qsizetype i = 0; i < incident.holds.size(); ++i) {
             if (incident.holds[i].ending != HoldEnd::StillHeld)
                 continue;
@@ -198,11 +222,52 @@ void IncidentTracker::endUnconfirmedHolds()
     if (!m_seesLocks)
         return;
     m_scannedMs = m_scannedMs == 0 ? m_now.wallMs : m_scannedMs;
-    const bool isOverdue = m_now.wallMs - m_scannedMs >= graceMs;
+    const bool isOverdue = m_now.wallMs - m_scannedMs >= problemGraceMs;
     for (const QSet<LockPlace> places = m_unconfirmed; const LockPlace& place : places) {
         if (Open* open = m_byKey.value(place); open && (isOverdue || !m_doubted.contains(place)))
             endHold(*open, place.second, HoldEnd::Unknown, 0);
     }
+}
+
+void IncidentTracker::reviewInheritedHolds(const LockDelta& delta)
+{
+    for (const SharedLock& lock : delta.changed) {
+        Open* open = m_byKey.value({ lock->database, lock->key });
+        if (open && open->isInherited && contradictsAbandonment(open->incident, *lock))
+            open->isInherited = false;
+    }
+}
+
+void IncidentTracker::noteSuccessors(const LockDelta& delta)
+{
+    for (const SharedLock& lock : delta.changed)
+        m_vacant.remove({ lock->database, lock->key });
+    for (const LockEvent& event : delta.events) {
+        if (event.kind == LockEventKind::Acquired)
+            m_vacant.remove({ event.database, event.key });
+    }
+}
+
+/// A new process cannot see again what an earlier one saw, such as the end of a holder's connection. The problem is
+/// current for as long as its evidence would have lasted in that process.
+void IncidentTracker::continueInherited(Open& open)
+{
+    RecordedIncident& incident = open.incident;
+    const Milliseconds age(m_now.wallMs - incident.startedMs);
+    if (incident.holds.isEmpty() && !isIncidentOfVacancy(incident)) {
+        open.isSeen = incident.kind == ProblemKind::LeaseTooShort && !isIncidentStale(incident, m_now.wallMs);
+        return;
+    }
+    const auto isConfirmed = [&](const QByteArray& key) { return !m_unconfirmed.contains({ incident.database, key }); };
+    const bool lasts = isIncidentOfVacancy(incident) ? age <= threshold::mistakeLifetime
+                                                     : incident.kind == ProblemKind::Abandoned
+            && std::any_of(open.heldKeys.keyBegin(), open.heldKeys.keyEnd(), isConfirmed);
+    if (!lasts || !m_seesLocks || isIncidentDeclared(incident))
+        return;
+    m_hasNews = m_hasNews || isIncidentStale(incident, m_now.wallMs);
+    incident.lastSeenMs = std::max(incident.lastSeenMs, m_now.wallMs);
+    open.isSeen = true;
+    open.absentSinceMs = 0;
 }
 
 /// The locks that one server event drops are one incident, which ends as it begins.
@@ -211,7 +276,7 @@ void IncidentTracker::addLoss(const LockEvent& event, const WatchStatus& status)
     const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
     auto incident = std::find_if(m_ended.rbegin(), m_ended.rend(), [&](const RecordedIncident& known) {
         return known.rule == ruleName(Rule::DroppedByServer) && known.loss == cause && known.database == event.database
-            && event.atMs - known.endedMs < graceMs;
+            && event.atMs - known.endedMs < problemGraceMs;
     });
     if (incident == m_ended.rend()) {
         Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
@@ -266,15 +331,20 @@ void IncidentTracker::take(const LockDelta& delta)
     }
     if (!m_unconfirmed.isEmpty())
         confirmResumedHolds(delta);
+    if (m_hasInherited)
+        reviewInheritedHolds(delta);
+    if (!m_vacant.isEmpty())
+        noteSuccessors(delta);
 }
 
 IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowMs)
 {
     if (!problem.isAboutCurrentHolds()) {
-        const auto found = std::ranges::find_if(m_open, [&, group = groupOfKeys(problem.keys)](const Open& open) {
-            const RecordedIncident& incident = open.incident;
-            return incident.holds.isEmpty() && incident.kind == problem.kind && incident.database == problem.database
-                && groupOfKeys(incident.keys) == group;
+        ProblemIdentity identity = identityOfProblem(problem);
+        identity.startedMs = 0; // an open entry continues, however long its problem was not confirmed
+        const auto found = std::ranges::find_if(m_open, [&](const Open& open) {
+            return open.incident.holds.isEmpty() && open.incident.kind == problem.kind
+                && isSameProblem(identityOfIncident(open.incident), identity);
         });
         return found == m_open.end() ? nullptr : &*found;
     }
@@ -284,8 +354,8 @@ IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowM
             continue;
         // After a deadlock is broken, its other holds block until their work is done. Keeping or abandoning them is
         // another incident.
-        const bool isKept
-            = problem.kind == ProblemKind::Blocking && nowMs - cycleBrokenMs(open->incident).value_or(nowMs) > graceMs;
+        const bool isKept = problem.kind == ProblemKind::Blocking
+            && nowMs - cycleBrokenMs(open->incident).value_or(nowMs) > problemGraceMs;
         if (open->incident.kind == ProblemKind::Deadlock && (problem.kind == ProblemKind::Abandoned || isKept)
             && open->heldKeys.size() < open->incident.holds.size())
             continue;
@@ -332,11 +402,12 @@ IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
 {
     if (!problem.isAboutCurrentHolds()) {
         // The mistake of a job that runs once a minute returns with each run, and keeps its start.
-        const auto same = std::ranges::find_if(m_ended, [&, group = groupOfKeys(problem.keys)](const auto& incident) {
-            return incident.holds.isEmpty() && incident.rule == ruleName(problem.rule)
-                && incident.database == problem.database && problem.startedAtMs > 0
-                && problem.startedAtMs < incident.lastSeenMs && groupOfKeys(incident.keys) == group;
-        });
+        const auto same
+            = std::ranges::find_if(m_ended, [&, identity = identityOfProblem(problem)](const auto& incident) {
+                  return incident.holds.isEmpty() && incident.rule == ruleName(problem.rule) && problem.startedAtMs > 0
+                      && problem.startedAtMs < incident.lastSeenMs
+                      && isSameProblem(identityOfIncident(incident), identity);
+              });
         return same == m_ended.end() ? nullptr : &reopen(same - m_ended.begin());
     }
     if (problem.locks.size() != 1)
@@ -401,6 +472,23 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
     }
 }
 
+/// `keepsCycle`: the holds of a deadlock stay those of its cycle.
+void IncidentTracker::addHolds(Open& open, const Problem& problem, bool keepsCycle)
+{
+    // The window's thread must not hash thousands of unchanged tokens for each report.
+    const auto isSameRecord = [](const SharedLock& one, const SharedLock& other) { return &*one == &*other; };
+    if (m_now.wallMs - open.notedMs < problemGraceMs
+        && std::ranges::equal(problem.locks, open.notedLocks, isSameRecord))
+        return;
+    for (const SharedLock& lock : problem.locks) {
+        if (!keepsCycle || open.heldKeys.contains(lock->key) || !cycleBrokenMs(open.incident))
+            addHold(open, *lock);
+    }
+    open.notedLocks
+        = std::ssize(problem.locks) > RecordedIncident::mostNamed ? problem.locks : std::vector<SharedLock>();
+    open.notedMs = m_now.wallMs;
+}
+
 void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
 {
     RecordedIncident& incident = open.incident;
@@ -423,10 +511,11 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
         incident.certainty = problem.certainty;
     }
     incident.liveness = problem.verdict.liveness;
-    // Without a hold, nothing has confirmed the problem since its trace.
-    const Milliseconds age
-        = problem.locks.empty() ? std::max(problem.verdict.evidenceAge, problem.verdict.findingAge) : Milliseconds(0);
-    incident.lastSeenMs = std::max({ incident.lastSeenMs, incident.startedMs, nowMs - qint64(age.count()) });
+    incident.lastSeenMs = std::max({ incident.lastSeenMs, incident.startedMs, lastEvidenceMs(problem, nowMs) });
+    if (problem.values.expiries.count > 0)
+        incident.expiries = problem.values.expiries;
+    for (qsizetype i = 0; problem.rule == Rule::LeaderExpired && i < problem.keys.size(); ++i)
+        m_vacant.insert({ problem.database, problem.keys[i] });
     for (const QByteArray& key : problem.keys.mid(0, RecordedIncident::mostNamed)) {
         if (incident.keys.size() < RecordedIncident::mostNamed && !incident.keys.contains(key))
             incident.keys.append(key);
@@ -442,11 +531,7 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
     incident.wasContended = incident.wasContended || problem.isContended;
     if (problem.isAboutCurrentHolds()) {
         incident.heldMs = std::max<qint64>(incident.heldMs, problem.verdict.heldFor.count());
-        for (const SharedLock& lock : problem.locks) {
-            // The holds of a deadlock stay those of its cycle.
-            if (!hidesDeadlock || open.heldKeys.contains(lock->key) || !cycleBrokenMs(incident))
-                addHold(open, *lock);
-        }
+        addHolds(open, problem, hidesDeadlock);
     }
     if (problem.finding && !problem.finding->story.isEmpty())
         incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
@@ -457,36 +542,51 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
 
 bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
 {
+    if (open.resolution)
+        return true;
     if (open.isSeen)
         return false;
     if (!open.incident.holds.isEmpty() && open.heldKeys.isEmpty())
         return true;
     // A problem that cannot be observed has not ended.
     open.absentSinceMs = !m_seesLocks ? 0 : open.absentSinceMs == 0 ? nowMs : open.absentSinceMs;
-    return open.absentSinceMs != 0 && nowMs - open.absentSinceMs >= graceMs;
+    return open.absentSinceMs != 0 && nowMs - open.absentSinceMs >= problemGraceMs;
 }
 
-/// The hold that ended last decides, unless an operator ended one of them: that also resolves a deadlock.
+/// The incident as it would be stored if it ended now.
+RecordedIncident IncidentTracker::closed(const Open& open) const
+{
+    RecordedIncident incident = open.incident;
+    const bool isDeclared = isIncidentDeclared(incident);
+    endIncidentWithItsHolds(incident);
+    for (const qsizetype index : open.heldKeys)
+        incident.holds[index].ending = HoldEnd::Unknown;
+
+    // One release resolves a deadlock.
+    const bool haveHoldsEnded = incident.ending != HoldEnd::Unknown || cycleBrokenMs(incident)
+        || (!incident.holds.isEmpty() && open.heldKeys.isEmpty());
+    const bool hasRecovered = incident.kind == ProblemKind::Failing && incident.keys.isEmpty() && m_seesLocks;
+    if (open.resolution)
+        incident.resolution = *open.resolution;
+    else if (!haveHoldsEnded)
+        incident.resolution = isDeclared ? Resolution::Declared
+            : hasRecovered               ? Resolution::Recovered
+                                         : Resolution::NotSeen;
+    return withNamedHolds(incident);
+}
+
 void IncidentTracker::close(Open& open)
 {
-    RecordedIncident& incident = open.incident;
-    incident.ending = HoldEnd::Unknown;
-    incident.endedMs = incident.lastSeenMs;
-    const auto last = std::ranges::max_element(incident.holds, {}, &IncidentHold::endedMs);
-    if (last != incident.holds.end() && last->endedMs >= incident.lastSeenMs) {
-        incident.ending = last->ending == HoldEnd::HandedOver ? HoldEnd::Unknown : last->ending;
-        incident.endedMs = last->endedMs;
-    }
-    if (std::ranges::count(incident.holds, HoldEnd::Forced, &IncidentHold::ending) > 0)
-        incident.ending = HoldEnd::Forced;
+    const RecordedIncident incident = closed(open);
     for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
         m_byKey.remove({ incident.database, held.key() });
         m_unconfirmed.remove({ incident.database, held.key() });
-        incident.holds[held.value()].ending = HoldEnd::Unknown;
     }
+    for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
+        m_vacant.remove({ incident.database, incident.keys[i] });
     const bool wasMerged = incident.keys.isEmpty() && !incident.holds.isEmpty();
     if (!wasMerged)
-        m_ended.append(withNamedHolds(incident));
+        m_ended.append(incident);
     if (m_ended.size() > mostEndedStories)
         m_ended[m_ended.size() - mostEndedStories - 1].story.clear();
 }
@@ -508,7 +608,7 @@ void IncidentTracker::continueStories()
         for (auto [one, end] = std::as_const(told).equal_range({ event->database, event->key }); one != end; ++one) {
             RecordedIncident& incident = (*one)->incident;
             // A problem that is not about a current hold begins when an earlier hold ends.
-            const qint64 leadMs = incident.holds.isEmpty() ? graceMs : threshold::slack.count();
+            const qint64 leadMs = incident.holds.isEmpty() ? problemGraceMs : threshold::slack.count();
             if (number <= (*one)->toldEvents || event->atMs < incident.startedMs - leadMs)
                 continue;
             const auto isSameStart = [&event](const StoryEvent& known) {
@@ -525,62 +625,97 @@ void IncidentTracker::continueStories()
         open.toldEvents = m_recent.total();
 }
 
-bool IncidentTracker::update(const ProblemReport& report)
+IncidentTracker::Open& IncidentTracker::entryFor(const Problem& problem, const ProblemReport& report)
 {
     const qint64 nowMs = report.takenAtMs;
-    m_now = { report.takenAt, nowMs };
-    bool isChanged = false;
+    if (Open* open = find(problem, nowMs))
+        return *open;
+    m_hasNews = true;
+    if (Open* open = findInterrupted(problem))
+        return *open;
+    if (Open* open = findCommonStop(problem))
+        return *open;
+
+    Open& open = m_open.emplace_back();
+    open.reportedMs = nowMs;
+    open.incident.database = problem.database;
+    open.incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, nowMs) : nowMs;
+    open.incident.servers = report.servers;
+    if (problem.isAboutCurrentHolds())
+        addStartOfHolds(open.incident.story, problem, report);
+    return open;
+}
+
+void IncidentTracker::noteResolved(const Problem& problem)
+{
+    Open* open = problem.resolution == Resolution::HoldEnded ? nullptr : find(problem, m_now.wallMs);
+    if (!open || open->isSeen)
+        return;
+    open->resolution = problem.resolution;
+    open->incident.lastSeenMs = std::max(open->incident.startedMs, problem.endedAtMs);
+}
+
+bool IncidentTracker::update(ProblemReport& report)
+{
+    m_now = { report.takenAt, report.takenAtMs };
     for (Open& open : m_open)
         open.isSeen = false;
-    for (const Problem& problem : report.problems) {
-        if ((problem.severity == TraceSeverity::Info && problem.values.alerts.isEmpty()) || problem.hasEnded())
+    for (Problem& problem : report.problems) {
+        // The token and the end of a hold are known only once the watch lists it.
+        const bool isUnlisted = problem.isAboutCurrentHolds()
+            && std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); });
+        if ((problem.severity == TraceSeverity::Info && problem.values.alerts.isEmpty()) || problem.remembered
+            || isUnlisted)
             continue;
-        Open* open = find(problem, nowMs);
-        if (!open) {
-            open = findInterrupted(problem);
-            isChanged = true;
+        if (problem.hasEnded()) {
+            noteResolved(problem);
+            continue;
         }
-        if (!open)
-            open = findCommonStop(problem);
-        if (!open) {
-            open = &m_open.emplace_back();
-            open->reportedMs = nowMs;
-            open->incident.database = problem.database;
-            open->incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, nowMs) : nowMs;
-            open->incident.servers = report.servers;
-            if (problem.isAboutCurrentHolds())
-                addStartOfHolds(open->incident.story, problem, report);
-        }
-        const auto before = essentialsOfIncident(open->incident);
-        add(*open, problem, nowMs);
-        isChanged = isChanged || essentialsOfIncident(open->incident) != before;
+        Open& open = entryFor(problem, report);
+        const auto before = essentialsOfIncident(open.incident);
+        add(open, problem, m_now.wallMs);
+        m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
+        open.number = open.number == 0 ? ++m_lastNumber : open.number;
+        problem.entry = open.number;
+        if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)
+            problem.startedAtMs = open.incident.startedMs;
     }
     if (!m_unconfirmed.isEmpty())
         endUnconfirmedHolds();
     continueStories();
+
     for (auto open = m_open.begin(); open != m_open.end();) {
-        if (!isOver(*open, nowMs)) {
+        const auto isVacant = [&](const QByteArray& key) {
+            return m_vacant.contains({ open->incident.database, key });
+        };
+        if (!open->isSeen && isIncidentOfVacancy(open->incident)
+            && std::ranges::none_of(std::as_const(open->incident.keys), isVacant))
+            open->resolution = Resolution::Succeeded;
+        else if (!open->isSeen && open->isInherited)
+            continueInherited(*open);
+        if (!isOver(*open, m_now.wallMs)) {
             ++open;
             continue;
         }
         close(*open);
         open = m_open.erase(open);
-        isChanged = true;
+        m_hasNews = true;
     }
-    return std::exchange(m_hasNews, false) || isChanged;
+    m_hasInherited = std::ranges::any_of(m_open, &Open::isInherited);
+    return std::exchange(m_hasNews, false);
 }
 
 bool IncidentTracker::addEnded(const Problem& problem, const QList<ServerIdentity>& servers)
 {
-    const auto covers = [&problem](const RecordedIncident& incident) {
+    const ProblemIdentity identity = identityOfProblem(problem);
+    const auto covers = [&](const RecordedIncident& incident) {
         const auto isNamed = [&incident](const QByteArray& key) { return incident.keys.contains(key); };
         if (incident.database != problem.database
-            || std::max(incident.lastSeenMs, incident.endedMs) < problem.startedAtMs - graceMs)
+            || std::max(incident.lastSeenMs, incident.endedMs) < problem.startedAtMs - problemGraceMs)
             return false;
         if (problem.rule == Rule::DroppedByServer)
             return incident.rule == ruleName(problem.rule);
-        return std::ranges::any_of(problem.keys, isNamed)
-            || (incident.kind == problem.kind && groupOfKeys(incident.keys) == groupOfKeys(problem.keys));
+        return std::ranges::any_of(problem.keys, isNamed) || isSameProblem(identityOfIncident(incident), identity);
     };
     const auto open = std::ranges::find_if(m_open, covers, &Open::incident);
     const auto ended = std::ranges::find_if(m_ended, covers);
@@ -627,6 +762,22 @@ QList<RecordedIncident> IncidentTracker::incidents() const
     std::stable_sort(all.begin(), all.end(),
         [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
     return all;
+}
+
+QList<RecordedIncident> IncidentTracker::overSince(qint64 ms, qsizetype most) const
+{
+    QList<RecordedIncident> over;
+    for (const Open& open : m_open) {
+        // While the locks cannot be seen, no problem counts as absent.
+        const bool isAbsent = !open.isSeen && open.absentSinceMs != 0 && !open.incident.isAlertOnly;
+        if (isAbsent && over.size() < most && (!open.incident.keys.isEmpty() || open.incident.holds.isEmpty()))
+            over.append(closed(open));
+    }
+    for (auto ended = m_ended.crbegin(); ended != m_ended.crend() && over.size() < most; ++ended) {
+        if (ended->endedMs >= ms && !ended->isAlertOnly)
+            over.append(*ended);
+    }
+    return over;
 }
 
 } // namespace lockscope

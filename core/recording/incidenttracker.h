@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/problemreport.h"
+#include "assessment/results/sameproblem.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 #include "recording/recordedincident.h"
@@ -16,20 +16,27 @@ namespace lockscope {
 /// The incident of a problem with an end time. Pure function.
 [[nodiscard]] RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers);
 
-/// Follows the warnings in successive problem reports, and turns them into incidents with a start and an end. Takes all
-/// times from its inputs. No I/O; one thread.
+/// When evidence last confirmed a current problem of a report of `nowMs`. Wall clock; pure function.
+[[nodiscard]] qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs);
+
+/// The entries of a ProblemLog. Follows the warnings in successive problem reports, and gives each a start and an end.
+/// Takes all times from its inputs. No I/O; one thread.
 class IncidentTracker {
 public:
-    /// A problem that is absent for less than this continues, because waiters come and go.
-    static constexpr qint64 graceMs = 30'000;
+    IncidentTracker() = default;
+    IncidentTracker(IncidentTracker&&) = default;
+    IncidentTracker& operator=(IncidentTracker&&) = default;
+    Q_DISABLE_COPY(IncidentTracker)
+    ~IncidentTracker() = default;
 
     /// Continues from stored incidents, before the first update().
     void resume(const QList<RecordedIncident>& stored);
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
-    /// `report` was made after the latest delta. Returns whether an incident has started or ended, has become more
-    /// severe, or has a newly identified holder.
-    bool update(const ProblemReport& report);
+    /// `report` was made after the latest delta. Sets the entry and the start of its warnings, except the remembered
+    /// ones. Returns whether an incident has started or ended, has become more severe, or has a newly identified
+    /// holder.
+    bool update(ProblemReport& report);
     /// The wall clock was set by this much. Open incidents keep their durations, and take the times of the new clock.
     void shiftOpenIncidents(qint64 byMs);
     /// Records a problem that has already ended, unless an incident of that time covers it. That incident then gets the
@@ -39,8 +46,12 @@ public:
     bool prune(qint64 ms, qsizetype most);
 
     [[nodiscard]] bool hasOpenIncidents() const { return !m_open.empty(); }
-    /// In the order of their start, with at most RecordedIncident::mostNamed holds each.
+    /// In the order of their start. Only open incidents of abandoned locks have more than RecordedIncident::mostNamed
+    /// holds.
     [[nodiscard]] QList<RecordedIncident> incidents() const;
+    /// The latest `most` incidents that were over no earlier than `ms`. An open one whose problem is absent counts as
+    /// over.
+    [[nodiscard]] QList<RecordedIncident> overSince(qint64 ms, qsizetype most) const;
 
 private:
     struct Open {
@@ -49,12 +60,25 @@ private:
         qint64 reportedMs = 0; ///< of the first report with the problem; 0 if that was before an interruption
         qint64 absentSinceMs = 0; ///< of the first complete report without the problem
         quint64 toldEvents = 0; ///< RecentEvents::total() when the story was last continued
+        quint64 number = 0; ///< Problem::entry; 0 until a report has had the problem
+        std::vector<SharedLock>
+            notedLocks {}; ///< of a problem with many locks, when its holds were last brought up to date
+        qint64 notedMs = 0;
         bool isSeen = false; ///< in the current report
+        bool isInherited = false; ///< from an earlier process, and nothing has contradicted it since
+        std::optional<Resolution> resolution {}; ///< if evidence other than the end of a hold has ended the problem
     };
 
     void endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs);
     void confirmResumedHolds(const LockDelta& delta);
     void endUnconfirmedHolds();
+    void reviewInheritedHolds(const LockDelta& delta);
+    void noteSuccessors(const LockDelta& delta);
+    void continueInherited(Open& open);
+    [[nodiscard]] Open& entryFor(const Problem& problem, const ProblemReport& report);
+    void noteResolved(const Problem& problem);
+    void addHolds(Open& open, const Problem& problem, bool keepsCycle);
+    [[nodiscard]] RecordedIncident closed(const Open& open) const;
     void addLoss(const LockEvent& event, const WatchStatus& status);
     [[nodiscard]] Open* find(const Problem& problem, qint64 nowMs);
     [[nodiscard]] Open* findCommonStop(const Problem& problem);
@@ -71,10 +95,13 @@ private:
     QList<RecordedIncident> m_ended;
     QSet<LockPlace> m_unconfirmed; // resumed holds that have not been seen since the interruption
     QSet<LockPlace> m_doubted; // of these, those whose keys may still be held
+    QSet<LockPlace> m_vacant; // the keys of open incidents of leaders, until a successor holds them
+    quint64 m_lastNumber = 0;
     EvidenceMoment m_now; // of the latest report
     qint64 m_scannedMs = 0; // of the first report with all locks after resume()
     bool m_hasTakenDelta = false;
     RecentEvents m_recent;
+    bool m_hasInherited = false; // as of the latest report
     bool m_seesLocks = false;
     bool m_hasNews = false; // for the next update()
 };

@@ -21,17 +21,18 @@ constexpr qint64 incidentClockToleranceMs = 1500;
 
 } // namespace
 
-IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& limits)
+IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& limits, const Clock& clock)
     : m_file(incidentFileOf(recording))
     , m_limits(limits)
+    , m_log(clock)
 {
+    m_log.keepAllEntries();
 }
 
 void IncidentWriter::take(const LockDelta& delta)
 {
-    m_finder.take(delta);
+    m_log.take(delta);
     m_alerted.take(delta);
-    m_tracker.take(delta);
 }
 
 void IncidentWriter::followClock(const EvidenceMoment& now)
@@ -43,7 +44,7 @@ void IncidentWriter::followClock(const EvidenceMoment& now)
     const qint64 setByMs = now.wallMs - before.wallOf(now.steady);
     if (before.wallMs == 0 || std::abs(setByMs) < incidentClockToleranceMs)
         return;
-    m_tracker.shiftOpenIncidents(setByMs);
+    m_log.entries().shiftOpenIncidents(setByMs);
     m_trace.reset(); // its times are those of the old clock
 }
 
@@ -53,7 +54,7 @@ void IncidentWriter::load()
     if (!stored)
         qCWarning(logDeployment).noquote() << errorMessage(stored.error());
     m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
-    m_tracker.resume(stored.value_or(QList<RecordedIncident>()));
+    m_log.resume(stored.value_or(QList<RecordedIncident>()));
 }
 
 void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool isLast)
@@ -61,30 +62,26 @@ void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool is
     followClock(now);
     // Another process may change the file while it has the recording.
     const bool wasLoaded = std::exchange(m_isLoaded, ownsRecording);
-    if (!ownsRecording)
-        return;
-    if (!wasLoaded)
+    if (ownsRecording && !wasLoaded)
         load();
-    ProblemReport report = m_finder.diagnose(m_trace ? &*m_trace : nullptr, now);
+    ProblemReport& report = m_report = m_log.find(m_trace ? &*m_trace : nullptr, now);
     if (!report.wasTraced)
         m_trace.reset();
-    // A hold becomes an incident once the watch lists it, because only then are its token and its end known.
-    std::erase_if(report.problems, [](const Problem& problem) {
-        return problem.isAboutCurrentHolds()
-            && std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); });
-    });
     m_alerted.addTo(report);
-    bool isChanged = m_tracker.update(report);
+    bool isChanged = m_log.enter(report);
     for (const Problem& problem : m_alerted.ended(report))
-        isChanged = m_tracker.addEnded(problem, report.servers) || isChanged;
+        isChanged = m_log.entries().addEnded(problem, report.servers) || isChanged;
     const bool isPruned
-        = m_tracker.prune(m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0, mostEndedIncidents);
-    m_isUnsaved = m_isUnsaved || isChanged || isPruned || m_tracker.hasOpenIncidents();
+        = m_log.entries().prune(m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0, mostEndedIncidents);
+    if (!ownsRecording)
+        return;
+
+    m_isUnsaved = m_isUnsaved || isChanged || isPruned || m_log.entries().hasOpenIncidents();
     const bool isDue = isLast || (isChanged && !m_hasFailed) || std::abs(now.wallMs - m_savedMs) >= incidentRefreshMs;
     if (!m_isUnsaved || !isDue || !m_maySave)
         return;
     const qint64 share = m_limits.bytes > 0 ? m_limits.bytes / incidentShare : mostIncidentFileBytes;
-    const Status saved = saveIncidents(m_file, m_tracker.incidents(), std::min(share, mostIncidentFileBytes));
+    const Status saved = saveIncidents(m_file, m_log.entries().incidents(), std::min(share, mostIncidentFileBytes));
     if (!saved && !m_hasFailed)
         qCWarning(logDeployment).noquote() << errorMessage(saved.error());
     m_savedMs = now.wallMs;

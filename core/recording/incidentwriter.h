@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/problemfinder.h"
 #include "recording/alertedproblems.h"
-#include "recording/incidenttracker.h"
+#include "recording/problems/problemlog.h"
 #include "recording/segmentfile.h"
 
 namespace lockscope {
 
-/// Finds the incidents in the deltas of a recorder, and saves them beside its recording. Blocks; the recorder's thread.
+/// Keeps the problem log of a recorder, and saves its entries beside the recording. Blocks; the recorder's thread.
 class IncidentWriter {
 public:
-    IncidentWriter(const QString& recording, const RecordingLimits& limits);
+    /// `clock` outlives this object.
+    IncidentWriter(
+        const QString& recording, const RecordingLimits& limits, const Clock& clock = SystemClock::instance());
 
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
@@ -24,6 +25,8 @@ public:
     void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
     /// Call it with the time of a delta before take(), so that a change of the wall clock is noticed before its events.
     void followClock(const EvidenceMoment& now);
+    /// As of the latest tick(), also while another process has the recording. It has no groups.
+    [[nodiscard]] const ProblemReport& report() const { return m_report; }
     /// Whether the file lacks changes because it could not be replaced.
     [[nodiscard]] bool isBehind() const { return m_hasFailed || (m_isUnsaved && !m_maySave); }
 
@@ -32,10 +35,10 @@ private:
 
     const QString m_file;
     const RecordingLimits m_limits;
-    ProblemFinder m_finder;
+    ProblemLog m_log;
+    ProblemReport m_report;
     std::optional<TraceReport> m_trace;
     AlertedProblems m_alerted;
-    IncidentTracker m_tracker;
     EvidenceMoment m_clockSeen; // the latest
     qint64 m_savedMs = 0; // of the last attempt
     bool m_isLoaded = false;

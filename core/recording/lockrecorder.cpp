@@ -132,7 +132,7 @@ void LockRecorder::run()
     SteadyTime nextTick = steadyNow();
     SteadyTime nextTry = steadyNow() + reopenInterval;
     RecorderPauses pauses(m_writer, m_clock);
-    IncidentWriter incidents(m_options.file, m_options.limits);
+    IncidentWriter incidents(m_options.file, m_options.limits, m_clock);
     AnnouncementWriter announcements(m_options.file, m_options.limits);
     const auto saveDocuments = [&](bool isLast) {
         incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), isLast);

@@ -124,6 +124,7 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     json.field("presumed", problem.verdict.isPresumed);
     writeProblemTime(json, "started_at", problem.startedAtMs);
     writeProblemTime(json, "ended_at", problem.endedAtMs);
+    writeProblemState(json, problem.state(), problem.resolution);
     writeNextSteps(json, nextSteps(problem, incident.target, incident.batchSize));
     json.endObject();
 }
@@ -199,6 +200,7 @@ QByteArray incidentToJson(const Incident& incident)
     json.fieldOrNull("server", incident.server);
     json.timeField("taken_at", diagnosis.takenAtMs);
     json.field("result", answerName(answerOf(diagnosis)));
+    writeProblemCount(json, "current_count", diagnosis.counts().current);
     writeProblemCount(
         json, "unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
     json.field("traced", diagnosis.wasTraced);

@@ -237,13 +237,18 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
             addProblem(problem);
     }
     findings.omittedProblems += std::ssize(diagnosis.problems) - shown.size();
-    findings.omittedLeads = countResults(diagnosis).unverified - leads.size();
+    findings.omittedLeads = leadsOf(diagnosis, diagnosis.groups.size()).size() - leads.size();
     return findings;
 }
 
 QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 {
     QStringList lines;
+    for (size_t i = 0; i < diagnosis.settled.size() && (isFull || i < size_t(mostBriefProblems)); ++i) {
+        const Problem& problem = diagnosis.settled[i];
+        lines += QStringLiteral("%1  %2   %3")
+                     .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem));
+    }
     if (const QString counts = resultCountsText(countResults(diagnosis)); !counts.isEmpty())
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty()) {

@@ -24,7 +24,9 @@ NoticeLook lookOfEntry(const ProblemListEntry& entry)
             : entry.endedMs == 0 ? IncidentsPage::tr("ongoing")
                                  : IncidentsPage::tr("ended"),
         toneIcon(worst), worst };
-    if (entry.incident && (!entry.problem || entry.endedMs != 0))
+    if (entry.problem && entry.problem->state() == ProblemState::NotSeenAgain)
+        look.word = resolutionText(Resolution::NotSeen);
+    else if (entry.incident && (!entry.problem || (entry.endedMs != 0 && entry.incident->endedMs != 0)))
         look.word = incidentEndingText(*entry.incident, QDateTime::currentMSecsSinceEpoch());
     else if (!entry.problem && !entry.lead)
         look = noticeLook(entry.alerts.value(0));

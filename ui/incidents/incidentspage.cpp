@@ -5,6 +5,7 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/alertdetails.h"
 #include "alerts/presentablenotice.h"
+#include "assessment/results/sameproblem.h"
 #include "base/async/workerpool.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
@@ -41,6 +42,7 @@ struct IncidentRead {
     QString recording;
     HistoryQuery query;
     QString auditFile;
+    QList<ConnectionSpec> specs;
     Result<QList<RecordedIncident>> incidents {};
 };
 
@@ -48,6 +50,8 @@ void readIncidentList(IncidentRead& job)
 {
     if (!job.recording.isEmpty())
         job.incidents = recordedIncidents(job.recording, job.query, job.auditFile);
+    if (job.incidents && !job.specs.isEmpty())
+        job.incidents = withDiagnosedIncidents(std::move(*job.incidents), job.specs, job.query, job.auditFile);
 }
 
 /// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
@@ -84,7 +88,7 @@ bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
         const auto fieldOf = [](const Problem& problem) {
             return problem.locks.empty() ? QString() : separateLockName(*problem.locks.front());
         };
-        return one.problem->kind == other.problem->kind && one.problem->keys.contains(other.problem->keys.value(0))
+        return isSameProblem(identityOfProblem(*one.problem), identityOfProblem(*other.problem))
             && fieldOf(*one.problem) == fieldOf(*other.problem);
     }
     if (one.lead && other.lead)
@@ -164,8 +168,9 @@ QWidget* IncidentsPage::buildStory()
     return pane;
 }
 
-void IncidentsPage::setRecording(const QString& file, bool isRecorded)
+void IncidentsPage::setRecording(const QString& file, bool isRecorded, const QList<ConnectionSpec>& specs)
 {
+    m_specs = specs;
     m_isRecorded = isRecorded;
     if (std::exchange(m_recording, file) != file)
         m_incidents.clear();
@@ -187,7 +192,7 @@ void IncidentsPage::reload()
     if (!isVisible())
         return;
     showList();
-    IncidentRead job { m_recording, {}, m_auditFile };
+    IncidentRead job { m_recording, {}, m_auditFile, m_specs };
     if (m_period.isSet()) {
         job.query.sinceMs = m_period.fromMs;
         job.query.untilMs = m_period.untilMs;
@@ -199,7 +204,8 @@ void IncidentsPage::reload()
             if (!read.incidents)
                 m_message->showError(read.incidents.error());
             else if (!m_isRecorded)
-                m_message->showMessage(Tone::Info, tr("Recording is off, so new incidents do not appear here."));
+                m_message->showMessage(
+                    Tone::Info, tr("Recording is off, so new incidents stay here for only 15 minutes."));
             else
                 m_message->clear();
             m_empty->setText(!read.incidents ? QString()

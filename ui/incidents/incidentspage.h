@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "common/selectedperiod.h"
+#include "redis/connectionuri.h"
 #include "reports/diagnosis/problemlist.h"
 
 #include <QTimer>
@@ -31,8 +32,9 @@ public:
     /// An empty `auditFile` is the default location. `trace` and `alerts` outlive the page.
     IncidentsPage(QString auditFile, const SessionTrace& trace, AlertControl& alerts, QWidget* parent);
 
-    /// Empty: there is no recording. `isRecorded`: new incidents are added to it.
-    void setRecording(const QString& file, bool isRecorded);
+    /// Empty: there is no recording. `isRecorded`: new incidents are added to it. The page also lists what diagnoses
+    /// have found for `specs`, if there are any.
+    void setRecording(const QString& file, bool isRecorded, const QList<ConnectionSpec>& specs = {});
     /// Lists only the incidents that overlap this period, if it is set.
     void setPeriod(const SelectedPeriod& period);
     void selectAlert(const QString& noticeId); ///< empty: the first alert
@@ -56,6 +58,7 @@ private:
     const ProblemWatch& m_problems;
     const AlertWatch& m_alerts;
     QString m_recording;
+    QList<ConnectionSpec> m_specs;
     SelectedPeriod m_period;
     QList<RecordedIncident> m_incidents;
     QList<ProblemListEntry> m_entries; // in the order of the rows

@@ -14,6 +14,7 @@
 #include "families/model/ownerhints.h"
 #include "monitor/recordedtrends.h"
 #include "recording/historytext.h"
+#include "recording/problems/incidentstate.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
@@ -28,8 +29,6 @@ namespace {
 
 constexpr qsizetype mostStoryHolds = 5;
 constexpr int longestStoryKey = 80;
-/// The recorder saves a lasting incident every 30 s, so one that is older than this is no longer being observed.
-constexpr qint64 ongoingIncidentAgeMs = 75'000;
 
 using StoryEvents = QList<std::pair<qint64, QString>>;
 
@@ -136,7 +135,7 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
             events.append(
                 { hold.endedMs, IncidentStory::tr("%1: %2").arg(displayText(hold.key, longestStoryKey), ending) });
     }
-    if (incident.endedMs != 0)
+    if (incident.endedMs != 0 && incident.resolution != Resolution::NotSeen)
         events.append({ incident.endedMs, IncidentStory::tr("The incident ended.") });
     else
         events.append({ incident.lastSeenMs, IncidentStory::tr("The problem was last recorded.") });
@@ -160,15 +159,22 @@ QString entryTitle(const ProblemListEntry& entry, const ProblemReport& report)
     Problem named;
     named.keys = entry.incident->keys;
     named.keyCount = entry.incident->keyCount;
+    if (entry.incident->isAlertOnly)
+        return pastIncidentTitle(*entry.incident);
     return form.arg(problemTitle(entry.incident->kind, urgencyOf(*entry.incident)), problemSubject(named));
 }
 
 QString incidentEndingText(const RecordedIncident& incident, qint64 nowMs)
 {
-    if (incident.endedMs != 0)
-        return incident.ending == HoldEnd::Unknown ? IncidentStory::tr("ended") : holdEndText(incident.ending);
-    return nowMs - incident.lastSeenMs <= ongoingIncidentAgeMs ? IncidentStory::tr("ongoing")
-                                                               : IncidentStory::tr("no end was recorded");
+    switch (stateOfIncident(incident, nowMs)) {
+    case ProblemState::Current:
+        return IncidentStory::tr("ongoing");
+    case ProblemState::NotSeenAgain:
+        return resolutionText(Resolution::NotSeen);
+    case ProblemState::Ended:
+        break;
+    }
+    return incident.ending == HoldEnd::Unknown ? IncidentStory::tr("ended") : holdEndText(incident.ending);
 }
 
 IncidentStory::IncidentStory(const NextHolders& names, QWidget* parent)
@@ -196,6 +202,9 @@ void IncidentStory::showEntry(const ProblemListEntry& entry, const ProblemReport
             Presentation::isOn() ? problemRowText(*entry.problem, report.takenAt, false).headline
                                  : problemSummary(*entry.problem) });
     }
+    const Resolution resolution = entry.problem ? entry.problem->resolution : incident.resolution;
+    if (entry.endedMs != 0 && resolution != Resolution::HoldEnded)
+        lines.append({ tr("Now"), capitalized(resolutionText(resolution)) });
     if (entry.lead && !Presentation::isOn()) {
         const LeadText text = leadText(*entry.lead, report);
         lines += { { tr("May be normal"), text.innocent }, { tr("To decide"), text.decision } };

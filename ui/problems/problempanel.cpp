@@ -118,7 +118,7 @@ void ProblemPanel::showSummary()
     }
     const ProblemTally& tally = trace.tally();
     const bool canTrace = trace.refusal().isEmpty() && trace.flow().step() == TraceFlow::Step::Idle;
-    m_export->setVisible(tally.problems > 0 && !isTracing);
+    m_export->setVisible(tally.problems + tally.all.past() > 0 && !isTracing);
     AnswerSetting setting { m_withheld, limits.value(0), !m_totals->isHidden(), canTrace };
     // The tooltip has the limits, so a sentence that would be cut off leaves them out.
     const auto widthOf = [](const QWidget* part) { return part->isHidden() ? 0 : part->sizeHint().width(); };

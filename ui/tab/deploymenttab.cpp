@@ -420,8 +420,9 @@ QWidget* DeploymentTab::makeIncidentsPage()
     auto* page = new IncidentsPage(m_options.auditFile, m_session->trace(), *m_alerts, this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
-        page->setRecording(
-            m_past->file(), !deployment() || keeper.isShared() || (keeper.isWantedHere() && keeper.isWantedAtAll()));
+        page->setRecording(m_past->file(),
+            !deployment() || keeper.isShared() || (keeper.isWantedHere() && keeper.isWantedAtAll()),
+            deployment() && !m_past->isFileOpened() ? connector().choice().masters() : QList<ConnectionSpec>());
         page->setPeriod(m_monitor->period());
     };
     connect(&m_past->keeper(), &RecordingKeeper::changed, page, follow);

@@ -333,7 +333,7 @@ Result<QList<RecordedIncident>> HistoryCommand::knownIncidents(Session& session,
     // A file that the operator names may be of any deployment.
     if (!recorded || !m_file.isEmpty())
         return recorded;
-    return withDiagnosedIncidents(std::move(*recorded), deployment.specs, query);
+    return withDiagnosedIncidents(std::move(*recorded), deployment.specs, query, deployment.auditFile);
 }
 
 /// Only a trace knows the clients, so the stories of incidents replace the recording's where they exist.
@@ -441,7 +441,8 @@ void HistoryCommand::writeWithoutRecording(Session& session, HistoryQuery query)
         query.filter = [asked = *asked](
                            const QByteArray& key, const QByteArray&) { return asked.fit(key) >= NameFit::Substring; };
     }
-    for (const auto incidents = withDiagnosedIncidents({}, invocation().deployment.specs, query);
+    for (const auto incidents
+         = withDiagnosedIncidents({}, invocation().deployment.specs, query, invocation().deployment.auditFile);
          const RecordedIncident& incident : incidents)
         writeIncidentText(session, incident);
     writeDiagnosedLeads(session, query);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/memorybriefing.h"
 
-#include "assessment/observationperiod.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 #include "cli/session/session.h"
+#include "monitor/observationperiod.h"
 #include "reports/diagnosis/pastincidents.h"
 
 #include <algorithm>
@@ -93,8 +93,10 @@ void MemoryBriefing::addTo(Incident& incident) const
 bool MemoryBriefing::hasFindings(const ProblemReport& report) const
 {
     return std::ranges::any_of(report.problems, [this](const Problem& problem) {
-        return problem.severity != TraceSeverity::Info
-            && (!problem.remembered || !problem.hasEnded() || m_query.sinceMs);
+        const bool wasFixedEarlier
+            = problem.resolution == Resolution::ReleasedInTime && problem.endedAtMs < m_query.observedSinceMs;
+        const bool isEarlier = problem.hasEnded() && (problem.remembered || wasFixedEarlier);
+        return problem.severity != TraceSeverity::Info && (!isEarlier || m_query.sinceMs);
     });
 }
 

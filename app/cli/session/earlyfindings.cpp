@@ -108,7 +108,9 @@ void EarlyFindings::showLeads(const ProblemReport& report)
 void EarlyFindings::showWarnings(const ProblemReport& report)
 {
     for (const Problem& problem : report.problems) {
-        if (problem.severity == TraceSeverity::Info || m_lines >= mostEarlyFindings)
+        const bool isEarlier
+            = problem.hasEnded() && (problem.remembered || problem.resolution != Resolution::HoldEnded);
+        if (problem.severity == TraceSeverity::Info || isEarlier || m_lines >= mostEarlyFindings)
             continue;
         // A problem that gains locks is not new.
         const qsizetype before = m_shown.size();

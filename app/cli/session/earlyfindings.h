@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/observationperiod.h"
 #include "assessment/results/groupresults.h"
+#include "monitor/observationperiod.h"
 
 #include <QSet>
 #include <QSocketNotifier>

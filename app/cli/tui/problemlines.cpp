@@ -21,7 +21,7 @@ QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most)
         QStringList parts { fitted(kind, std::max(kindCells, cellWidth(kind))), text.headline, text.blocked,
             text.detail };
         parts.removeAll(QString());
-        const bool blocks = problem.kind == ProblemKind::Deadlock || problem.isContended;
+        const bool blocks = problem.isCurrent() && (problem.kind == ProblemKind::Deadlock || problem.isContended);
         lines += { {}, parts.join(QStringLiteral("  ")),
             problem.severity == TraceSeverity::Info ? TextStyle::Plain
                 : blocks                            ? TextStyle::Bad
@@ -29,6 +29,8 @@ QList<LockAnswer> problemLines(const ProblemReport& report, qsizetype most)
     }
     if (const qsizetype others = qsizetype(report.problems.size()) - most; others > 0 && most > 0)
         lines += { {}, Cli::tr("%n more problems (press p)", nullptr, int(others)), TextStyle::Warning };
+    else if (!report.settled.empty() && lines.size() < most)
+        lines += { {}, pastProblemsText(report.counts()), TextStyle::Plain };
     return lines;
 }
 

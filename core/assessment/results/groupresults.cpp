@@ -77,12 +77,19 @@ bool isRemarkExplained(const Problem& problem, const GroupSummary& group)
 void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
 {
     for (const Problem& problem : report.problems) {
+        const bool isEarlier = problem.hasEnded()
+            && (problem.remembered || problem.endedAtMs < report.takenAtMs - report.duration.count());
+        const bool isAboutExpiries = problem.kind == ProblemKind::LeaseTooShort || problem.kind == ProblemKind::Lost
+            || problem.ending == HoldEnd::Expired;
         for (const QByteArray& key : problem.keys) {
             GroupCase& group = cases.ofKey(problem.database, key);
-            if (problem.severity != TraceSeverity::Info)
+            if (problem.severity != TraceSeverity::Info) {
                 addResultKey(group.warnedKeys, key);
-            else if (!isRemarkExplained(problem, group.summary))
+                group.hasRecentWarning = group.hasRecentWarning || !isEarlier;
+                group.areExpiriesReported = group.areExpiriesReported || isAboutExpiries;
+            } else if (!isRemarkExplained(problem, group.summary)) {
                 addResultKey(group.remarkedKeys, key);
+            }
         }
     }
 }
@@ -116,7 +123,7 @@ std::deque<SharedLock> addTraceToCases(
     }
     std::deque<SharedLock> records;
     for (const auto& [group, lock] : std::as_const(unlisted)) {
-        if (group->warnedKeys.isEmpty()) {
+        if (!group->hasRecentWarning) {
             records.emplace_back(tracedRecord(*lock, tracedEvidence(*lock, { now.steadyOf(endMs), endMs })));
             group->holds.push_back(&*records.back());
         }
@@ -164,10 +171,13 @@ std::optional<GroupSummary> resultOfCase(
     const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors)
 {
     GroupSummary result = group.summary;
-    if (!group.warnedKeys.isEmpty()) {
+    // A problem that is over must not hide a doubt about the present.
+    const std::optional<GroupDoubt> doubt = group.hasRecentWarning ? std::nullopt : doubtAbout(group, report, errors);
+    const bool isDoubtReported = doubt && doubt->lead.cause == LeadCause::Expiries && group.areExpiriesReported;
+    if (!group.warnedKeys.isEmpty() && (!doubt || isDoubtReported)) {
         result.result = GroupResult::Problem;
         result.keys = group.warnedKeys;
-    } else if (const std::optional<GroupDoubt> doubt = doubtAbout(group, report, errors)) {
+    } else if (doubt) {
         result.result = GroupResult::Unverified;
         result.lead = doubt->lead;
         for (const QByteArray& key : doubt->keys)
@@ -249,7 +259,7 @@ QList<GroupSummary> leadsOf(const ProblemReport& report, qsizetype most)
 {
     QList<GroupSummary> leads;
     for (const GroupSummary& group : report.groups) {
-        if (group.result == GroupResult::Unverified && leads.size() < most)
+        if (group.result == GroupResult::Unverified && !group.lead.isRepresentedByAnother() && leads.size() < most)
             leads += group;
     }
     return leads;

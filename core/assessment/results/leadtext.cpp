@@ -234,10 +234,41 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
         .text(target);
 }
 
+LeadText commonStopText(const GroupSummary& group)
+{
+    const Lead& lead = group.lead;
+    return { LeadWords::tr("%1 lock groups").arg(lead.stoppedGroups),
+        LeadWords::tr(
+            "These groups stopped together at about %1, and have not been acquired since. They include %2, %3.")
+            .arg(leadTime(lead.commonStopMs), displayText(group.pattern), lead.otherStopped),
+        LeadWords::tr("The application may have been shut down on purpose."),
+        LeadWords::tr("Check whether its workers are running, and whether they finished their last jobs.") };
+}
+
+QString presentAnswerText(const ProblemReport& report, const ProblemCounts& problems)
+{
+    const ResultCounts groups = countResults(report);
+    if (problems.current > 0)
+        return LeadWords::tr("%n problems found.", nullptr, pluralCount(problems.current));
+    if (groups.unverified > 0)
+        return unverifiedText(groups);
+    if (problems.past() > 0)
+        return noCurrentProblemsText(report.coverage.isComplete());
+    if (groups.total() == 0) {
+        return report.duration.count() > 0
+            ? LeadWords::tr("No lock activity was seen in %1.").arg(evidenceAgeText(report.duration))
+            : LeadWords::tr("No lock activity was seen.");
+    }
+    return report.coverage.isComplete() ? LeadWords::tr("No problems found.")
+                                        : LeadWords::tr("No problems found so far, but the result is incomplete.");
+}
+
 } // namespace
 
 LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target)
 {
+    if (lead.lead.stoppedGroups > 0)
+        return commonStopText(lead);
     using enum LeadCause;
     const LeadCause cause = lead.lead.cause;
     LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
@@ -261,22 +292,8 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
 
 QString answerText(const ProblemReport& report)
 {
-    switch (answerOf(report)) {
-    case Answer::Problem:
-        return LeadWords::tr("%n problems found.", nullptr,
-            pluralCount(std::ranges::count_if(
-                report.problems, [](const Problem& problem) { return problem.severity != TraceSeverity::Info; })));
-    case Answer::Unverified:
-        return unverifiedText(countResults(report));
-    case Answer::NothingSeen:
-        return report.duration.count() > 0
-            ? LeadWords::tr("No lock activity was seen in %1.").arg(evidenceAgeText(report.duration))
-            : LeadWords::tr("No lock activity was seen.");
-    case Answer::Working:
-        break;
-    }
-    return report.coverage.isComplete() ? LeadWords::tr("No problems found.")
-                                        : LeadWords::tr("No problems found so far, but the result is incomplete.");
+    const ProblemCounts problems = report.counts();
+    return QStringList { presentAnswerText(report, problems), pastProblemsText(problems) }.join(u' ').trimmed();
 }
 
 QString unverifiedText(const ResultCounts& counts)

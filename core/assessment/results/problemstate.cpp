@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/problemstate.h"
 
-#include "base/text/plural.h"
-
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -54,6 +52,12 @@ QString resolutionText(Resolution resolution)
     return {};
 }
 
+QString noCurrentProblemsText(bool isComplete)
+{
+    return isComplete ? ProblemStateText::tr("No current problems found.")
+                      : ProblemStateText::tr("No current problems found so far.");
+}
+
 QString pastProblemsText(const ProblemCounts& counts)
 {
     QStringList sentences;
@@ -62,14 +66,6 @@ QString pastProblemsText(const ProblemCounts& counts)
     if (counts.notSeenAgain > 0)
         sentences += ProblemStateText::tr("Problems not seen again: %1.").arg(counts.notSeenAgain);
     return sentences.join(u' ');
-}
-
-QString problemCountsText(const ProblemCounts& counts)
-{
-    const QString current = counts.current > 0
-        ? ProblemStateText::tr("%n problems found.", nullptr, pluralCount(counts.current))
-        : ProblemStateText::tr("No current problems found.");
-    return counts.past() > 0 ? QString(current + u' ' + pastProblemsText(counts)) : current;
 }
 
 } // namespace lockscope

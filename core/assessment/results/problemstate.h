@@ -49,9 +49,9 @@ struct ProblemCounts {
     [[nodiscard]] qsizetype past() const { return ended + notSeenAgain; }
     friend bool operator==(const ProblemCounts&, const ProblemCounts&) = default;
 };
+/// A translated sentence, for a report whose problems are all over. `isComplete`: its coverage is.
+[[nodiscard]] QString noCurrentProblemsText(bool isComplete);
 /// Translated sentences: `Ended problems: 2. Problems not seen again: 1.` Empty if there are none.
 [[nodiscard]] QString pastProblemsText(const ProblemCounts& counts);
-/// Translated sentences: `2 problems found.` or `No current problems found.`, followed by pastProblemsText().
-[[nodiscard]] QString problemCountsText(const ProblemCounts& counts);
 
 } // namespace lockscope

@@ -3,6 +3,8 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/advice/fittingrole.h"
+#include "assessment/results/sameproblem.h"
+#include "assessment/rules/periodrules.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/lockrole.h"
@@ -11,7 +13,6 @@
 #include <QMultiHash>
 
 #include <algorithm>
-#include <span>
 
 namespace lockscope {
 
@@ -21,27 +22,43 @@ struct RememberedText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
 };
 
-bool concernSameLocks(const Problem& one, const Problem& other)
-{
-    if (one.keys.isEmpty() || other.keys.isEmpty())
-        return one.kind == other.kind;
-    const bool areOfOneGroup = one.kind == ProblemKind::LeaseTooShort && other.kind == one.kind
-        && groupPatternOf(one.keys.first()) == groupPatternOf(other.keys.first());
-    return one.database == other.database
-        && (areOfOneGroup
-            || std::ranges::any_of(one.keys, [&other](const QByteArray& key) { return other.keys.contains(key); }));
-}
+/// A problem of the observation.
+struct ObservedProblem {
+    Problem* problem = nullptr;
+    ProblemIdentity identity {};
+};
 
 /// A short observation may see only one part of a deadlock, or rate a problem too low.
-bool coversRemembered(const Problem& observed, const Problem& remembered)
+bool coversRemembered(const Problem& observed, const Problem& remembered, ProblemMatch match)
 {
-    if (observed.severity == TraceSeverity::Info && remembered.severity != TraceSeverity::Info)
+    if (match == ProblemMatch::Different
+        || (observed.severity == TraceSeverity::Info && remembered.severity != TraceSeverity::Info))
         return false;
-    const bool isStuckHold = remembered.kind == ProblemKind::Blocking || remembered.kind == ProblemKind::Abandoned;
-    const bool isOfSameHold = isStuckHold
-        && (remembered.hasEnded() ? observed.startedAtMs <= remembered.endedAtMs
-                                  : observed.isAboutCurrentHolds() || observed.hasEnded());
-    return (observed.kind == remembered.kind || isOfSameHold) && concernSameLocks(observed, remembered);
+    return observed.kind == remembered.kind || remembered.kind != ProblemKind::Deadlock;
+}
+
+/// Returns whether the observation has found all of the problem. If a client waits for one of many abandoned locks, the
+/// observation finds only that one, and `remembered` keeps the others.
+bool removeObservedPart(Problem& remembered, const std::vector<ObservedProblem>& observed)
+{
+    const ProblemIdentity identity = identityOfProblem(remembered);
+    const bool hasParts = remembered.kind == ProblemKind::Abandoned && remembered.locks.size() > 1;
+    for (const ObservedProblem& own : observed) {
+        const ProblemMatch match = compareProblems(own.identity, identity);
+        if (!coversRemembered(*own.problem, remembered, match))
+            continue;
+        // A restart of Lockscope does not make a problem younger.
+        if (match == ProblemMatch::Same && remembered.state() != ProblemState::Ended
+            && (own.problem->startedAtMs == 0 || own.problem->startedAtMs > remembered.startedAtMs))
+            own.problem->startedAtMs = remembered.startedAtMs;
+        if (!hasParts)
+            return true;
+        std::erase_if(
+            remembered.locks, [&own](const SharedLock& lock) { return own.identity.keys.contains(lock->key); });
+        remembered.keys.removeIf([&own](const QByteArray& key) { return own.identity.keys.contains(key); });
+        remembered.keyCount = 0;
+    }
+    return hasParts && remembered.locks.empty();
 }
 
 /// A recorder takes every access to a key for a waiter. The accesses continue, and a trace has shown that they are
@@ -56,28 +73,35 @@ bool isDisprovedByTrace(const Problem& remembered)
         && std::ranges::all_of(remembered.locks, hasOnlyReaders);
 }
 
-/// A declaration that a diagnosis suggests must also end the warning that memory has kept from before it.
-bool isExplainedByDeclaration(const Problem& remembered)
-{
-    const bool isInferredFromExpiries
-        = remembered.rule == Rule::RepeatedExpiry || remembered.rule == Rule::NeverReleased;
-    const bool isLongHold
-        = (remembered.rule == Rule::NoHandover || remembered.rule == Rule::NoTtl) && !remembered.locks.empty();
-    return !remembered.keys.isEmpty() && std::ranges::all_of(remembered.keys, [&](const QByteArray& key) {
-        const KnownRole known = knownRoleOf(key, FamilyId::None);
-        if (known.source != RoleSource::Declared || known.role == LockRole::Mutex || known.role == LockRole::Schedule)
-            return false;
-        return known.role == LockRole::None || (isInferredFromExpiries && known.role == LockRole::Throttle)
-            || (isLongHold && isRolePossible(known.role, remembered));
-    });
-}
-
 /// Whether the observation's remark is about the hold of a remembered problem.
 bool repeatsRemembered(const Problem& remark, const Problem& remembered)
 {
+    if (remark.remembered || remark.severity != TraceSeverity::Info || remark.keys.size() != 1)
+        return false;
     const bool isOfSameHold
-        = !remembered.hasEnded() || (remark.hasEnded() && remark.startedAtMs < remembered.endedAtMs);
-    return isOfSameHold && concernSameLocks(remark, remembered);
+        = remembered.isCurrent() || (remark.hasEnded() && remark.startedAtMs < remembered.endedAtMs);
+    return isOfSameHold && remark.database == remembered.database && remembered.keys.contains(remark.keys.constFirst());
+}
+
+/// What the present shows about a problem whose end memory has not seen.
+std::optional<Resolution> resolutionByPresent(const Problem& problem, const ErrorTrend& errors, bool acceptsWrites)
+{
+    if (isExplainedByDeclaration(problem))
+        return Resolution::Declared;
+    const auto isRenewed = [](const SharedLock& lock) { return assess(*lock).liveness == Liveness::Alive; };
+    if (problem.kind == ProblemKind::Abandoned && !problem.locks.empty()
+        && std::ranges::all_of(problem.locks, isRenewed))
+        return Resolution::Renewed;
+    const bool isOfServer = problem.kind == ProblemKind::Failing && problem.keys.isEmpty();
+    if (isOfServer && acceptsWrites && (problem.rule == Rule::WritesRefused || errors.isQuiet()))
+        return Resolution::Recovered;
+    return {};
+}
+
+bool isPossibleWithoutLocks(LockRole role, Liveness liveness)
+{
+    const bool hasStopped = liveness == Liveness::Silent || liveness == Liveness::Gone;
+    return role == LockRole::Leader ? !hasStopped : liveness != Liveness::Alive;
 }
 
 QString rememberedEndingText(HoldEnd ending)
@@ -90,7 +114,7 @@ QString rememberedEndingText(HoldEnd ending)
     case HoldEnd::Released:
         return RememberedText::tr("ended at %1, when the lock was released");
     default:
-        return RememberedText::tr("last seen at %1");
+        return RememberedText::tr("has ended; last seen at %1");
     }
 }
 
@@ -116,38 +140,92 @@ void refreshRememberedHolds(std::vector<Problem>& problems, const LockDelta& del
 
 void RememberedProblems::take(const LockDelta& delta)
 {
+    const WatchStatus& status = delta.status;
+    m_acceptsWrites
+        = status.link == LinkState::Ready && status.completeness.complete && rules::failingCommands(status, {}).empty();
     refreshRememberedHolds(m_problems, delta);
     for (Problem& problem : m_problems) {
-        for (size_t i = 0; !problem.hasEnded() && i < delta.events.size(); ++i) {
+        for (size_t i = 0; problem.isCurrent() && i < delta.events.size(); ++i) {
             const LockEvent& event = delta.events[i];
-            const bool isSucceeded = problem.rule == Rule::LeaderExpired && event.kind == LockEventKind::Acquired
-                && event.database == problem.database && problem.keys.contains(event.key);
+            if (problem.rule == Rule::LeaderExpired && event.kind == LockEventKind::Acquired
+                && event.database == problem.database && problem.keys.contains(event.key))
+                problem.resolve(Resolution::Succeeded, event.atMs);
+
             const std::optional<HoldEnd> ending = problem.locks.empty() ? std::nullopt : holdEndOf(event);
             const auto isEnded = [&event](const SharedLock& lock) { return lock->id == event.id; };
-            if (isSucceeded || (ending && std::erase_if(problem.locks, isEnded) > 0 && problem.locks.empty())) {
-                problem.endedAtMs = event.atMs;
-                problem.ending = ending.value_or(HoldEnd::Unknown);
+            if (ending && std::erase_if(problem.locks, isEnded) > 0
+                && (problem.locks.empty() || problem.kind == ProblemKind::Deadlock)) {
+                problem.resolve(Resolution::HoldEnded, event.atMs);
+                problem.ending = *ending;
             }
         }
     }
 }
 
-void RememberedProblems::addTo(std::vector<Problem>& problems) const
+std::vector<Problem> RememberedProblems::problems(const ErrorTrend& errors) const
 {
-    const size_t observed = problems.size();
-    for (const Problem& remembered : m_problems) {
-        if (!isDisprovedByTrace(remembered) && !isExplainedByDeclaration(remembered)
-            && std::ranges::none_of(std::span(problems).first(observed),
-                [&remembered](const Problem& own) { return coversRemembered(own, remembered); }))
-            problems.push_back(remembered);
+    std::vector<Problem> problems;
+    for (const Problem& known : m_problems) {
+        if (isDisprovedByTrace(known))
+            continue;
+        Problem& problem = problems.emplace_back(known);
+        if (problem.state() == ProblemState::Ended && !isExplainedByDeclaration(problem))
+            continue;
+        if (const std::optional<Resolution> how = resolutionByPresent(problem, errors, m_acceptsWrites))
+            problem.resolve(*how, problem.values.lastSeenMs);
     }
-    if (problems.size() == observed)
+    return problems;
+}
+
+void addRememberedProblems(ProblemReport& report, std::vector<Problem> remembered)
+{
+    if (remembered.empty())
         return;
-    const std::vector<Problem> added(problems.begin() + ptrdiff_t(observed), problems.end());
-    std::erase_if(problems, [&added](const Problem& own) {
-        return !own.remembered && own.severity == TraceSeverity::Info && own.keys.size() == 1
-            && std::ranges::any_of(added, [&own](const Problem& one) { return repeatsRemembered(own, one); });
+    std::vector<ObservedProblem> observed;
+    for (Problem& problem : report.problems)
+        observed.push_back({ &problem, identityOfProblem(problem) });
+
+    std::vector<Problem> added;
+    for (Problem& problem : remembered) {
+        if (removeObservedPart(problem, observed))
+            continue;
+        const bool isDeclared = problem.hasEnded() && problem.resolution == Resolution::Declared;
+        (isDeclared ? report.settled : added).push_back(std::move(problem));
+    }
+    std::erase_if(report.problems, [&added](const Problem& own) {
+        return std::ranges::any_of(added, [&own](const Problem& one) { return repeatsRemembered(own, one); });
     });
+    std::ranges::move(added, std::back_inserter(report.problems));
+}
+
+bool isExplainedByDeclaration(const Problem& remembered)
+{
+    const bool isInferredFromExpiries
+        = remembered.rule == Rule::RepeatedExpiry || remembered.rule == Rule::NeverReleased;
+    // A role does not explain a hold that had to be force-released.
+    const bool isLongHold = (remembered.rule == Rule::NoHandover || remembered.rule == Rule::NoTtl)
+        && (remembered.state() != ProblemState::Ended || remembered.resolution == Resolution::Declared);
+    const auto isPossible = [&remembered](LockRole role) {
+        return remembered.locks.empty() ? isPossibleWithoutLocks(role, remembered.verdict.liveness)
+                                        : isRolePossible(role, remembered);
+    };
+    return !remembered.keys.isEmpty() && std::ranges::all_of(remembered.keys, [&](const QByteArray& key) {
+        const KnownRole known = knownRoleOf(key, FamilyId::None);
+        if (known.source != RoleSource::Declared || known.role == LockRole::Mutex || known.role == LockRole::Schedule)
+            return false;
+        return known.role == LockRole::None || (isInferredFromExpiries && known.role == LockRole::Throttle)
+            || (isLongHold && isPossible(known.role));
+    });
+}
+
+QString resolvedPhrase(const Problem& problem)
+{
+    const QString time = wallTimeText(problem.endedAtMs).section(u'.', 0, -2);
+    if (problem.resolution == Resolution::HoldEnded)
+        return rememberedEndingText(problem.ending).arg(time);
+    if (problem.resolution == Resolution::NotSeen)
+        return RememberedText::tr("not seen again since %1").arg(time);
+    return RememberedText::tr("has ended, because %1; last seen at %2").arg(resolutionText(problem.resolution), time);
 }
 
 QString rememberedPhrase(const Problem& problem)
@@ -160,7 +238,7 @@ QString rememberedPhrase(const Problem& problem)
         parts += RememberedText::tr("the leader's lock expired at %1; no successor seen")
                      .arg(timeOf(problem.startedAtMs));
     else if (problem.hasEnded())
-        parts += rememberedEndingText(problem.ending).arg(timeOf(problem.endedAtMs));
+        parts += resolvedPhrase(problem);
     else
         parts += RememberedText::tr("since %1, last confirmed at %2")
                      .arg(timeOf(problem.startedAtMs), timeOf(problem.values.lastSeenMs));

@@ -2,8 +2,10 @@
 #include "deployment/memory/incidentproblems.h"
 
 #include "assessment/thresholds.h"
+#include "families/heuristics/plainfamily.h"
 #include "recording/incidenthold.h"
 #include "recording/incidenttracker.h"
+#include "recording/problems/incidentstate.h"
 
 #include <set>
 
@@ -11,94 +13,139 @@ namespace lockscope {
 
 namespace {
 
-/// A lasting incident is saved every 30 s, and stays open for 30 s after its problem was last seen.
-constexpr qint64 longestIncidentSilenceMs = 90'000;
 constexpr size_t mostRememberedProblems = 100;
 
-/// A later version may have stored a rule that this one lacks.
-Rule ruleOfIncident(const RecordedIncident& incident)
-{
-    Rule ofKind = Rule::Misuse;
-    for (int i = int(Rule::LongWaits); i >= 0; --i) {
-        if (ruleName(Rule(i)) == incident.rule)
-            return Rule(i);
-        ofKind = problemKindOf(Rule(i)) == incident.kind ? Rule(i) : ofKind;
-    }
-    return ofKind;
-}
+/// The holds of an incident that continue.
+struct ContinuingHolds {
+    std::vector<SharedLock> locks {};
+    bool isPresumed = false; ///< one of them may be a new hold with the same token
+};
 
-/// Returns whether a hold that has not ended is missing from the present.
-bool addContinuingHolds(Problem& problem, RecordedIncident& incident, const PresentLocks& present)
+/// Ends the holds of the incident that the present lacks.
+ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks& present)
 {
-    bool isPresumed = false;
-    bool isMissing = false;
+    ContinuingHolds continuing;
     for (IncidentHold& hold : incident.holds) {
         if (hold.ending != HoldEnd::StillHeld)
             continue;
         const SharedLock lock = present.find({ incident.database, hold.key });
         const Sameness sameness
             = lock ? compareIncidentHold(incident, hold, *lock, present.now, present.servers) : Sameness::Different;
-        isPresumed = isPresumed || sameness == Sameness::CannotTell;
-        if (sameness != Sameness::Different) {
-            problem.locks.push_back(lock);
-        } else if (lock || present.isComplete) {
+        continuing.isPresumed = continuing.isPresumed || sameness == Sameness::CannotTell;
+        // A diagnosis of one key also takes for a lock what other scans do not list.
+        const bool wouldBeListed
+            = !incident.isFromDiagnosis || incident.holds.constFirst().family != u"plain" || hasLockLikeName(hold.key);
+        if (sameness != Sameness::Different)
+            continuing.locks.push_back(lock);
+        else if (lock || (present.isComplete && wouldBeListed))
             hold.ending = HoldEnd::Unknown;
-            isMissing = true;
-        }
     }
-    if (!problem.locks.empty())
-        problem.verdict = assess(*problem.locks.front(), present.now.steady);
-    problem.verdict.isPresumed = problem.verdict.isPresumed || isPresumed;
-    problem.verdict.finding = nullptr;
-    if (problem.verdict.liveness != Liveness::Alive)
-        problem.verdict.liveness = incident.liveness;
-    return isMissing;
+    return continuing;
 }
 
-/// Whether an incident without a recorded end is over.
-bool hasIncidentEnded(Problem& problem, RecordedIncident& incident, const PresentLocks& present)
+/// Why an incident without a recorded end is over; empty if it is current.
+std::optional<Resolution> resolutionOfOpenIncident(
+    const RecordedIncident& incident, const ContinuingHolds& continuing, const PresentLocks& present)
 {
-    const bool isStale = present.now.wallMs - incident.lastSeenMs > longestIncidentSilenceMs;
-    if (problem.rule == Rule::LeaderExpired) {
-        return Milliseconds(present.now.wallMs - incident.startedMs) > threshold::mistakeLifetime
-            || std::ranges::all_of(std::as_const(incident.keys), [&](const QByteArray& key) {
-                   return bool(present.find({ incident.database, key }));
-               });
+    if (incident.rule == ruleName(Rule::LeaderExpired)) {
+        const auto isHeld = [&](const QByteArray& key) { return bool(present.find({ incident.database, key })); };
+        if (std::ranges::all_of(incident.keys, isHeld))
+            return Resolution::Succeeded;
+        const bool isOld = Milliseconds(present.now.wallMs - incident.startedMs) > threshold::mistakeLifetime;
+        return isOld ? std::optional(Resolution::NotSeen) : std::nullopt;
     }
-    if (incident.holds.isEmpty())
-        return isStale;
-    const bool isMissing = addContinuingHolds(problem, incident, present);
-    if (!problem.locks.empty())
-        return isStale && problem.verdict.isPresumed;
-    return isStale
-        || (isMissing && incident.holds.size() >= incident.keyCount
-            && std::ranges::count(std::as_const(incident.holds), HoldEnd::StillHeld, &IncidentHold::ending) == 0);
+
+    const qsizetype held = std::ranges::count(incident.holds, HoldEnd::StillHeld, &IncidentHold::ending);
+    const bool isCycleBroken = incident.kind == ProblemKind::Deadlock && held < incident.holds.size();
+    if (isCycleBroken || (held == 0 && !incident.holds.isEmpty() && incident.holds.size() >= incident.keyCount))
+        return Resolution::HoldEnded;
+
+    // A diagnosis has stopped watching. Only a lock that was abandoned stays so for as long as its hold continues.
+    const bool isProven = !continuing.locks.empty() && !continuing.isPresumed;
+    const bool isCurrent = incident.isFromDiagnosis ? isProven && incident.kind == ProblemKind::Abandoned
+                                                    : isProven || !isIncidentStale(incident, present.now.wallMs);
+    return isCurrent ? std::nullopt : std::optional(Resolution::NotSeen);
+}
+
+void addContinuingHolds(Problem& problem, ContinuingHolds continuing, SteadyTime now)
+{
+    if (continuing.locks.empty())
+        return;
+    const Liveness recorded = problem.verdict.liveness;
+    problem.locks = std::move(continuing.locks);
+    problem.verdict = assess(*problem.locks.front(), now);
+    problem.verdict.isPresumed = problem.verdict.isPresumed || continuing.isPresumed;
+    problem.verdict.finding = nullptr;
+    if (problem.verdict.liveness != Liveness::Alive)
+        problem.verdict.liveness = recorded;
+
+    // An incident names fewer keys than it has holds.
+    if (std::ssize(problem.locks) <= problem.keys.size())
+        return;
+    problem.keys.clear();
+    for (const SharedLock& lock : problem.locks)
+        problem.keys.append(lock->key);
+    problem.keyCount = problem.remembered->keyCount > problem.remembered->holds.size() ? problem.keyCount : 0;
+}
+
+/// Keeps one problem of those that several sources have recorded. `problems` has the better accounts first.
+void dropRepeatedAccounts(std::vector<Problem>& problems)
+{
+    std::vector<ProblemIdentity> identities;
+    for (Problem& problem : std::exchange(problems, {})) {
+        if (problems.size() == mostRememberedProblems)
+            return;
+        ProblemIdentity identity = identityOfIncident(*problem.remembered);
+        size_t same = 0;
+        // The survivor of a deadlock can be a current problem of its own.
+        while (same < problems.size()
+            && (!isSameProblem(identities[same], identity)
+                || (problems[same].kind != problem.kind && problem.kind == ProblemKind::Deadlock)))
+            ++same;
+        if (same == problems.size()) {
+            identities.push_back(std::move(identity));
+            problems.push_back(std::move(problem));
+        } else if (problems[same].state() == ProblemState::NotSeenAgain && problem.state() == ProblemState::Ended) {
+            problems[same].resolve(problem.resolution, problem.endedAtMs);
+            problems[same].ending = problem.ending;
+        }
+    }
+}
+
+/// The entries that a log would have for the current warnings of the report.
+QList<RecordedIncident> openIncidentsOf(ProblemReport report)
+{
+    std::erase_if(
+        report.problems, [](const Problem& problem) { return problem.hasEnded() || problem.verdict.isPresumed; });
+    for (Problem& problem : report.problems) {
+        // The next diagnosis sees whether a successor has come.
+        if (problem.rule == Rule::LeaderExpired && problem.values.count == 0)
+            problem.severity = TraceSeverity::Warning;
+        if (std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); }))
+            problem.locks.clear();
+    }
+    IncidentTracker entries;
+    entries.update(report);
+    return entries.incidents();
 }
 
 } // namespace
 
 Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present)
 {
-    Problem problem = Problem::of(ruleOfIncident(incident), incident.severity, incident.certainty);
-    if (incident.endedMs == 0 && hasIncidentEnded(problem, incident, present)) {
-        incident.endedMs = incident.lastSeenMs;
-        incident.ending = HoldEnd::Unknown;
-        problem.locks.clear();
+    ContinuingHolds continuing;
+    if (incident.endedMs == 0) {
+        continuing = continuingHoldsOf(incident, present);
+        if (const std::optional<Resolution> how = resolutionOfOpenIncident(incident, continuing, present)) {
+            endIncidentWithItsHolds(incident);
+            incident.resolution = *how;
+            continuing = {};
+        }
     }
-    problem.database = incident.database;
-    problem.keys = incident.keys;
-    problem.keyCount = incident.keyCount > incident.keys.size() ? incident.keyCount : 0;
-    problem.waiters = incident.waiters;
-    problem.waiting = incident.waiting;
-    problem.isWaiterCountExact = incident.isWaiterCountExact;
-    problem.isContended = incident.wasContended;
-    problem.values.loss = incident.loss;
-    problem.values.alerts = incident.alerts;
-    problem.values.lastSeenMs = incident.lastSeenMs;
-    problem.startedAtMs = incident.startedMs;
-    problem.endedAtMs = incident.endedMs;
-    problem.ending = incident.ending;
-    problem.remembered = std::make_shared<const RecordedIncident>(std::move(incident));
+    if (incident.endedMs != 0 && isIncidentDeclared(incident))
+        incident.resolution = Resolution::Declared;
+    Problem problem = rememberedProblemOf(std::move(incident));
+    addContinuingHolds(problem, std::move(continuing), present.now.steady);
     return problem;
 }
 
@@ -106,8 +153,11 @@ void rankRememberedProblems(std::vector<Problem>& problems)
 {
     std::erase_if(problems, [](const Problem& problem) { return problem.remembered->isAlertOnly; });
     std::ranges::stable_sort(problems, std::greater(), [](const Problem& problem) {
-        return std::tuple(!problem.hasEnded(), problem.severity, problem.values.lastSeenMs);
+        return std::tuple(problem.isCurrent(), problem.kind == ProblemKind::Deadlock, problem.severity,
+            !problem.remembered->isFromDiagnosis, problem.values.lastSeenMs);
     });
+    dropRepeatedAccounts(problems);
+
     std::set<std::tuple<ProblemKind, qint32, QByteArray>> keys;
     std::set<std::tuple<ProblemKind, qint32, QByteArray>> endedGroups;
     std::erase_if(problems, [&](const Problem& problem) {
@@ -116,27 +166,30 @@ void rankRememberedProblems(std::vector<Problem>& problems)
             || (problem.hasEnded()
                 && !endedGroups.insert({ problem.kind, problem.database, groupPatternOf(key) }).second);
     });
-    problems.resize(std::min(problems.size(), mostRememberedProblems));
 }
 
 QList<RecordedIncident> memorableIncidents(const ProblemReport& report)
 {
     QList<RecordedIncident> incidents;
-    for (Problem problem : report.problems) {
-        const bool isVacancy = problem.rule == Rule::LeaderExpired && problem.values.count == 0;
-        const bool isEvent = problem.kind == ProblemKind::Lost || problem.kind == ProblemKind::LeaseTooShort
-            || problem.ending == HoldEnd::Expired;
-        if (problem.remembered || !(isVacancy || (isEvent && problem.severity != TraceSeverity::Info)))
-            continue;
-        if (!problem.hasEnded())
-            problem.endedAtMs = report.takenAtMs - problem.verdict.findingAge.count();
-        incidents.append(endedIncidentOf(problem, report.servers));
-        // The next diagnosis sees whether a successor has come.
-        if (isVacancy) {
-            incidents.last().severity = TraceSeverity::Warning;
-            incidents.last().endedMs = 0;
-            incidents.last().ending = HoldEnd::StillHeld;
+    for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        for (const Problem& problem : *list) {
+            if (problem.isCurrent() || problem.severity == TraceSeverity::Info)
+                continue;
+            if (!problem.remembered) {
+                incidents.append(endedIncidentOf(problem, report.servers));
+            } else if (problem.remembered->isFromDiagnosis && problem.state() == ProblemState::Ended) {
+                RecordedIncident& earlier = incidents.emplace_back(*problem.remembered);
+                earlier.endedMs = problem.endedAtMs;
+                earlier.ending = problem.ending;
+                earlier.resolution = problem.resolution;
+            }
         }
+    }
+    for (QList<RecordedIncident> open = openIncidentsOf(report); RecordedIncident & incident : open) {
+        // A lock that a trace saw being lost is an event.
+        if (incident.rule == ruleName(Rule::LostLock))
+            endIncidentWithItsHolds(incident);
+        incidents.append(std::move(incident));
     }
     return incidents;
 }

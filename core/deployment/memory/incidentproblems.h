@@ -17,12 +17,13 @@ struct PresentLocks {
     EvidenceMoment now {}; ///< with the wall clock that dated the incidents
 };
 
-/// The problem that an incident stands for now. It has ended if the present contradicts the incident. Only holds that
-/// compareHolds() accepts are in Problem::locks, and they are presumed unless it is certain.
+/// The problem that an incident stands for now. It is over if the present no longer confirms the incident. Only holds
+/// that compareHolds() accepts are in Problem::locks, and they are presumed unless it is certain.
 [[nodiscard]] Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present);
 /// Orders the problems, the current and worst first, and keeps only the latest of those that recur in one group.
 void rankRememberedProblems(std::vector<Problem>& problems);
-/// The events of a diagnosis that a later one could not observe again: lost locks, expiries and vacant leaders.
+/// What a diagnosis stores: its warnings, its vacant leaders, and the ends that it has found for the problems of
+/// earlier diagnoses. mergeIncident() adds them to the stored ones.
 [[nodiscard]] QList<RecordedIncident> memorableIncidents(const ProblemReport& report);
 
 } // namespace lockscope

@@ -293,7 +293,11 @@ void LockMemory::memorize(const ProblemReport& report)
         if (!saved)
             qCWarning(logDeployment).noquote() << errorMessage(saved.error());
     };
-    if (const QList<RecordedIncident> events = memorableIncidents(report); !events.isEmpty())
+    // A watch of some keys cannot tell that the other holds of an earlier problem have ended.
+    QList<RecordedIncident> events = memorableIncidents(report);
+    if (!m_places.selection.matches.isEmpty())
+        events.removeIf([](const RecordedIncident& one) { return one.isFromDiagnosis && one.holds.size() > 1; });
+    if (!events.isEmpty())
         warnUnless(saveEvents(m_files.events, events, report.takenAtMs));
     if (const QList<RememberedLead> leads = memorableLeads(report); !leads.isEmpty())
         warnUnless(saveLeads(m_files.leads, { watchedServers(), leads }, report.takenAtMs));

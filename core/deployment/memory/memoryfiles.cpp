@@ -14,6 +14,7 @@
 #include "recording/announcements/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/incidentfile.h"
+#include "recording/problems/incidentstate.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
@@ -36,6 +37,7 @@ constexpr Milliseconds longestGroupsRead = 1500ms;
 /// An operator who has named a period expects all of it.
 constexpr Milliseconds longestRequestedRead = 30s;
 constexpr qint64 storedEventLifetimeMs = 24LL * 3600 * 1000;
+constexpr qsizetype mostEventsOfDiagnosis = 200;
 constexpr qint64 largestEventFile = 1024LL * 1024;
 
 /// Times of the recording become times of the steady clock.
@@ -147,15 +149,15 @@ void MemoryReader::readEvidence()
     if (m_query.extent != RecallExtent::Everything)
         return;
     readEarlierLeads(files.leads);
-    const Result<QList<RecordedIncident>> events = readIncidents(files.events);
+    const Result<QList<RecordedIncident>> events = diagnosedIncidents(files.events, m_places.auditFile, m_sinceMs);
     if (!events)
         return m_contents.memory.gaps.append(unreadableMemorySpot(events.error()));
     for (const RecordedIncident& event : *events) {
         const auto isWatched = [&](const QByteArray& key) {
             return m_places.selection.accepts(key, event.database, event.holds.value(0).family.toUtf8());
         };
-        if (event.lastSeenMs >= m_sinceMs && std::ranges::any_of(event.keys, isWatched))
-            m_contents.incidents.emplace_back(SourceIncident { event }).incident.isFromDiagnosis = true;
+        if (event.keys.isEmpty() || std::ranges::any_of(event.keys, isWatched))
+            m_contents.incidents.append({ event });
     }
 }
 
@@ -304,9 +306,11 @@ void MemoryReader::readIncidentsOf(const Source& source, bool isLive)
     const Result<QList<RecordedIncident>> incidents = recordedIncidents(source.file, query, m_places.auditFile);
     if (!incidents)
         return m_contents.memory.gaps.append(unreadableMemorySpot(incidents.error()));
-    // This process finds the current problems of its own recording by itself.
     for (const RecordedIncident& incident : *incidents) {
-        if (incident.endedMs != 0 ? m_query.extent == RecallExtent::Everything : source.file != m_places.ownRecording)
+        // This process finds the current problems of its own recording by itself, unless a holder died before it began.
+        const bool isOwn = source.file == m_places.ownRecording
+            && (incident.kind != ProblemKind::Abandoned || incident.startedMs >= m_places.startedMs);
+        if (incident.endedMs != 0 ? m_query.extent == RecallExtent::Everything : !isOwn)
             m_contents.incidents.append({ incident, Milliseconds(source.offsetMs), isLive });
     }
     m_contents.takeOvers += announcedTakeOvers(announcementsBeside(source.file));
@@ -351,7 +355,9 @@ Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents,
         return fail(stored.error());
     QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
     all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
-    return saveIncidents(file, all + incidents, largestEventFile);
+    for (const RecordedIncident& incident : incidents.mid(0, mostEventsOfDiagnosis))
+        mergeIncident(all, incident);
+    return saveIncidents(file, all, largestEventFile);
 }
 
 BlindSpot unreadableMemorySpot(const Error& error)

@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
+#include "recording/problems/incidentstate.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/serverjson.h"
@@ -51,6 +52,8 @@ bool isTakeOverEntry(const AuditEntry* entry)
 
 QString pastEndingText(const RecordedIncident& incident)
 {
+    if (incident.resolution != Resolution::HoldEnded)
+        return resolutionText(incident.resolution);
     const auto isForceReleased = [&incident](const IncidentHold& hold) {
         return hold.ending == HoldEnd::Forced && !isTakeOverEntry(endingActionOf(incident, hold));
     };
@@ -124,7 +127,8 @@ void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
     json.field("key_count", incident.keyCount);
     json.field("db", incident.database);
     json.beginArray("locks");
-    for (const IncidentHold& hold : incident.holds) {
+    for (const QList<IncidentHold> named = incident.holds.mid(0, RecordedIncident::mostNamed);
+         const IncidentHold& hold : named) {
         json.beginObject();
         json.bytes("key", hold.key);
         json.fieldOrNull("family", hold.family);
@@ -145,7 +149,9 @@ QString pastIncidentTitle(const RecordedIncident& incident)
     Problem problem;
     problem.keys = incident.keys;
     problem.keyCount = incident.keyCount;
-    return PastIncidentText::tr("%1: %2").arg(problemKindTitle(incident.kind), problemSubject(problem));
+    return PastIncidentText::tr("%1: %2").arg(
+        incident.isAlertOnly ? PastIncidentText::tr("Alert") : problemKindTitle(incident.kind),
+        problemSubject(problem));
 }
 
 QString incidentEndingText(const RecordedIncident& incident, const IncidentHold& hold)
@@ -215,6 +221,12 @@ void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions)
     json.endArray();
 }
 
+void writeProblemState(JsonWriter& json, ProblemState state, Resolution resolution)
+{
+    json.field("state", problemStateName(state));
+    json.fieldOrNull("resolution", state == ProblemState::Ended ? resolutionName(resolution) : QLatin1StringView());
+}
+
 void writeNextSteps(JsonWriter& json, const QList<NextStep>& steps)
 {
     json.beginArray("next");
@@ -231,7 +243,8 @@ void writeNextSteps(JsonWriter& json, const QList<NextStep>& steps)
 
 namespace {
 
-void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident, const QList<NextStep>& steps)
+void writePastIncidentFields(
+    JsonWriter& json, const RecordedIncident& incident, ProblemState state, const QList<NextStep>& steps)
 {
     json.fieldOrNull("kind", problemKindName(incident.kind));
     json.fieldOrNull("rule", incident.rule);
@@ -264,6 +277,7 @@ void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident,
     json.timeField("last_seen_at", incident.lastSeenMs);
     json.timeField("ended_at", incident.endedMs == 0 ? std::nullopt : std::optional(incident.endedMs));
     json.fieldOrNull("ending", incident.endedMs == 0 ? QLatin1StringView() : holdEndName(incident.ending));
+    writeProblemState(json, state, incident.resolution);
     writeIncidentActions(json, incident.actions);
     json.beginArray("alerts");
     for (const QString& rule : incident.alerts)
@@ -279,7 +293,7 @@ void writePastIncidentFields(JsonWriter& json, const RecordedIncident& incident,
 void writePastIncident(JsonWriter& json, const RecordedIncident& incident)
 {
     json.beginObject();
-    writePastIncidentFields(json, incident, {});
+    writePastIncidentFields(json, incident, stateOfIncident(incident, QDateTime::currentMSecsSinceEpoch()), {});
     json.endObject();
 }
 
@@ -288,9 +302,10 @@ void writeRememberedProblem(JsonWriter& json, const Problem& problem, const QLis
     RecordedIncident incident = *problem.remembered;
     incident.endedMs = problem.endedAtMs;
     incident.ending = problem.ending;
+    incident.resolution = problem.resolution;
     incident.liveness = problem.locks.empty() ? incident.liveness : problem.verdict.liveness;
     json.beginObject();
-    writePastIncidentFields(json, incident, steps);
+    writePastIncidentFields(json, incident, problem.state(), steps);
     json.fieldOrNull("finding", {});
     json.field("key_count_bound", heldBoundName(HeldBound::AtLeast));
     json.field("held_proven", problem.verdict.isAgeProven);

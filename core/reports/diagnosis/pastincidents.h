@@ -27,5 +27,7 @@ void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions);
 [[nodiscard]] QString incidentOutcomeText(const AuditEntry& entry);
 /// One line: when, who, what and why.
 [[nodiscard]] QString incidentActionText(const AuditEntry& entry);
+/// The fields `state` and `resolution`.
+void writeProblemState(JsonWriter& json, ProblemState state, Resolution resolution);
 
 } // namespace lockscope

@@ -2,6 +2,8 @@
 #include "reports/diagnosis/problemlist.h"
 
 #include "assessment/results/groupresults.h"
+#include "recording/incidenttracker.h"
+#include "recording/problems/incidentstate.h"
 
 #include <algorithm>
 #include <limits>
@@ -13,17 +15,34 @@ namespace {
 /// Incidents use the time of the server's event, and alerts the time of the next evaluation.
 constexpr qint64 alertDelayMs = 5000;
 
-bool isIncidentOfProblem(const RecordedIncident& incident, const Problem& problem)
+/// An incident that has ended is not that of a hold which is stuck now.
+bool mayBeIncidentOf(const RecordedIncident& incident, const Problem& problem)
 {
-    const auto isShared = [&incident](const QByteArray& key) { return incident.keys.contains(key); };
-    if (incident.database != problem.database
-        || (problem.keys.isEmpty() ? incident.kind != problem.kind : std::ranges::none_of(problem.keys, isShared)))
-        return false;
-    if (problem.remembered)
-        return problem.remembered->startedMs == incident.startedMs;
-    // A trace's finding outlasts the incident that recorded it.
-    return incident.endedMs == 0
-        || (problem.locks.empty() && incident.kind == problem.kind && incident.endedMs >= problem.startedAtMs);
+    return !incident.isAlertOnly && (incident.endedMs == 0 || !problem.isAboutCurrentHolds());
+}
+
+/// The log of the watch also knows the incidents that no recording has.
+QList<RecordedIncident> withSettledIncidents(QList<RecordedIncident> incidents, const ProblemReport& report)
+{
+    QList<ProblemIdentity> identities;
+    for (qsizetype i = 0; !report.settled.empty() && i < incidents.size(); ++i)
+        identities.append(identityOfIncident(incidents.at(i)));
+    for (const Problem& problem : report.settled) {
+        RecordedIncident settled = problem.remembered ? *problem.remembered : endedIncidentOf(problem, report.servers);
+        const ProblemIdentity identity = identityOfIncident(settled);
+        const auto same = std::ranges::find_if(std::as_const(identities),
+            [&identity](const ProblemIdentity& known) { return isSameProblem(known, identity); });
+        RecordedIncident& incident = same == identities.cend() ? incidents.emplace_back(std::move(settled))
+                                                               : incidents[same - identities.cbegin()];
+        // A file learns of an end later than the watch, or never.
+        if (incident.endedMs == 0
+            || (incident.resolution == Resolution::NotSeen && problem.state() == ProblemState::Ended)) {
+            incident.endedMs = problem.endedAtMs;
+            incident.ending = problem.ending;
+            incident.resolution = problem.resolution;
+        }
+    }
+    return incidents;
 }
 
 bool isLockOfEntry(const NoticedLock& lock, const ProblemListEntry& entry)
@@ -39,6 +58,11 @@ bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
     if ((entry.endedMs != 0 && !entry.problem && alert.sinceMs > entry.endedMs + alertDelayMs)
         || (isResolved && alert.changedMs < entry.startedMs))
         return false;
+    const bool isOfFailingServer = entry.problem
+        ? entry.problem->rule == Rule::WritesRefused
+        : entry.incident && entry.incident->rule == ruleName(Rule::WritesRefused);
+    if (alert.locks.isEmpty())
+        return isOfFailingServer && alert.rule == u"failing";
     return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) { return isLockOfEntry(lock, entry); });
 }
 
@@ -61,7 +85,7 @@ void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& a
         // lasts comes first, and then the one that began last.
         auto owner = entries.end();
         const auto claim = [&alert](const ProblemListEntry& entry) {
-            return std::pair(isLockOfEntry(alert.locks.constFirst(), entry),
+            return std::pair(isLockOfEntry(alert.locks.value(0), entry),
                 entry.endedMs == 0 || entry.problem ? std::numeric_limits<qint64>::max() : entry.startedMs);
         };
         for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
@@ -93,11 +117,17 @@ QList<ProblemListEntry> problemList(
             entries.append({ .problem = problem, .startedMs = problem.startedAtMs, .endedMs = problem.endedAtMs });
     }
     const qsizetype problems = entries.size();
-    for (const RecordedIncident& incident : incidents) {
+    QList<ProblemIdentity> identities;
+    for (const ProblemListEntry& entry : std::as_const(entries))
+        identities.append(entry.problem ? identityOfProblem(*entry.problem) : ProblemIdentity());
+    for (const QList<RecordedIncident> all = withSettledIncidents(incidents, report);
+         const RecordedIncident& incident : all) {
+        const ProblemIdentity identity = problems == 0 ? ProblemIdentity() : identityOfIncident(incident);
         bool isListed = false;
         for (qsizetype i = 0; i < problems; ++i) {
             ProblemListEntry& entry = entries[i];
-            if (entry.incident || !entry.problem || !isIncidentOfProblem(incident, *entry.problem))
+            if (entry.incident || !entry.problem || !mayBeIncidentOf(incident, *entry.problem)
+                || !isSameProblem(identity, identities.at(i)))
                 continue;
             entry.incident = incident;
             entry.startedMs = incident.startedMs;

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/observationperiod.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/heldgroups.h"
 #include "assessment/results/leadtext.h"
@@ -9,8 +8,9 @@
 #include "families/suggestedgroup.h"
 #include "monitor/decisionfacts.h"
 #include "monitor/normalgroup.h"
-#include "monitor/problemstarts.h"
+#include "monitor/observationperiod.h"
 #include "monitor/problemtally.h"
+#include "recording/incidenttracker.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
@@ -452,13 +452,15 @@ void GroupResultsTest::aFindingTellsOfLaterExpiries()
     finding.severity = TraceSeverity::Warning;
     finding.keys = { "lock:payroll" };
     TraceReport trace = locks.report({ locks.traced("lock:payroll", 8000, 0) }, { finding });
-    const ProblemReport first = locks.finder.diagnose(&trace, locks.now());
+    IncidentTracker entries;
+    ProblemReport first = locks.finder.diagnose(&trace, locks.now());
+    entries.update(first);
 
     // The trace continues, and reports the same finding again.
     locks.clock.advance(30s);
     trace.durationMs += 30'000;
     ProblemReport second = locks.finder.diagnose(&trace, locks.now());
-    keepEarlierStarts(second, first);
+    entries.update(second);
     QCOMPARE(second.problems.at(0).startedAtMs, first.problems.at(0).startedAtMs);
 
     locks.clock.advance(1min);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/nextsteps.h"
 #include "assessment/observation.h"
-#include "assessment/observationperiod.h"
 #include "assessment/problemtext.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
@@ -9,6 +8,7 @@
 #include "families/declared/familyfile.h"
 #include "families/lockrole.h"
 #include "families/suggestedgroup.h"
+#include "monitor/observationperiod.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/observedholds.h"
 #include "reports/diagnosisreport.h"

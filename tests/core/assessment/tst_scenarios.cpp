@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdidentity.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/multilocks.h"
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
 #include "locks/names/keypattern.h"
+#include "recording/incidentfile.h"
+#include "recording/problems/incidentstate.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
 #include "support/testseed.h"
@@ -250,6 +253,78 @@ QByteArray comparison(const ProblemReport& one, const ProblemReport& other)
     return QStringLiteral("[%1] and [%2]").arg(problemLines(one).join(u';'), problemLines(other).join(u';')).toUtf8();
 }
 
+/// The kind and the group of each current warning. One hold can go through several kinds, so those count as one.
+QSet<QString> currentWarnings(const ProblemReport& report, bool onlyEntries = false)
+{
+    QSet<QString> warnings;
+    for (const Problem& problem : report.problems) {
+        if (problem.severity == TraceSeverity::Info || problem.hasEnded() || (onlyEntries && problem.entry == 0))
+            continue;
+        const QString kind = isKindOfStuckHolds(problem.kind) ? QStringLiteral("stuck") : problemKindName(problem.kind);
+        // Only a diagnosis adds the further parts of a multi-lock.
+        const QList<QByteArray> keys = problem.keys.mid(0, rules::mayBeOneMultiLock(problem) ? 1 : -1);
+        for (const QByteArray& key : keys.isEmpty() ? QList { QByteArray() } : keys)
+            warnings.insert(kind + u' ' + displayText(keyPatternOf(key)));
+    }
+    return warnings;
+}
+
+QByteArray warningsText(const QSet<QString>& one, const QSet<QString>& other)
+{
+    return QStringLiteral("[%1] and [%2]").arg(one.values().join(u';'), other.values().join(u';')).toUtf8();
+}
+
+/// The number of incidents that are open for the problem.
+qsizetype openIncidentsFor(const Problem& problem, const QList<RecordedIncident>& incidents)
+{
+    return std::ranges::count_if(incidents, [&problem](const RecordedIncident& incident) {
+        return incident.endedMs == 0 && isSameProblem(identityOfIncident(incident), identityOfProblem(problem));
+    });
+}
+
+/// What no report may say, whatever came before it; empty if this one says none of it.
+QString falseClaimOf(const ProblemReport& report, ModelServer& server)
+{
+    const auto isStillHeld = [&server](const IncidentHold& hold) {
+        return server.find(hold.key) && tokenFingerprint(server.sample(hold.key).value) == hold.fingerprint
+            && identifiesHold(tokenScopeOf(server.sample(hold.key).value));
+    };
+    const auto isRelease = [](const NextStep& step) { return step.command.contains(u"force-release"); };
+    for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        for (const Problem& problem : *list) {
+            const bool isUnproven = problem.remembered && problem.verdict.isPresumed;
+            if ((problem.hasEnded() || isUnproven) && std::ranges::any_of(nextSteps(problem, {}, 10), isRelease))
+                return QStringLiteral("memory alone suggests a release");
+            const QList<IncidentHold> holds = problem.remembered ? problem.remembered->holds : QList<IncidentHold>();
+            if (problem.state() == ProblemState::Ended && problem.resolution == Resolution::HoldEnded
+                && !holds.isEmpty() && std::ranges::all_of(holds, isStillHeld))
+                return QStringLiteral("a hold that continues has ended");
+            if (problem.state() == ProblemState::Ended && problem.resolution != Resolution::HoldEnded)
+                return QStringLiteral("nothing was fixed, but a problem is %1").arg(resolutionName(problem.resolution));
+        }
+    }
+    return {};
+}
+
+/// One process that starts after a pause: a diagnosis, or a window that may record and may trace at some moment.
+ProblemReport randomSession(Stage& stage, const std::shared_ptr<ModelFiles>& files, QRandomGenerator& random)
+{
+    stage.workload.runUntil(stage.workload.server().nowMs() + random.bounded(100, 100'000), [](const QByteArray&) {});
+    Replay replay(stage.workload, random.bounded(2) == 1, files);
+    if (random.bounded(2) == 1)
+        return replay.diagnose();
+
+    if (random.bounded(3) > 0)
+        replay.record();
+    replay.openWindow();
+    if (random.bounded(2) == 1) {
+        replay.watchFor(std::chrono::seconds(random.bounded(1, 20)));
+        replay.traceFor(std::chrono::seconds(random.bounded(1, 30)));
+    }
+    replay.watchFor(defaultDiagnosisDuration + std::chrono::seconds(random.bounded(20)));
+    return replay.window();
+}
+
 } // namespace
 
 class ScenariosTest : public QObject {
@@ -266,6 +341,10 @@ private Q_SLOTS:
     void aNameLosesNoFinding();
     void aRecorderLosesNoFinding_data() { addRows(); }
     void aRecorderLosesNoFinding();
+    void everyViewHasTheSameProblems_data() { addRows(); }
+    void everyViewHasTheSameProblems();
+    void onlyEvidenceEndsAProblem_data() { addRows(true); }
+    void onlyEvidenceEndsAProblem();
 
 private:
     void addRows(bool onlySteady = false) const;
@@ -428,6 +507,64 @@ void ScenariosTest::aRecorderLosesNoFinding()
         if (isTraced && isSteady(scenario) && answerOf(plain) == Answer::Working)
             QVERIFY2(!recorded.hasWarnings(), both.constData());
         QVERIFY2(!repeatsAWarningAsRemark(recorded), both.constData());
+    }
+}
+
+/// The alerts are compared in everyViewIsAsExpected(), because they fire later.
+void ScenariosTest::everyViewHasTheSameProblems()
+{
+    QFETCH(const qsizetype, index);
+    for (const bool isTraced : { true, false }) {
+        Stage stage(m_scenarios.at(index));
+        Replay replay(stage.workload, isTraced);
+        replay.openWindow();
+        replay.record();
+        const ProblemReport diagnosis = replay.diagnose();
+        const QSet<QString> diagnosed = currentWarnings(diagnosis);
+        const QSet<QString> shown = currentWarnings(replay.window());
+        QVERIFY2(shown == diagnosed, warningsText(shown, diagnosed).constData());
+        QVERIFY(replay.window().counts().past() >= std::min<qsizetype>(diagnosis.counts().past(), 1));
+
+        const QList<RecordedIncident> incidents = replay.incidents();
+        Replay next(stage.workload, false, replay.evidenceFile());
+        const std::vector<SharedLock> listed = next.list();
+        for (const Problem& problem : diagnosis.problems) {
+            if (problem.entry == 0)
+                continue;
+            QCOMPARE(openIncidentsFor(problem, incidents), 1);
+            // The following commands know a hold's problem if a client waits for it.
+            if (!problem.isAboutCurrentHolds() || !problem.isContended)
+                continue;
+            const QByteArray& key = problem.keys.constFirst();
+            const auto row = std::ranges::find(listed, key, [](const SharedLock& lock) { return lock->key; });
+            QVERIFY2(row != listed.end() && next.show(key), key.constData());
+            const Assessment verdict = assess(**row, diagnosis.takenAt);
+            QVERIFY2(verdict.isWarning(), key.constData());
+            QCOMPARE(assess(*next.show(key), diagnosis.takenAt).problem, verdict.problem);
+        }
+    }
+}
+
+void ScenariosTest::onlyEvidenceEndsAProblem()
+{
+    QFETCH(const qsizetype, index);
+    const Scenario& scenario = m_scenarios.at(index);
+    const QSet<QString> lasting
+        = currentWarnings(diagnosisOf(scenario, 0, false)) & currentWarnings(diagnosisOf(scenario, 0, true));
+    QRandomGenerator random(m_seed + quint32(index));
+    Stage stage(scenario);
+    const auto files = std::make_shared<ModelFiles>();
+    for (int session = 0; session < (lasting.isEmpty() ? 2 : 4); ++session) {
+        const ProblemReport report = randomSession(stage, files, random);
+        QCOMPARE(falseClaimOf(report, stage.workload.server()), QString());
+        QVERIFY2(currentWarnings(report).contains(lasting), warningsText(currentWarnings(report), lasting).constData());
+        // However many processes have seen a problem, each file has one open entry for it.
+        for (const QString& file : { files->events, incidentFileOf(files->recording) }) {
+            const QList<RecordedIncident> stored = readIncidents(file).value_or(QList<RecordedIncident>());
+            for (const Problem& problem : report.problems)
+                QVERIFY2(
+                    problem.kind == ProblemKind::Deadlock || openIncidentsFor(problem, stored) <= 1, qPrintable(file));
+        }
     }
 }
 

@@ -178,7 +178,8 @@ void LockStoryTest::anIncidentKeepsTheStoryOfAnotherProcess()
     recorder.put(storyKey, storyToken(2), 3000);
     recorder.publish();
     IncidentTracker tracker;
-    tracker.update(recorder.finder.diagnose(nullptr, recorder.now()));
+    ProblemReport report = recorder.finder.diagnose(nullptr, recorder.now());
+    tracker.update(report);
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("a.incidents.json"));
     QVERIFY(saveIncidents(file, tracker.incidents(), mostIncidentFileBytes));
@@ -197,9 +198,11 @@ void LockStoryTest::anIncidentHasAStoryWithoutATrace()
     LockDelta ending;
     ending.events = { lockEventOf(lock, LockEventKind::Expired, LockEventSource::Notification, locks.clock) };
     locks.publish();
-    tracker.update(locks.finder.diagnose(nullptr, locks.now()));
+    ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+    tracker.update(report);
     tracker.take(ending);
-    tracker.update({});
+    report = {};
+    tracker.update(report);
     const QString holder = u'#' + tokenFingerprint(storyToken(1));
     QCOMPARE(stepsOf(tracker.incidents().value(0).story), QStringLiteral("%1:found %1:expired").arg(holder));
 }

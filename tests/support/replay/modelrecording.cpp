@@ -1,19 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/replay/modelrecording.h"
 
+#include "deployment/incidenthistory.h"
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/memoryfiles.h"
+#include "recording/incidentfile.h"
 #include "watch/holds/holdhistory.h"
+
+#include <QFileInfo>
 
 namespace lockscope::replay {
 
-ModelRecording::ModelRecording(ModelServer& server)
+ModelRecording::ModelRecording(ModelServer& server, const QString& file)
     : m_server(server)
+    , m_file(file)
 {
     auto segments = SegmentWriter::open(m_file, {}, server.nowMs());
     if (!segments)
         qFatal("cannot create %s", qPrintable(m_file));
     m_writer.writeTo(std::move(*segments));
+    m_incidents.tick(EvidenceMoment::of(m_server), true);
+}
+
+ModelRecording::~ModelRecording() { m_incidents.tick(EvidenceMoment::of(m_server), true, true); }
+
+QList<RecordedIncident> ModelRecording::incidents()
+{
+    m_incidents.tick(EvidenceMoment::of(m_server), true, true);
+    return readIncidents(incidentFileOf(m_file)).value_or(QList<RecordedIncident>());
 }
 
 void ModelRecording::take(const LockDelta& delta)
@@ -25,22 +39,30 @@ void ModelRecording::take(const LockDelta& delta)
     m_incidents.tick(EvidenceMoment::of(m_server), true);
 }
 
-void ModelRecording::recall(ModelWatch& watch, HoldHistory& holds, ObservationPeriod& period)
+Recall recallFiles(const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds)
 {
     ConnectionSpec spec;
     spec.topology = Topology::Sandbox; // has no files of its own
-    MemoryContents known = readMemory(
-        { .specs = { spec }, .recorder = RecorderCopy { m_file } }, { RecallQuery::Extent::Everything }, m_server);
+    MemoryPlaces places { .specs = { spec } };
+    if (QFileInfo::exists(files.recording))
+        places.recorder = RecorderCopy { files.recording };
+    MemoryContents known = readMemory(places, { RecallQuery::Extent::Everything }, server);
     holds.earlier().replace(std::move(known.recordedHolds));
     watch.review();
+
     const PresentLocks present { .find = [&watch](const LockPlace& place) { return watch.find(place.second); },
         .isComplete = true,
-        .now = EvidenceMoment::of(m_server) };
+        .now = EvidenceMoment::of(server) };
     std::vector<Problem> problems;
     for (const SourceIncident& one : std::as_const(known.incidents))
         problems.push_back(problemOfIncident(one.incident, present));
+    const QString noAuditLog = files.folder.filePath(QStringLiteral("audit.sqlite"));
+    for (const auto diagnosed
+         = diagnosedIncidents(files.events, noAuditLog, known.memory.sinceMs).value_or(QList<RecordedIncident>());
+         const RecordedIncident& one : diagnosed)
+        problems.push_back(problemOfIncident(one, present));
     rankRememberedProblems(problems);
-    period.remember(std::make_shared<const Recollection>(known.memory), std::move(problems));
+    return { .memory = std::make_shared<const Recollection>(known.memory), .problems = std::move(problems) };
 }
 
 } // namespace lockscope::replay

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/observationperiod.h"
+#include "deployment/memory/recall.h"
 #include "recording/deltawriter.h"
 #include "recording/incidentwriter.h"
 #include "support/replay/modelwatch.h"
@@ -10,26 +10,37 @@
 
 namespace lockscope::replay {
 
+/// The data folder of one computer, which the processes of a test use one after another.
+struct ModelFiles {
+    QTemporaryDir folder;
+    QString recording = folder.filePath(QStringLiteral("model.lockrec"));
+    QString events = folder.filePath(QStringLiteral("model.events.json"));
+    QByteArray evidence;
+};
+
+/// What the files know now, as LockMemory recalls it. `watch` uses `holds`.
+[[nodiscard]] Recall recallFiles(const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds);
+
 /// The files of a recorder on a virtual clock. The product's own classes write and read them.
 class ModelRecording {
 public:
     /// `server` outlives this object.
-    explicit ModelRecording(ModelServer& server);
+    ModelRecording(ModelServer& server, const QString& file);
     Q_DISABLE_COPY_MOVE(ModelRecording)
-    ~ModelRecording() = default;
+    ~ModelRecording();
 
     /// Every delta of the recorder's watch, once a second.
     void take(const LockDelta& delta);
-    /// Gives a diagnosis that starts now what the files know, as LockMemory does. `watch` uses `holds`.
-    void recall(ModelWatch& watch, HoldHistory& holds, ObservationPeriod& period);
+    void take(const TraceReport& trace) { m_incidents.take(trace); }
+    /// Saves the incidents as they are now, and reads them.
+    [[nodiscard]] QList<RecordedIncident> incidents();
 
 private:
     ModelServer& m_server;
-    const QTemporaryDir m_folder;
-    const QString m_file = m_folder.filePath(QStringLiteral("model.lockrec"));
+    const QString m_file;
     TokenSource m_tokens;
     DeltaWriter m_writer { m_tokens };
-    IncidentWriter m_incidents { m_file, {} };
+    IncidentWriter m_incidents { m_file, {}, m_server };
 };
 
 } // namespace lockscope::replay

@@ -2,6 +2,8 @@
 #include "support/replay/replay.h"
 
 #include "assessment/evidencejson.h"
+#include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/memoryfiles.h"
 #include "trace/tracekeyreader.h"
 
 namespace lockscope::replay {
@@ -9,6 +11,7 @@ namespace lockscope::replay {
 namespace {
 
 constexpr qint64 replayStepMs = 500;
+constexpr qint64 windowRecallMs = 30'000;
 
 TraceReading modelReading(ModelServer& server, const TraceReadRequest& request)
 {
@@ -36,6 +39,50 @@ Replay::Replay(ModelWorkload& workload, bool isTraced, const QByteArray& stored)
 {
     if (!stored.isEmpty())
         m_ledger.merge(evidenceFromJson(stored, EvidenceMoment::of(m_server)).value_or(LedgerEntries()));
+}
+
+Replay::Replay(ModelWorkload& workload, bool isTraced, std::shared_ptr<ModelFiles> files)
+    : Replay(workload, isTraced, files->evidence)
+{
+    m_files = std::move(files);
+}
+
+void Replay::record()
+{
+    if (!m_files)
+        m_files = std::make_shared<ModelFiles>();
+    m_recording.emplace(m_server, m_files->recording);
+}
+
+void Replay::openWindow()
+{
+    m_window.emplace(m_server);
+    recallForWindow();
+}
+
+void Replay::recallForWindow()
+{
+    if (!m_files)
+        return;
+    Recall recall = recallFiles(*m_files, m_server, m_watch, *m_holds);
+    m_window->remember(*recall.memory, std::move(recall.problems));
+}
+
+QList<RecordedIncident> Replay::incidents()
+{
+    return m_recording ? m_recording->incidents() : QList<RecordedIncident>();
+}
+
+std::vector<SharedLock> Replay::list()
+{
+    publish();
+    return table().snapshot(m_server).locks;
+}
+
+SharedLock Replay::show(const QByteArray& key)
+{
+    const SharedLock lock = m_watch.find(key);
+    return lock ? m_ledger.annotated(lock) : lock;
 }
 
 QByteArray Replay::evidenceFile() const { return evidenceToJson(m_ledger.entries(), EvidenceMoment::of(m_server)); }
@@ -72,7 +119,11 @@ void Replay::reportTrace(bool isFinal)
     TraceReport report = m_analysis->report(isFinal, m_server.nowMs());
     m_ledger.add(report);
     m_ledger.correct(report);
-    m_period->take(report);
+    if (m_period)
+        m_period->take(report);
+    if (m_recording && isFinal)
+        m_recording->take(report);
+    m_latestTrace = std::move(report);
 }
 
 void Replay::publish()
@@ -88,6 +139,10 @@ void Replay::publish()
         m_story.take(delta, *matcher, m_server.nowMs());
     if (m_recording)
         m_recording->take(delta);
+    if (m_window) {
+        m_window->take(delta);
+        m_windowReport = m_window->update(m_latestTrace ? &*m_latestTrace : nullptr);
+    }
     m_meter.take(delta);
     for (const QList<Notice> told = m_judge.take(delta, { m_server.now(), m_server.nowMs() });
          const Notice& notice : told) {
@@ -109,6 +164,8 @@ void Replay::step()
     if ((m_server.nowMs() - m_startMs) % 1000 != 0)
         return;
     m_watch.review();
+    if (m_window && (m_server.nowMs() - m_startMs) % windowRecallMs == 0)
+        recallForWindow();
     if (m_trace)
         reportTrace(false);
     publish();
@@ -121,8 +178,12 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     m_period.emplace(std::min(std::max(limit, shortest), Milliseconds(leftMs)), m_server);
     if (m_scope.query)
         m_period->ask(*m_scope.query);
-    if (m_recorder && m_recorder->m_recording && m_holds->addFromJson(m_recorder->m_holds->toJson()))
-        m_recorder->m_recording->recall(m_watch, *m_holds, *m_period);
+    const bool hasRecorder
+        = m_recorder && m_recorder->m_recording && m_holds->addFromJson(m_recorder->m_holds->toJson());
+    if (const std::shared_ptr<ModelFiles> files = hasRecorder ? m_recorder->m_files : m_files) {
+        Recall recall = recallFiles(*files, m_server, m_watch, *m_holds);
+        m_period->remember(recall.memory, std::move(recall.problems));
+    }
     publish();
     if (m_isTraced)
         startTrace();
@@ -137,7 +198,21 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     if (const QueryMatcher* matcher = m_period->matcher(); matcher && m_answer)
         m_answer->story = m_story.story(*matcher, {}, m_period->trace());
     m_period.reset();
+    if (m_files) {
+        m_files->evidence = evidenceFile();
+        if (!saveEvents(m_files->events, memorableIncidents(report), report.takenAtMs))
+            qFatal("cannot save %s", qPrintable(m_files->events));
+    }
     return report;
+}
+
+void Replay::traceFor(Milliseconds time)
+{
+    startTrace();
+    watchFor(time);
+    reportTrace(true);
+    m_trace = nullptr;
+    publish();
 }
 
 void Replay::watchFor(Milliseconds time)

@@ -3,7 +3,8 @@
 
 #include "alerts/alertjudge.h"
 #include "assessment/evidenceledger.h"
-#include "assessment/observationperiod.h"
+#include "monitor/observationperiod.h"
+#include "monitor/watchedproblems.h"
 #include "reports/diagnosis/observedstory.h"
 #include "reports/lockmeter.h"
 #include "support/replay/modelrecording.h"
@@ -19,9 +20,13 @@ class Replay {
 public:
     /// Starts at the workload's current time. `stored` is the evidence file of an earlier process, or empty.
     Replay(ModelWorkload& workload, bool isTraced, const QByteArray& stored = {});
+    /// A process that reads `files` when a diagnosis or the window starts, and adds to them as the product does.
+    Replay(ModelWorkload& workload, bool isTraced, std::shared_ptr<ModelFiles> files);
 
+    /// Keeps the problems as the window does. Call it before anything is observed.
+    void openWindow();
     /// Writes what this process sees from now on, as `record` does.
-    void record() { m_recording.emplace(m_server); }
+    void record();
     /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
     void remember(Replay& recorder) { m_recorder = &recorder; }
     /// Gives the diagnosis an argument. Call it before diagnose().
@@ -32,7 +37,17 @@ public:
     [[nodiscard]] ProblemReport diagnose(Milliseconds shortest = Milliseconds(0));
     /// Continues without a trace, as a recorder does.
     void watchFor(Milliseconds time);
+    /// Continues with a trace, as the window's Diagnose button does.
+    void traceFor(Milliseconds time);
+    /// The locks as `list` prints them right after its scan. Call it before anything is observed.
+    [[nodiscard]] std::vector<SharedLock> list();
+    /// The lock as `show` prints it; null if the key is free.
+    [[nodiscard]] SharedLock show(const QByteArray& key);
 
+    /// As of the latest second; requires openWindow().
+    [[nodiscard]] const ProblemReport& window() const { return m_windowReport; }
+    /// The stored incidents; none without record().
+    [[nodiscard]] QList<RecordedIncident> incidents();
     [[nodiscard]] const LockMirror& table() const { return m_judge.locks(); }
     [[nodiscard]] QByteArray metrics() { return m_meter.text(MetricsForm::Prometheus, {}); }
     /// The first message of each alert that has fired.
@@ -45,13 +60,18 @@ private:
     void readForTrace();
     void reportTrace(bool isFinal);
     void publish();
+    void recallForWindow();
 
     ModelWorkload& m_workload;
     ModelServer& m_server;
     const qint64 m_startMs;
     const std::shared_ptr<HoldHistory> m_holds = std::make_shared<HoldHistory>();
     ModelWatch m_watch;
+    std::shared_ptr<ModelFiles> m_files;
     std::optional<ModelRecording> m_recording;
+    std::optional<WatchedProblems> m_window;
+    ProblemReport m_windowReport;
+    std::optional<TraceReport> m_latestTrace;
     Replay* m_recorder = nullptr;
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;

@@ -1,40 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/observationperiod.h"
+#include "monitor/observationperiod.h"
 
-#include "assessment/results/groupresults.h"
+#include "assessment/results/commonstop.h"
+#include "assessment/results/reportgroups.h"
 #include "assessment/rules/multilocks.h"
 #include "assessment/thresholds.h"
-#include "families/lockrole.h"
 
 #include <QCoreApplication>
 #include <QSet>
 
 namespace lockscope {
 
-namespace {
-
-/// A watch sees no acquisition while the key of a semaphore stays and only its permits change hands.
-void markUncountedPermits(QList<GroupSummary>& groups, const std::vector<SharedLock>& held)
-{
-    QSet<LockPlace> busy;
-    for (const SharedLock& lock : held) {
-        if (lock->mode == LockMode::Semaphore && lock->renewals > 0)
-            busy << LockPlace(lock->database, lock->key) << LockPlace(lock->database, groupPatternOf(lock->key));
-    }
-    for (GroupSummary& group : groups) {
-        if (busy.contains({ group.database, group.pattern }))
-            group.acquisitions = group.releases = -1;
-    }
-}
-
-} // namespace
-
 ObservationPeriod::ObservationPeriod(Milliseconds limit, const Clock& clock)
     : m_clock(clock)
     , m_limit(limit)
     , m_start(clock.now())
+    , m_log(clock)
 {
-    m_finder.keepEndedProblems();
 }
 
 Milliseconds ObservationPeriod::elapsed() const
@@ -47,7 +29,7 @@ Milliseconds ObservationPeriod::remaining() const { return std::max(m_limit - el
 void ObservationPeriod::take(const LockDelta& delta)
 {
     m_locks.apply(delta);
-    m_finder.take(delta);
+    m_log.take(delta);
     if (m_matcher)
         m_matcher->take(delta);
 }
@@ -59,14 +41,7 @@ void ObservationPeriod::take(const TraceReport& report)
         m_matcher->take(report);
 }
 
-void ObservationPeriod::take(const LockSnapshot& snapshot)
-{
-    LockDelta all;
-    all.reset = true;
-    all.changed = snapshot.locks;
-    all.status = snapshot.status;
-    m_finder.take(all);
-}
+void ObservationPeriod::take(const LockSnapshot& snapshot) { m_log.take(snapshot); }
 
 void ObservationPeriod::finish()
 {
@@ -88,7 +63,7 @@ bool ObservationPeriod::isSettled(bool isTraced) const
 bool ObservationPeriod::areVerdictsStable(bool isTraced) const
 {
     const ObservationTime time { elapsed(), m_limit };
-    if (!m_locks.status().completeness.complete || m_finder.isUndecided(isTraced))
+    if (!m_locks.status().completeness.complete || m_log.finder().isUndecided(isTraced))
         return false;
     if (isTraced ? !m_trace || needsMoreObservation(*m_trace, Milliseconds(m_trace->durationMs) + remaining())
                  : !time.isMinimumOver())
@@ -126,9 +101,16 @@ bool ObservationPeriod::hasUnjudgedWaiters() const
 
 ProblemReport ObservationPeriod::allProblems() const
 {
-    ProblemReport result = m_finder.diagnose(trace(), EvidenceMoment::of(m_clock));
+    ProblemReport result = m_log.find(trace(), m_log.now());
     result.duration = elapsed();
     rules::addMultiLockParts(result.problems, m_locks);
+
+    // A verdict that more observation has withdrawn was no problem, so only memory's settled problems remain.
+    std::vector<Problem> settled = std::exchange(result.settled, {});
+    m_log.enter(result);
+    if (const QueryMatcher* asked = matcher())
+        std::erase_if(settled, [asked](const Problem& problem) { return !isRelatedProblem(problem, *asked); });
+    result.settled = std::move(settled);
     return result;
 }
 
@@ -148,26 +130,14 @@ ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) cons
         if (!isPossible(*lock))
             held.push_back(lock);
     });
-    result.groups = m_finder.account().groups(held, result.wasTraced ? trace() : nullptr, result.takenAt);
-    if (!result.wasTraced)
-        markUncountedPermits(result.groups, held);
-    // The watch alone takes a lock that is never released for a throttle.
-    for (const Problem& problem : result.problems) {
-        if (problem.rule != Rule::NeverReleased && problem.rule != Rule::WorkOutlastsTtl)
-            continue;
-        for (GroupSummary& group : result.groups) {
-            const QByteArray& key = problem.keys.first();
-            if (group.roleSource == RoleSource::Observed && group.role == LockRole::Throttle
-                && group.database == problem.database && (group.pattern == key || group.pattern == groupPatternOf(key)))
-                group.role = LockRole::Mutex;
-        }
-    }
-    addGroupResults(result, m_finder, held, result.wasTraced ? trace() : nullptr);
+    addGroupsToReport(result, m_log.finder(), held, trace());
     if (m_matcher) {
         QueryAnswer found
-            = answerQuery(result, *m_matcher, m_finder, std::move(held), result.wasTraced ? trace() : nullptr);
+            = answerQuery(result, *m_matcher, m_log.finder(), std::move(held), result.wasTraced ? trace() : nullptr);
         if (answer)
             *answer = std::move(found);
+    } else {
+        joinStoppedGroups(result, m_log.finder().account());
     }
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,

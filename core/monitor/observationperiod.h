@@ -2,14 +2,14 @@
 #pragma once
 
 #include "assessment/observation.h"
-#include "assessment/problemfinder.h"
 #include "assessment/search/queryanswer.h"
 #include "locks/changes/lockmirror.h"
+#include "recording/problems/problemlog.h"
 
 namespace lockscope {
 
-/// The inputs of one diagnosis, from its start to its report. It has no I/O and reads only the injected clock, so a
-/// recorded incident can be replayed through it. One thread.
+/// The view of a problem log for one diagnosis, from its start to its report. It has no I/O and reads only the injected
+/// clock, so a recorded incident can be replayed through it. One thread.
 class ObservationPeriod {
 public:
     /// The period starts now, and lasts at most `limit`. `clock` outlives this object.
@@ -25,10 +25,10 @@ public:
     /// Ends the period now, because the operator has seen enough.
     void finish();
 
-    /// As ProblemFinder::remember().
+    /// As ProblemLog::remember().
     void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
     {
-        m_finder.remember(std::move(memory), std::move(problems));
+        m_log.remember(std::move(memory), std::move(problems));
     }
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
@@ -60,7 +60,7 @@ private:
     SteadyTime m_start;
     std::optional<QueryMatcher> m_matcher;
     LockMirror m_locks;
-    ProblemFinder m_finder;
+    mutable ProblemLog m_log; // each report updates it
     std::optional<TraceReport> m_trace;
     bool m_isFinished = false;
     mutable bool m_hadWarning = false; // at the latest check

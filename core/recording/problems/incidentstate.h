@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/results/sameproblem.h"
+#include "recording/recordedincident.h"
+
+// What an incident says by itself, without a look at the server. Pure functions, for any thread. Times are wall clock.
+
+namespace lockscope {
+
+/// Whether a watch that still had the problem would have confirmed the open incident by `nowMs`.
+[[nodiscard]] bool isIncidentStale(const RecordedIncident& incident, qint64 nowMs);
+[[nodiscard]] ProblemState stateOfIncident(const RecordedIncident& incident, qint64 nowMs);
+[[nodiscard]] ProblemIdentity identityOfIncident(const RecordedIncident& incident);
+/// The incident as a problem with Problem::remembered, and without locks.
+[[nodiscard]] Problem rememberedProblemOf(RecordedIncident incident);
+/// Whether a declared role explains the incident now.
+[[nodiscard]] bool isIncidentDeclared(const RecordedIncident& incident);
+/// Ends the incident with its holds: the last one decides how, unless an operator ended one of them.
+void endIncidentWithItsHolds(RecordedIncident& incident);
+
+/// Adds a later observation to `known`. It continues the incident of the same problem, if there is one.
+void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later);
+
+} // namespace lockscope

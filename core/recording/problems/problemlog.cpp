@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/problems/problemlog.h"
+
+#include "assessment/holdidentity.h"
+#include "assessment/thresholds.h"
+#include "recording/problems/incidentstate.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype mostSettledEntries = 100;
+
+} // namespace
+
+ProblemLog::ProblemLog(const Clock& clock)
+    : m_clock(&clock)
+{
+    m_finder.keepEndedProblems();
+}
+
+void ProblemLog::resume(const QList<RecordedIncident>& stored) { m_entries.resume(stored); }
+
+void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
+{
+    m_finder.remember(std::move(memory), std::move(problems));
+}
+
+void ProblemLog::take(const LockDelta& delta)
+{
+    followServers(delta.status);
+    m_finder.take(delta);
+    if (!m_deferred)
+        return m_entries.take(delta);
+    LockDelta& deferred = m_deferred->emplace_back();
+    deferred.events = delta.events;
+    deferred.status = delta.status;
+}
+
+void ProblemLog::take(const LockSnapshot& snapshot)
+{
+    LockDelta all;
+    all.reset = true;
+    all.changed = snapshot.locks;
+    all.status = snapshot.status;
+    take(all);
+}
+
+void ProblemLog::followServers(const WatchStatus& status)
+{
+    QList<ServerIdentity> servers;
+    for (const NodeStatus& node : status.nodes) {
+        if (!node.identity.runId.isEmpty())
+            servers.append(node.identity);
+    }
+    if (servers.isEmpty())
+        return;
+    if (!isSameDeployment(m_servers, servers))
+        m_serverChangedMs = now().wallMs;
+    m_servers = servers;
+}
+
+void ProblemLog::catchUp()
+{
+    for (const auto deferred = std::exchange(m_deferred, {}).value_or(std::vector<LockDelta>());
+         const LockDelta& delta : deferred)
+        m_entries.take(delta);
+}
+
+ProblemReport ProblemLog::update(const TraceReport* trace, const EvidenceMoment& moment)
+{
+    ProblemReport report = find(trace, moment);
+    enter(report);
+    return report;
+}
+
+ProblemReport ProblemLog::find(const TraceReport* trace, const EvidenceMoment& moment)
+{
+    catchUp();
+    return m_finder.diagnose(trace, moment);
+}
+
+ProblemFinder ProblemLog::beginFinding()
+{
+    catchUp();
+    m_deferred.emplace();
+    return m_finder.snapshot();
+}
+
+bool ProblemLog::enter(ProblemReport& report)
+{
+    // What was seen on the previous server says nothing about this one.
+    for (Problem& problem : report.problems) {
+        const qint64 seenMs = lastEvidenceMs(problem, report.takenAtMs);
+        if (problem.isCurrent() && !problem.remembered && seenMs < m_serverChangedMs)
+            problem.resolve(Resolution::NotSeen, seenMs);
+    }
+    const bool isChanged = m_entries.update(report);
+    addSettled(report);
+    catchUp();
+
+    const qint64 oldestMs = report.takenAtMs - threshold::mistakeLifetime.count();
+    m_finder.forgetEndedBefore(oldestMs);
+    if (!m_keepsAll)
+        m_entries.prune(oldestMs, mostSettledEntries);
+    return isChanged;
+}
+
+void ProblemLog::addSettled(ProblemReport& report) const
+{
+    const QList<RecordedIncident> entries
+        = m_entries.overSince(report.takenAtMs - threshold::mistakeLifetime.count(), mostSettledEntries);
+    if (entries.isEmpty())
+        return;
+
+    std::vector<std::pair<ProblemIdentity, Problem*>> reported;
+    for (std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        for (Problem& problem : *list) {
+            if (problem.severity != TraceSeverity::Info)
+                reported.emplace_back(identityOfProblem(problem), &problem);
+        }
+    }
+    std::vector<Problem> settled;
+    for (const RecordedIncident& entry : entries) {
+        const ProblemIdentity identity = identityOfIncident(entry);
+        const auto same = std::ranges::find_if(
+            reported, [&identity](const auto& one) { return isSameProblem(one.first, identity); });
+        if (same == reported.end())
+            settled.push_back(rememberedProblemOf(entry));
+        // Memory may not have learned of the end yet.
+        else if (same->second->remembered && same->second->state() == ProblemState::NotSeenAgain)
+            *same->second = rememberedProblemOf(entry);
+    }
+    std::ranges::move(settled, std::back_inserter(report.settled));
+}
+
+} // namespace lockscope
