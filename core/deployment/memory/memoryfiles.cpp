@@ -355,8 +355,8 @@ Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents,
         return fail(stored.error());
     QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
     all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
-    for (const RecordedIncident& incident : incidents.mid(0, mostEventsOfDiagnosis))
-        mergeIncident(all, incident);
+    for (qsizetype i = 0; i < std::min(incidents.size(), mostEventsOfDiagnosis); ++i)
+        mergeIncident(all, incidents.at(i));
     return saveIncidents(file, all, largestEventFile);
 }
 
