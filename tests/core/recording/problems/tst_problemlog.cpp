@@ -123,8 +123,8 @@ void ProblemLogTest::aFinishedTraceHidesNoLaterExpiries()
 void ProblemLogTest::reopeningTheWindowKeepsTheLocksOfADeadHolder()
 {
     constexpr int locks = 50;
-    Site site({ "key=lock:render:# name=render-3 token=render-3:4121:% ttl=1h count=50 stagger=1ms start=1s dies=10s" },
-        { commandAt(10min, "FLUSHDB") });
+    Site site(
+        { "key=lock:render:# name=render-3 token=render-3:4121:% ttl=10m count=50 stagger=1ms start=1s dies=10s" });
     qint64 startedMs = 0;
     for (int opening = 0; opening < 3; ++opening) {
         site.skipTo(opening * 3min);
