@@ -678,8 +678,9 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     // The demo's random traffic can keep a verdict open until the diagnosis has used all of its time.
     host.window.findChild<TraceFlow*>()->finishEarly();
     QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        host.window.summary().tally.problems, 1 + std::ranges::count_if(report.problems, isOfJob), incidentPatience);
+    const auto isCurrentOfJob = [&isOfJob](const Problem& problem) { return problem.isCurrent() && isOfJob(problem); };
+    QTRY_COMPARE_WITH_TIMEOUT(host.window.summary().tally.problems,
+        1 + std::ranges::count_if(report.problems, isCurrentOfJob), incidentPatience);
     const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
     QVERIFY(std::ranges::count(trends.groups(), Urgency::None, &GroupTrend::urgency) >= 8);
     QVERIFY(trends.activity().currentRate().value_or(0) > 1);
