@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/nextholders.h"
