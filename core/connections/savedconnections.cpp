@@ -43,13 +43,19 @@ QString bareName(const QString& name)
 /// The key under which an object has a field; empty: it has none.
 QString keyOf(const QJsonObject& object, const char* name)
 {
-    const QString wanted = QString::fromLatin1(name);
+    const QLatin1StringView wanted(name);
     if (object.contains(wanted))
         return wanted;
-    const QStringList keys = object.keys();
-    const auto found
-        = std::ranges::find_if(keys, [bare = bareName(wanted)](const QString& key) { return bareName(key) == bare; });
-    return found == keys.end() ? QString() : *found;
+
+    // Most fields are absent, so this runs for each key many times. The first letter rules out nearly all of them.
+    for (auto field = object.constBegin(); field != object.constEnd(); ++field) {
+        QString key = field.key();
+        const bool mayMatch
+            = !key.isEmpty() && (!key.front().isLetter() || key.front().toLower() == QLatin1Char(*name));
+        if (mayMatch && bareName(key) == bareName(wanted))
+            return key;
+    }
+    return {};
 }
 
 QJsonValue fieldOf(const QJsonObject& object, const char* name)
@@ -172,15 +178,18 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
         "listen", "kube", "kube_secret", "recorder" };
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
-    QStringList known;
-    for (const char* field : fields)
-        known.append(bareName(QString::fromLatin1(field)));
+    static const QStringList known = [&fields] {
+        QStringList names;
+        for (const char* field : fields)
+            names.append(bareName(QString::fromLatin1(field)));
+        return names;
+    }();
     bool isGuarded = false;
     for (const QString& key : object.keys()) {
         const QString bare = bareName(key);
         if (known.contains(bare))
             continue;
-        const qsizetype near = std::distance(known.cbegin(), closestWord(std::as_const(known), QStringView(bare)));
+        const qsizetype near = std::distance(known.cbegin(), closestWord(known, QStringView(bare)));
         const char* meant = near < known.size() ? fields[size_t(near)]
             : guardWords.contains(bare)         ? "environment"
                                                 : nullptr;

@@ -65,7 +65,6 @@ public:
     const QTemporaryDir folder;
     QJsonObject stepsMs;
     double worstMs = 0;
-    bool readsConnections = false; ///< the GUI thread parses that file, which takes time in proportion to its rows
 
 private:
     static double busyMs(const std::function<void()>& action)
@@ -78,9 +77,8 @@ private:
 
 int rowsIn(const QWidget& widget) { return widget.findChild<QTreeView*>()->model()->rowCount(); }
 
-void writeBook(ListTrial& trial, const SavedConnectionsFile& file, const QString& host)
+void writeBook(const ListTrial& trial, const SavedConnectionsFile& file, const QString& host)
 {
-    trial.readsConnections = true;
     (void)file.update([&](SavedConnections& book) {
         for (int i = 0; i < trial.rows; ++i) {
             SavedConnection& connection = book.connections.emplace_back();
@@ -99,14 +97,18 @@ void tryConnections(ListTrial& trial)
     writeBook(trial, file, u"cache"_s);
     MemorySecretStore secrets;
     std::optional<ConnectionsDialog> dialog;
-    trial.step(u"open"_s, [&] { dialog.emplace(file, secrets).show(); });
+    trial.step(
+        u"open"_s, [&] { dialog.emplace(file, secrets).show(); },
+        [&] { return dialog->tree()->shownCount() == trial.rows; });
 
     auto* search = dialog->findChild<QLineEdit*>();
     trial.step(u"search"_s, [&] { search->setText(u"orders-17"_s); });
     trial.step(u"clear search"_s, [&] { search->clear(); });
     trial.step(u"select all"_s, [&] { dialog->tree()->selectAll(); });
     trial.step(u"reload"_s, [&] { dialog->reload(); });
-    trial.step(u"delete all"_s, [&] { QTest::keyClick(dialog->tree(), Qt::Key_Delete); });
+    trial.step(
+        u"delete all"_s, [&] { QTest::keyClick(dialog->tree(), Qt::Key_Delete); },
+        [&] { return dialog->tree()->shownCount() == 0; });
     trial.step(
         u"undo"_s, [&] { QTest::keyClick(dialog->tree(), Qt::Key_Z, Qt::ControlModifier); },
         [&] { return dialog->tree()->shownCount() == trial.rows; });
@@ -139,7 +141,9 @@ void tryOverview(ListTrial& trial)
     const ActionRegistry registry(&shell);
     OverviewPage page(registry, settings, file);
     page.resize(1280, 720);
-    trial.step(u"open"_s, [&] { page.show(); });
+    const auto* list = page.findChild<QTreeWidget*>(u"knownConnections"_s);
+    trial.step(
+        u"open"_s, [&] { page.show(); }, [&] { return list->topLevelItemCount() == trial.rows; });
     trial.step(u"reload"_s, [&] { page.reloadConnections(); });
     trial.step(u"resize"_s, [&] { page.resize(800, 700); });
 }
@@ -283,10 +287,9 @@ int main(int argc, char* argv[])
         tryList(large);
 
         // Linear work takes 10 times as long, and quadratic work 100 times.
-        std::vector<bench::Goal> goals { { "longest block, 2,000 rows / 200 rows", large.worstMs / small.worstMs,
-            20 } };
-        if (!large.readsConnections)
-            goals.push_back({ "longest block with 2,000 rows, ms of CPU time", large.worstMs, 100 });
+        const std::vector<bench::Goal> goals { { "longest block, 2,000 rows / 200 rows", large.worstMs / small.worstMs,
+                                                   20 },
+            { "longest block with 2,000 rows, ms of CPU time", large.worstMs, 100 } };
         const QJsonObject values { { u"ms_with_200"_s, small.stepsMs }, { u"ms_with_2000"_s, large.stepsMs } };
         isMet = bench::report(QByteArray("pagelists, "_ba + name).constData(), values, goals) && isMet;
     }

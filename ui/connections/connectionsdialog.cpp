@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionsdialog.h"
 
+#include "base/async/workerpool.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
@@ -36,6 +37,20 @@ constexpr int smallestWidth = 800; // the servers are still to be read
 constexpr std::chrono::milliseconds retryPause { 50 };
 constexpr std::chrono::seconds longestWait { 5 };
 
+struct BookAccess {
+    SavedConnectionsFile file;
+    SavedConnectionsFile::Change change {}; ///< empty: the file is only read
+    std::optional<Result<SavedConnections>> book {}; ///< empty: another program has locked the file
+};
+
+void accessBook(BookAccess& access)
+{
+    if (access.change)
+        access.book = access.file.tryUpdate(access.change);
+    else
+        access.book = access.file.load();
+}
+
 } // namespace
 
 ConnectionsDialog::ConnectionsDialog(const SavedConnectionsFile& file, SecretStore& secrets, QWidget* parent)
@@ -59,14 +74,18 @@ ConnectionsDialog::ConnectionsDialog(const SavedConnectionsFile& file, SecretSto
     m_strip->reserveRoom();
     setMinimumWidth(smallestWidth);
     resize(fitToScreen(*this, { 980, 620 }));
-    reload();
-    if (m_tree->selectedIds().isEmpty() && !m_book.connections.isEmpty())
-        m_tree->select(m_book.connections.first().id);
     updateButtons();
+    change({}, [this](bool isRead) {
+        if (isRead && m_tree->selectedIds().isEmpty() && !m_book.connections.isEmpty())
+            m_tree->select(m_book.connections.constFirst().id);
+    });
 }
 
 ConnectionsDialog::~ConnectionsDialog()
 {
+    // The worker finishes its change, so the passwords of those connections must stay.
+    if (m_isInWorker)
+        m_changes.removeFirst();
     for (const auto& [change, then] : std::exchange(m_changes, {})) {
         if (then)
             then(false);
@@ -82,9 +101,6 @@ void ConnectionsDialog::build()
     m_search->addAction(themedIcon(QStringLiteral("search")), QLineEdit::LeadingPosition);
     m_search->installEventFilter(this);
     m_tree->installEventFilter(this);
-    m_tree->setEmptyText(tr("No connections yet"),
-        tr("Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop "
-           "Manager. Passwords are stored only in the system keychain."));
     m_asideButton = m_fault->addButton(tr("B&ack up the file and start over"));
     m_notice->setClosable(true);
     m_undoButton = m_notice->addButton(tr("&Undo"));
@@ -163,12 +179,15 @@ void ConnectionsDialog::wire()
 
 ConnectionEditor* ConnectionsDialog::editor() const { return m_editor; }
 
-void ConnectionsDialog::reload() { showBook(m_file.load()); }
+void ConnectionsDialog::reload() { change({}); }
 
 void ConnectionsDialog::showBook(const Result<SavedConnections>& book)
 {
     m_book = book ? *book : SavedConnections();
     m_tree->setBook(m_book);
+    m_tree->setEmptyText(tr("No connections yet"),
+        tr("Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop "
+           "Manager. Passwords are stored only in the system keychain."));
     m_asideButton->setVisible(!book && book.error().kind == ErrorKind::Unreadable);
     if (!book)
         m_fault->showMessage(Tone::Danger, tr("The saved connections cannot be read."), book.error().detail);
@@ -200,22 +219,35 @@ void ConnectionsDialog::change(const Change& change, const Afterwards& then)
 
 void ConnectionsDialog::writeChanges()
 {
-    while (!m_changes.isEmpty()) {
-        const std::optional<Result<SavedConnections>> book = m_file.tryUpdate(m_changes.first().first);
-        if (book) {
-            endChange(*book);
-            continue;
-        }
-        if (!m_waited.isValid()) {
-            m_waited.start();
-            m_undoButton->hide();
-            m_notice->showMessage(
-                Tone::Info, tr("Another program is updating the connections. Waiting to save your change…"));
-        }
-        if (!m_waited.hasExpired(std::chrono::milliseconds(longestWait).count()))
-            return m_retry->start(retryPause);
-        endChange(fail(ErrorKind::Storage, tr("The connections file is locked by another program.")));
+    if (m_changes.isEmpty() || m_isInWorker)
+        return;
+
+    BookAccess access { m_file, m_changes.constFirst().first };
+    if (!isLargeConnectionFile(m_file.path())) {
+        accessBook(access);
+        return endAttempt(access.book);
     }
+    m_isInWorker = true;
+    runInPool<BookAccess>(this, std::move(access), accessBook, [this](const BookAccess& done) {
+        m_isInWorker = false;
+        endAttempt(done.book);
+    });
+}
+
+void ConnectionsDialog::endAttempt(const std::optional<Result<SavedConnections>>& book)
+{
+    if (book)
+        return endChange(*book);
+
+    if (!m_waited.isValid()) {
+        m_waited.start();
+        m_undoButton->hide();
+        m_notice->showMessage(
+            Tone::Info, tr("Another program is updating the connections. Waiting to save your change…"));
+    }
+    if (!m_waited.hasExpired(std::chrono::milliseconds(longestWait).count()))
+        return m_retry->start(retryPause);
+    endChange(fail(ErrorKind::Storage, tr("The connections file is locked by another program.")));
 }
 
 void ConnectionsDialog::endChange(const Result<SavedConnections>& book)
@@ -223,8 +255,11 @@ void ConnectionsDialog::endChange(const Result<SavedConnections>& book)
     if (m_waited.isValid())
         m_notice->clear();
     m_waited.invalidate();
-    const Afterwards then = m_changes.takeFirst().second;
-    if (book) {
+
+    const auto [change, then] = m_changes.takeFirst();
+    if (!change) {
+        showBook(book);
+    } else if (book) {
         showBook(book);
         Q_EMIT saved();
     } else {
@@ -233,6 +268,8 @@ void ConnectionsDialog::endChange(const Result<SavedConnections>& book)
     }
     if (then)
         then(book.has_value());
+    if (!m_retry->isActive())
+        writeChanges();
 }
 
 const SavedConnection* ConnectionsDialog::current() const
@@ -354,9 +391,9 @@ void ConnectionsDialog::removeSelected()
 
 void ConnectionsDialog::offerUndo(const QList<Removed>& removed)
 {
-    m_removed = removed;
-    if (removed.isEmpty()) // another program was faster
+    if (removed.isEmpty()) // another program or an earlier key press was faster
         return;
+    m_removed = removed;
     m_undoButton->show();
     m_notice->showMessage(Tone::Info,
         removed.size() == 1 ? tr("%1 was deleted.").arg(removed.first().connection.name)

@@ -33,7 +33,7 @@ public:
 
     [[nodiscard]] ConnectionTree* tree() const { return m_tree; }
     [[nodiscard]] ConnectionEditor* editor() const;
-    void reload(); ///< reads the file again
+    void reload(); ///< reads the file again; a large one in a worker
     /// Opens the import with this file.
     void importFile(const QString& path);
 
@@ -60,9 +60,11 @@ private:
     void showFaults();
     using Change = SavedConnectionsFile::Change;
     using Afterwards = std::function<void(bool isSaved)>;
-    /// Writes a change: at once, or as soon as another program is done with the file. Says what went wrong.
+    /// Writes a change after the earlier ones, as soon as no other program has locked the file, and shows any error.
+    /// A large file is written in a worker, which also runs `change`. Without `change`, the file is only read.
     void change(const Change& change, const Afterwards& then = {});
     void writeChanges();
+    void endAttempt(const std::optional<Result<SavedConnections>>& book);
     void endChange(const Result<SavedConnections>& book);
     void add();
     void edit();
@@ -87,6 +89,7 @@ private:
     SecretStore& m_secrets;
     SavedConnections m_book;
     QList<std::pair<Change, Afterwards>> m_changes; // not written yet, in their order
+    bool m_isInWorker = false; // the first of m_changes
     QElapsedTimer m_waited; // for another program; invalid: not waiting
     QList<Removed> m_removed; // in the order of the book; what undo puts back
 

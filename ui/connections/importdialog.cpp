@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/importdialog.h"
 
+#include "base/async/workerpool.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
@@ -12,6 +13,7 @@
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
+#include <QFileInfo>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -24,7 +26,27 @@ constexpr QSize importDialogSize { 900, 520 };
 constexpr QSize smallestSize { 760, 360 };
 enum ImportColumn { NameColumn, ImportStateColumn, EnvironmentColumn, ServerColumn, NotesColumn };
 
+struct ImportRead {
+    QString path;
+    SavedConnections book {};
+    Result<ConnectionImport> import {};
+    QSet<QStringList> savedUris {};
+};
+
+void readImport(ImportRead& job)
+{
+    job.import = readConnectionExport(job.path);
+    for (const SavedConnection& saved : std::as_const(job.book.connections))
+        job.savedUris += saved.uris();
+}
+
 } // namespace
+
+bool isLargeConnectionFile(const QString& path)
+{
+    constexpr qint64 mostForegroundBytes = 16LL * 1024; // about 50 connections
+    return QFileInfo(path).size() > mostForegroundBytes;
+}
 
 ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, SecretStore& secrets, QWidget* parent)
     : QDialog(parent)
@@ -63,7 +85,21 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
 void ImportDialog::read(const QString& path, const SavedConnections& book)
 {
     m_withPasswords->hide();
-    Result<ConnectionImport> import = readConnectionExport(path);
+    ImportRead job { path, book };
+    if (!isLargeConnectionFile(path)) {
+        readImport(job);
+        return showImport(std::move(job.import), job.savedUris);
+    }
+
+    m_message->showMessage(Tone::Info, tr("Reading the file…"));
+    runInPool<ImportRead>(this, std::move(job), readImport, [this](ImportRead done) {
+        showImport(std::move(done.import), done.savedUris);
+        updateButton();
+    });
+}
+
+void ImportDialog::showImport(Result<ConnectionImport> import, const QSet<QStringList>& savedUris)
+{
     if (!import) {
         const bool isUnreadable = import.error().kind == ErrorKind::Unreadable;
         m_message->showMessage(Tone::Danger, isUnreadable ? tr("The file cannot be read.") : tr("Nothing to import."),
@@ -71,9 +107,6 @@ void ImportDialog::read(const QString& path, const SavedConnections& book)
         return;
     }
     m_import = std::move(*import);
-    QSet<QStringList> savedUris;
-    for (const SavedConnection& saved : book.connections)
-        savedUris += saved.uris();
 
     bool hasPasswords = false;
     bool hasEnvironments = false;

@@ -15,6 +15,9 @@ namespace lockscope {
 class MessageStrip;
 class SecretStore;
 
+/// Whether parsing this file of connections takes longer than a frame, so that a worker has to do it.
+[[nodiscard]] bool isLargeConnectionFile(const QString& path);
+
 /// Shows what another program's export holds before anything is taken over: what is new, what is here already, what
 /// cannot be taken over.
 class ImportDialog final : public QDialog {
@@ -33,6 +36,7 @@ protected:
 
 private:
     void read(const QString& file, const SavedConnections& book);
+    void showImport(Result<ConnectionImport> import, const QSet<QStringList>& savedUris);
     void addRow(const ImportedConnection& imported, const QSet<QStringList>& savedUris, int index);
     void updateButton();
     void take();

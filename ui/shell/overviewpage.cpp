@@ -113,6 +113,7 @@ OverviewPage::OverviewPage(
     , m_uri(new QLineEdit(this))
     , m_open(new QTreeWidget(this))
     , m_known(new QTreeWidget(this))
+    , m_reading(this, &OverviewPage::readBook, [this](const BookRead& read) { showBook(read); })
 {
     setObjectName(QStringLiteral("overviewPage"));
     setWindowTitle(QStringLiteral("Lockscope"));
@@ -130,6 +131,8 @@ OverviewPage::OverviewPage(
     connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::followPresentation);
     followPresentation();
     fillDeployments();
+    m_known->header()->setSectionResizeMode(2, QHeaderView::Stretch);
+    fitOverviewSection(m_known);
 }
 
 QLayout* OverviewPage::buildHeader()
@@ -226,7 +229,7 @@ void OverviewPage::followPresentation()
         m_notice->showMessage(Tone::Info, tr("Tokens and hosts are hidden until you press F8 again."));
     else
         m_notice->clear();
-    if (isVisible())
+    if (isVisible() || !showsHosts)
         reloadConnections();
 }
 
@@ -278,43 +281,70 @@ void OverviewPage::fillDeployments()
 
 void OverviewPage::reloadConnections()
 {
-    m_known->clear();
+    if (!Presentation::isOn())
+        return m_reading.start({ m_book });
+
+    m_reading.forget();
     m_saved.clear();
     m_recent.clear();
-    if (Presentation::isOn())
-        return fitOverviewSection(m_known);
-    const Result<SavedConnections> book = m_book.load();
-    if (book)
-        m_saved = book->connections;
-    else
-        m_notice->showError(book.error());
-    std::ranges::stable_sort(m_saved, std::greater(), &SavedConnection::lastUsedMs);
-    QStringList recent = m_settings.recentUris();
-    const auto addRow = [this](const QString& icon, const QString& name, const QString& uris, Environment environment) {
-        auto* row = new QTreeWidgetItem({ name, {}, uris });
-        row->setIcon(0, themedIcon(icon));
-        row->setToolTip(2, plainTip(uris));
-        row->setForeground(2, currentColors().muted);
-        showOverviewEnvironment(row, environment);
-        m_known->addTopLevelItem(row);
-    };
-    for (const SavedConnection& saved : std::as_const(m_saved)) {
-        const QString uris = saved.uris().join(u' ');
-        recent.removeAll(uris);
-        addRow(QStringLiteral("server"),
-            cleanLine(saved.group.isEmpty() ? saved.name : saved.group + u'/' + saved.name), uris, saved.environment);
+    m_rows.clear();
+    fillKnown();
+}
+
+void OverviewPage::readBook(BookRead& job)
+{
+    job.book = job.file.load();
+    if (!job.book)
+        return;
+
+    std::ranges::stable_sort(job.book->connections, std::greater(), &SavedConnection::lastUsedMs);
+    for (const SavedConnection& saved : std::as_const(job.book->connections)) {
+        const QString name = cleanLine(saved.group.isEmpty() ? saved.name : saved.group + u'/' + saved.name);
+        job.rows.append({ name, saved.uris().join(u' '), saved.environment });
     }
-    for (const QString& uris : std::as_const(recent)) {
+}
+
+void OverviewPage::showBook(const BookRead& read)
+{
+    if (!read.book)
+        m_notice->showError(read.book.error());
+    const qsizetype savedBefore = m_saved.size();
+    m_saved = read.book ? read.book->connections : QList<SavedConnection>();
+    m_recent.clear();
+
+    QList<KnownRow> rows = read.rows;
+    for (const QStringList recent = m_settings.recentUris(); const QString& uris : recent) {
         Result<QList<ConnectionSpec>> masters = parseConnectionUris(uris);
-        if (!masters || masters->first().topology == Topology::Sandbox)
+        const bool isSaved = std::ranges::find(read.rows, uris, &KnownRow::uris) != read.rows.cend();
+        if (isSaved || !masters || masters->first().topology == Topology::Sandbox)
             continue;
         for (ConnectionSpec& master : *masters)
             master.settleLoneWord(); // in a stored `user@host`, the word is not a password
         m_recent += *masters;
-        addRow(QStringLiteral("history"), cleanLine(masters->first().endpoint().text()), uris,
-            m_settings.environmentOf(*masters));
+        rows.append({ cleanLine(masters->first().endpoint().text()), uris, m_settings.environmentOf(*masters) });
     }
-    m_known->header()->setSectionResizeMode(2, QHeaderView::Stretch);
+
+    // The click that activates the window also starts a read, and must not lose its row.
+    if (std::exchange(m_rows, rows) != rows || savedBefore != m_saved.size())
+        fillKnown();
+}
+
+void OverviewPage::fillKnown()
+{
+    const QIcon savedIcon = themedIcon(QStringLiteral("server"));
+    const QIcon recentIcon = themedIcon(QStringLiteral("history"));
+    QList<QTreeWidgetItem*> items;
+    for (const KnownRow& known : std::as_const(m_rows)) {
+        auto* row = new QTreeWidgetItem({ known.name, {}, known.uris });
+        row->setIcon(0, items.size() < m_saved.size() ? savedIcon : recentIcon);
+        row->setToolTip(2, plainTip(known.uris));
+        row->setForeground(2, currentColors().muted);
+        showOverviewEnvironment(row, known.environment);
+        items += row;
+    }
+
+    m_known->clear();
+    m_known->addTopLevelItems(items);
     fitOverviewSection(m_known);
 }
 
@@ -328,6 +358,8 @@ void OverviewPage::showEvent(QShowEvent* event)
 void OverviewPage::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        fillKnown();
     // A dialog that has just closed may have saved a connection.
     const bool isActivated = event->type() == QEvent::ActivationChange && isActiveWindow();
     if (isVisible() && (isActivated || event->type() == QEvent::PaletteChange)) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "connections/savedconnections.h"
+#include "past/newestjob.h"
 #include "tab/actionregistry.h"
 #include "tab/tabsummary.h"
 
@@ -28,7 +29,7 @@ public:
     [[nodiscard]] MessageStrip& notice() const { return *m_notice; }
 
     void setDeployments(const QList<TabSummary>& deployments);
-    void reloadConnections(); ///< reads the saved and recent connections again
+    void reloadConnections(); ///< reads the saved connections again in a worker, and then lists them
 
 Q_SIGNALS:
     void addressChosen(const QList<lockscope::ConnectionSpec>& masters); ///< not empty
@@ -41,6 +42,21 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    struct KnownRow {
+        QString name;
+        QString uris;
+        Environment environment = Environment::Unspecified;
+
+        friend bool operator==(const KnownRow&, const KnownRow&) = default;
+    };
+    struct BookRead {
+        SavedConnectionsFile file;
+        Result<SavedConnections> book {}; ///< the most recently used come first
+        QList<KnownRow> rows {}; ///< one for each connection
+    };
+    static void readBook(BookRead& job);
+    void showBook(const BookRead& read);
+    void fillKnown();
     [[nodiscard]] QLayout* buildHeader();
     [[nodiscard]] QWidget* buildOpener();
     void buildLists();
@@ -60,6 +76,8 @@ private:
     QList<TabSummary> m_deployments;
     QList<SavedConnection> m_saved; // the first rows of m_known
     QList<QList<ConnectionSpec>> m_recent; // the other rows
+    QList<KnownRow> m_rows; // of m_known
+    NewestJob<BookRead> m_reading;
 };
 
 } // namespace lockscope

@@ -57,6 +57,7 @@ private Q_SLOTS:
     void damagedFileIsSetAside();
     void importShowsAndTakesOver();
     void aCancelledImportLeavesNoPasswords();
+    void aLargeFileIsHandledInAWorker();
     void nothingSecretStaysBehind();
     void tabsLiveSideBySide();
     void dialogsShowTheEnvironment();
@@ -500,6 +501,39 @@ void ConnectionsDialogTest::aCancelledImportLeavesNoPasswords()
     QTRY_VERIFY(!import);
     QVERIFY(fixture.secrets.secrets.isEmpty());
     QVERIFY(fixture.book().connections.isEmpty());
+}
+
+void ConnectionsDialogTest::aLargeFileIsHandledInAWorker()
+{
+    constexpr int count = 150;
+    constexpr int workerPatience = 60'000;
+    DialogFixture fixture;
+    fixture.put(QStringLiteral("orders"), QStringLiteral("redis://orders.example.net"));
+    QVERIFY(fixture.file.update([](SavedConnections& book) {
+        while (book.connections.size() < count) {
+            book.connections.append(book.connections.constFirst());
+            book.connections.last().id = newConnectionId();
+        }
+    }));
+    fixture.show();
+    ConnectionTree* tree = fixture.dialog->tree();
+    QCOMPARE(tree->shownCount(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), count, workerPatience);
+
+    // A second key press arrives before the first one has been written.
+    QTest::keyClick(tree, Qt::Key_Delete);
+    QTest::keyClick(tree, Qt::Key_Delete);
+    QCOMPARE(tree->shownCount(), count);
+    QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), count - 1, workerPatience);
+    click(fixture.dialog.get(), QStringLiteral("Undo"));
+    QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), count, workerPatience);
+    QCOMPARE(fixture.book().connections.size(), count);
+
+    fixture.dialog->importFile(fixture.file.path());
+    const auto* imported = fixture.dialog->findChild<ImportDialog*>()->findChild<QTreeWidget*>();
+    QCOMPARE(imported->topLevelItemCount(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(imported->topLevelItemCount(), count, workerPatience);
+    QCOMPARE(imported->topLevelItem(0)->text(1), QStringLiteral("exists"));
 }
 
 static DeploymentFactory liveFactory()

@@ -139,6 +139,7 @@ void ShellWindowTest::theOverviewOpensWhatIsPasted()
     QVERIFY(uri->text().isEmpty() && !uri->isUndoAvailable());
     // The list of recent connections has the user, but not the password.
     QVERIFY(fixture.click("tabClose"));
+    QTRY_VERIFY(fixture.visible("knownConnections"));
     clickRow(fixture.visible<QTreeWidget>("knownConnections"), 0);
     const ConnectionSpec& recent = fixture.shell->currentTab()->connector().choice().spec;
     QCOMPARE(recent.user, QStringLiteral("ops"));
@@ -162,6 +163,7 @@ void ShellWindowTest::everyStartJobIsOneClickAway()
     QApplication::activeModalWidget()->close();
     QVERIFY(fixture.shell->tabs().isEmpty()); // a canceled dialog leaves no empty tab
 
+    QTRY_VERIFY(fixture.visible("knownConnections"));
     clickRow(fixture.visible<QTreeWidget>("knownConnections"), 0);
     QCOMPARE(fixture.shell->tabs().size(), 1);
     QCOMPARE(fixture.shell->findChild<QTabBar*>()->tabText(1), QStringLiteral("R&&D <b> · STAGING"));
