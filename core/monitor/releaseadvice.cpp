@@ -48,34 +48,48 @@ QList<DeadlockExit> exitsOfDeadlock(const Problem& problem)
     return exits;
 }
 
+QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool isBatch)
+{
+    if (verdict.holdsData) {
+        return isBatch ? ReleaseAdviceText::tr("Recommendation: uncheck the keys that contain data.")
+                       : ReleaseAdviceText::tr("Recommendation: keep this data, and rename the lock.");
+    }
+    // The process that takes a lock over exits at once, so a stopped holder is no reason to release it.
+    if (rules::isTakenOver(hold)) {
+        return isBatch ? ReleaseAdviceText::tr("Recommendation: ask the operator who took one of these locks over.")
+                       : ReleaseAdviceText::tr("Recommendation: ask the operator who took this lock over.");
+    }
+    if (verdict.problem == ProblemKind::Deadlock && !verdict.isPresumed)
+        return ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle.");
+    if (verdict.liveness == Liveness::Alive && verdict.isWarning()) {
+        return isBatch ? ReleaseAdviceText::tr("Recommendation: restart live holders only if hung.")
+                       : ReleaseAdviceText::tr("Recommendation: restart the holder only if hung.");
+    }
+    if (verdict.liveness == Liveness::Alive) {
+        return isBatch ? ReleaseAdviceText::tr("Recommendation: wait for the live holders to finish.")
+                       : ReleaseAdviceText::tr("Recommendation: wait for the holder to finish.");
+    }
+    if (verdict.liveness == Liveness::Gone && verdict.isWarning() && !verdict.isPresumed)
+        return ReleaseAdviceText::tr("Recommendation: proceed.");
+    return isBatch ? ReleaseAdviceText::tr("Recommendation: release only the locks whose holders have stopped.")
+                   : ReleaseAdviceText::tr("Recommendation: release only if the holder has stopped.");
+}
+
 } // namespace
 
 QString releaseAdvice(const LockRecord& hold, const Assessment& verdict)
 {
-    if (verdict.holdsData)
-        return ReleaseAdviceText::tr("Recommendation: keep this data, and rename the lock.");
-    // The process that takes a lock over exits at once, so a stopped holder is no reason to release it.
-    if (rules::isTakenOver(hold))
-        return ReleaseAdviceText::tr("Recommendation: ask the operator who took this lock over.");
-    if (verdict.problem == ProblemKind::Deadlock && !verdict.isPresumed)
-        return ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle.");
-    if (verdict.liveness == Liveness::Alive) {
-        return verdict.isWarning() ? ReleaseAdviceText::tr("Recommendation: restart the holder only if hung.")
-                                   : ReleaseAdviceText::tr("Recommendation: wait for the holder to finish.");
-    }
-    if (verdict.liveness == Liveness::Gone && verdict.isWarning() && !verdict.isPresumed)
-        return ReleaseAdviceText::tr("Recommendation: release the lock.");
-    return ReleaseAdviceText::tr("Recommendation: release only if the holder has stopped.");
+    return adviceSentence(hold, verdict, false);
 }
 
-QString releaseAdvice(const std::vector<AdvisedHold>& holds)
+QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch)
 {
     const AdvisedHold& riskiest = *std::ranges::max_element(holds, {}, [](const AdvisedHold& one) {
         const Assessment& verdict = one.verdict;
         return std::tuple(verdict.holdsData, rules::isTakenOver(*one.hold), verdict.liveness == Liveness::Alive,
             verdict.liveness != Liveness::Gone || !verdict.isWarning() || verdict.isPresumed);
     });
-    return releaseAdvice(*riskiest.hold, riskiest.verdict);
+    return adviceSentence(*riskiest.hold, riskiest.verdict, isBatch);
 }
 
 QList<DeadlockExit> deadlockExits(const ProblemReport& report, const LockRecord& hold)

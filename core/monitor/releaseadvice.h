@@ -14,8 +14,9 @@ struct AdvisedHold {
     Assessment verdict;
 };
 
-/// The most cautious recommendation among those of the holds, of which there is at least one.
-[[nodiscard]] QString releaseAdvice(const std::vector<AdvisedHold>& holds);
+/// The most cautious recommendation among those of the holds, of which there is at least one. `isBatch`: the sentence
+/// is about several locks, of which `holds` may be a sample.
+[[nodiscard]] QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch);
 
 /// One way to break a deadlock.
 struct DeadlockExit {

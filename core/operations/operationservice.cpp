@@ -374,6 +374,8 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
     if (request.targets.isEmpty() || request.reason.trimmed().isEmpty())
         return completion.finish(
             fail(ErrorKind::Usage, OperationText::tr("a force-release requires at least one lock and a reason")));
+    for (const ForceReleaseTarget& target : std::as_const(request.targets))
+        m_actedDatabases.insert(target.place.database);
     const LockRoute route = m_router.routeTo(firstKey, request.targets.first().place);
     auto* batch = new ForceReleaseBatch(
         m_router, m_audit, m_guards, { m_sentinels, m_gate }, std::move(request), std::move(completion), this);
@@ -437,8 +439,8 @@ void OperationService::ask(const AskRequest& request, Completion<AskReport> comp
         });
 }
 
-/// In one of the databases that are watched, or else that of the URI; of a quorum an act may have gone to one master
-/// alone.
+/// Restores in the entry's database if this deployment watches it or has acted on it, and otherwise in that of the URI.
+/// In a quorum, an action may have gone to only one master.
 void OperationService::startRestore(
     const RestoreRequest& request, AuditOldValue old, Completion<RestoreResult> completion)
 {
@@ -446,7 +448,8 @@ void OperationService::startRestore(
     const TopologyMap& map = m_router.map();
     const bool isOneOfThem = std::any_of(map.masters.begin(), map.masters.end(),
         [&entry](const MasterNode& master) { return master.name() == entry.server; });
-    const LockLocation place { m_databases.contains(entry.database) ? entry.database : -1,
+    const bool isOwnDatabase = m_databases.contains(entry.database) || m_actedDatabases.contains(entry.database);
+    const LockLocation place { isOwnDatabase ? entry.database : -1,
         map.isQuorumGroup() && isOneOfThem ? entry.server : QString() };
     using Masters = QList<QPointer<Connection>>;
     const Act<Masters> arrive = [](LockTarget& target, Handler<Masters> answered) {

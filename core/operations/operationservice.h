@@ -11,6 +11,8 @@
 #include "operations/release/holdguards.h"
 #include "redis/serverfacts.h"
 
+#include <QSet>
+
 namespace lockscope {
 
 /// The operations of one deployment. What changes a lock passes the gate and, where it is recorded, the audit log,
@@ -104,6 +106,7 @@ private:
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;
+    QSet<qint32> m_actedDatabases; // of force-releases, which can reach a database that is not watched
     int m_tasks = 0; // under way, also between two trips to the masters
 };
 

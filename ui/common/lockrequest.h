@@ -16,6 +16,7 @@ struct LockSubject {
         qint32 database = 0;
         SharedLock hold {}; ///< as it was selected; null: no hold was shown, so any holder needs a new choice
         QList<quint64> tracedTokens {}; ///< without `hold`: traceTokenId() of the holders that a trace showed
+        quint32 recordedToken = 0; ///< without `hold`: tokenPrintOf() of the holder that a recording showed; 0: none
     };
     QList<Lock> locks;
     /// The filter under which `locks` were selected, which can narrow their holders. Without `locks`, only Show uses

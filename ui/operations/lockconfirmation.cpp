@@ -24,7 +24,11 @@ bool isUnconfirmed(const ReleaseCandidate& candidate, SteadyTime now, Millisecon
 
 LockRecord currentRecord(const ReleaseCandidate& candidate, SteadyTime now, Milliseconds validity)
 {
-    LockRecord record = candidate.seen;
+    // The selection can be older than the list's evidence, and a new holder is known from only one read.
+    const SharedLock known = candidate.impact ? candidate.impact->known : SharedLock();
+    const bool isListed = candidate.look != ReleaseCandidate::Look::HolderChanged && known && known->id.isValid()
+        && known->token == candidate.seen.token;
+    LockRecord record = isListed ? *known : candidate.seen;
     const LockInspection& found = candidate.found;
     // After a failed read, `found` is still the previous read, which may have shown another holder.
     const bool wasConfirmed = candidate.look == ReleaseCandidate::Look::Same

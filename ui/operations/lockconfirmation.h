@@ -12,7 +12,8 @@ inline constexpr Milliseconds usualReadValidity { 2000 };
 [[nodiscard]] Milliseconds readValidity(qsizetype count, bool isConnected);
 /// Whether the server no longer confirms that the selected holder has the lock. `validity` is from readValidity().
 [[nodiscard]] bool isUnconfirmed(const ReleaseCandidate& candidate, SteadyTime now, Milliseconds validity);
-/// The selected lock with the deadline and the confirmation of the latest read. It is stale if isUnconfirmed().
+/// The selected hold with the holder and age that the lock list has for it, and with the deadline and the confirmation
+/// of the latest read. It is stale if isUnconfirmed().
 [[nodiscard]] LockRecord currentRecord(const ReleaseCandidate& candidate, SteadyTime now, Milliseconds validity);
 
 } // namespace lockscope

@@ -26,7 +26,7 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
         if (isChecked && (lock.impact || i == tally.riskiest))
             holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
     }
-    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds);
+    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1);
 }
 
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
@@ -125,7 +125,7 @@ void ReleaseHeading::refreshWarning(const ReleaseReview& review, const ReleaseTa
 
     QString text = holderWarning(state, isBatch);
     if (isBatch && tally.unchecked == review.count())
-        text = tr("No lock is checked. Live holders, leaders and possible locks start unchecked.");
+        text = tr("No lock is checked. Live or connected holders, leaders and possible locks start unchecked.");
     if (m_isProduction)
         text = tr("PRODUCTION. %1").arg(text);
 

@@ -47,6 +47,8 @@ QString uncheckedText(ReleaseRisk risk)
     switch (risk) {
     case ReleaseRisk::LiveHolder:
         return ReleaseListModel::tr("skipped: live holder");
+    case ReleaseRisk::ConnectedName:
+        return ReleaseListModel::tr("skipped: its client name is connected");
     case ReleaseRisk::Leader:
         return ReleaseListModel::tr("skipped: leader");
     case ReleaseRisk::PossibleLock:
@@ -203,9 +205,8 @@ QVariant ReleaseListModel::holderData(const HolderGroup& group, Column column, i
     }
     if (role != Qt::DisplayRole)
         return {};
-    const QString name = group.process.isEmpty()
-        ? tr("Unidentified holders")
-        : displayText(group.process.mid(processKeyPrefix.size()), maximumListedToken);
+    const QByteArray known = group.name.isEmpty() ? group.process.mid(processKeyPrefix.size()) : group.name.toUtf8();
+    const QString name = known.isEmpty() ? tr("Unidentified holders") : displayText(known, maximumListedKey);
     return tr("%1 (%Ln locks)", nullptr, int(group.locks.size())).arg(name);
 }
 

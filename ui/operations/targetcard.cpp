@@ -170,11 +170,11 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
     m_candidate = candidate;
     m_anyToken = anyToken && !candidate.chosen;
     m_isUnconfirmed = isUnconfirmed(candidate, SystemClock::instance().now(), m_validity);
-    showSeen(candidate.seen, candidate.namesDatabase);
+    showSeen(currentRecord(candidate, SystemClock::instance().now(), m_validity), candidate.namesDatabase);
     // Nobody follows the lock after the act: what became of it stands below.
     const bool hasProblem = verdictOfCandidate(candidate).problem.has_value();
     const bool showsTimes = !candidate.result && !(m_isBrief && hasProblem) && !isWithoutHold(candidate.seen);
-    showFormRow(m_form, m_held, showsTimes);
+    showFormRow(m_form, m_held, showsTimes && !isOver(candidate)); // nobody knows when that hold ended
     showFormRow(m_form, m_remaining, showsTimes);
     if (candidate.result)
         showResult(*candidate.result);
@@ -269,16 +269,11 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
 
 void TargetCard::tick()
 {
-    // What the holder on this card has no more does not go on counting.
-    if (!isOver(m_candidate))
-        m_overSince.reset();
-    else if (!m_overSince)
-        m_overSince = SystemClock::instance().now();
-    const SteadyTime now = m_overSince.value_or(SystemClock::instance().now());
+    const SteadyTime now = SystemClock::instance().now();
     const LockRecord current = currentRecord(m_candidate, now, m_validity);
     const QString held = heldText(current, now);
     m_held->setText(m_isBrief ? held : tr("%1; renewals seen: %2").arg(held).arg(current.renewals));
-    m_remaining->setText(m_overSince ? tr("no longer held by this holder") : remainingText(current, now));
+    m_remaining->setText(isOver(m_candidate) ? tr("no longer held by this holder") : remainingText(current, now));
     const bool isUnconfirmedNow = isUnconfirmed(m_candidate, now, m_validity);
     if (std::exchange(m_isUnconfirmed, isUnconfirmedNow) != isUnconfirmedNow) {
         showImpact(m_candidate);

@@ -51,7 +51,6 @@ private:
     bool m_isBrief = false;
     bool m_isUnconfirmed = false;
     Milliseconds m_validity = usualReadValidity;
-    std::optional<SteadyTime> m_overSince; ///< seen since then: that holder has it no more
     Badge* m_badge;
     QLabel* m_note;
     BytesView* m_key;

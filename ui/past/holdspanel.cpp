@@ -171,7 +171,7 @@ void HoldsPanel::showSubject()
     LockSubject subject;
     if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row())) {
         const RecordedName& lock = m_model->history()->locks[held->lock];
-        subject.locks.append({ lock.key, lock.database });
+        subject.locks.append({ .key = lock.key, .database = lock.database, .recordedToken = held->holder });
         subject.atMs = held->fromMs;
         Q_EMIT holdSelected(held->fromMs);
         if (held->ended != HoldEnd::StillHeld)

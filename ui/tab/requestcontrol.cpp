@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/requestcontrol.h"
 
+#include "assessment/holdidentity.h"
 #include "common/widgets/messagestrip.h"
+#include "families/model/lockholders.h"
 #include "locks/evidence/tracereport.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "recording/recordedlock.h"
 #include "tab/guide.h"
 #include "tab/operationcontrol.h"
 #include "tab/pagelist.h"
@@ -25,6 +28,13 @@ bool hasTracedHolder(const LockRecord& lock, const QList<quint64>& tracedTokens)
         = [&tracedTokens](const LockHolder& holder) { return tracedTokens.contains(traceTokenId(holder.token)); };
     return tracedTokens.contains(traceTokenId(lock.token))
         || (lock.extras->holders && std::ranges::any_of(*lock.extras->holders, isTraced));
+}
+
+/// A recording has only a hash of the token, which proves nothing if every holder writes that token.
+bool isRecordedHold(const LockRecord& lock, TokenPrint recorded)
+{
+    return lock.hasToken && holderCountOf(lock) <= 1 && tokenPrintOf(lock.token) == recorded
+        && tokenScopeOf(lock.token, lock.type, lock.family) != TokenScope::Shared;
 }
 
 constexpr qsizetype mostRequestedLocks = 10'000; // that Show selects for a filter
@@ -158,6 +168,14 @@ void RequestControl::release(LockSubject subject)
     }
 
     subject.locks = subject.locks.mid(0, subject.mostReleased);
+    for (LockSubject::Lock& lock : subject.locks) {
+        // Any other holder remains unselected, so the dialog asks for a new choice.
+        const bool isRecorded = !lock.hold && lock.recordedToken != 0;
+        const QList<LockRecord> listed = isRecorded ? listedLocks({ .locks = { lock } }) : QList<LockRecord>();
+        if (!listed.isEmpty() && isRecordedHold(listed.constFirst(), lock.recordedToken))
+            lock.hold = listed.constFirst();
+    }
+
     if (subject.locks.isEmpty())
         m_context.notice.showMessage(
             Tone::Info, tr("There is nothing to release: no matching lock is currently listed."));

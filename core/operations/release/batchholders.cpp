@@ -3,6 +3,7 @@
 
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "locks/evidence/clientlist.h"
 
 #include <algorithm>
 
@@ -34,6 +35,31 @@ bool isProcessConnected(const ReleaseCandidate& candidate)
         return false;
     const QByteArray process = processOfCandidate(candidate).mid(processKeyPrefix.size());
     return !process.isEmpty() && doubts->identity.contains(process);
+}
+
+/// The evidence by which the watch calls a holder connected, and whose end makes the holder dead.
+bool isNameConnected(const ReleaseCandidate& candidate)
+{
+    if (!candidate.impact) {
+        const LockDoubts* doubts = candidate.seen.extras->doubts.get();
+        return doubts && doubts->link == HolderLink::Connected;
+    }
+    std::vector<ServerClient> clients;
+    for (const ClientSeen& client : candidate.impact->evidence.clients)
+        clients.push_back({ client.address, client.name });
+    return ClientIndex(clients).find(candidate.seen.token).has_value();
+}
+
+/// The holder names of one process can differ in their thread or job.
+QString commonHolderName(const QString& one, const QString& other)
+{
+    if (one == other)
+        return one;
+    const QString separator = QStringLiteral(" \u00b7 ");
+    const QStringList others = other.split(separator);
+    QStringList parts = one.split(separator);
+    parts.removeIf([&others](const QString& part) { return !others.contains(part); });
+    return parts.join(separator);
 }
 
 } // namespace
@@ -80,14 +106,17 @@ BatchHolders::BatchHolders(QList<ReleaseCandidate>& candidates)
         const ReleaseCandidate& candidate = candidates.at(index);
         const HolderState state = holderStateOf(candidate);
         const QByteArray process = processOfCandidate(candidate);
-        const QByteArray name = process.isEmpty() ? QByteArray::number(int(state)) : process;
+        const QString& owner = candidate.seen.extras->owner;
+        const QByteArray name
+            = process.isEmpty() ? QByteArray(QByteArray::number(int(state)) + owner.toUtf8()) : process;
         if (!groupsByName.contains(name)) {
             groupsByName.insert(name, m_groups.size());
-            m_groups.append({ process });
+            m_groups.append({ .process = process, .name = owner });
         }
 
         HolderGroup& group = m_groups[groupsByName.value(name)];
         group.locks.append(index);
+        group.name = commonHolderName(group.name, owner);
         ++group.locksByState[size_t(state)];
         m_locks.append({ .state = state, .risk = riskOfLockItself(candidate.seen) });
     }
@@ -100,6 +129,8 @@ BatchHolders::BatchHolders(QList<ReleaseCandidate>& candidates)
             uncheckIfRisky(candidates[index], index);
         }
     }
+    for (qsizetype index = 0; index < candidates.size(); ++index)
+        noteConnectedName(candidates, index);
 }
 
 void BatchHolders::update(QList<ReleaseCandidate>& candidates, qsizetype index)
@@ -113,6 +144,8 @@ void BatchHolders::update(QList<ReleaseCandidate>& candidates, qsizetype index)
         lock.state = state;
         return;
     }
+    noteConnectedName(candidates, index);
+
     // A holder that has shown a sign of life is not taken for dead while the dialog is open.
     if (state == lock.state || lock.state == HolderState::Live)
         return;
@@ -124,6 +157,20 @@ void BatchHolders::update(QList<ReleaseCandidate>& candidates, qsizetype index)
 
     const bool concernsGroup = !group.process.isEmpty() && !wasGroupLive;
     const QList<qsizetype> concerned = concernsGroup && state == HolderState::Live ? group.locks : QList { index };
+    for (const qsizetype other : concerned)
+        uncheckIfRisky(candidates[other], other);
+}
+
+void BatchHolders::noteConnectedName(QList<ReleaseCandidate>& candidates, qsizetype index)
+{
+    Lock& lock = m_locks[index];
+    HolderGroup& group = m_groups[lock.group];
+    if (lock.hasConnectedName || group.hasConnectedName || !isNameConnected(candidates.at(index)))
+        return;
+
+    lock.hasConnectedName = true;
+    group.hasConnectedName = !group.process.isEmpty();
+    const QList<qsizetype> concerned = group.hasConnectedName ? group.locks : QList { index };
     for (const qsizetype other : concerned)
         uncheckIfRisky(candidates[other], other);
 }
@@ -143,9 +190,14 @@ HolderState BatchHolders::stateAt(qsizetype index) const
 
 ReleaseRisk BatchHolders::riskAt(qsizetype index) const
 {
-    if (m_locks.at(index).risk != ReleaseRisk::None)
-        return m_locks.at(index).risk;
-    return stateAt(index) == HolderState::Live ? ReleaseRisk::LiveHolder : ReleaseRisk::None;
+    const Lock& lock = m_locks.at(index);
+    if (lock.risk != ReleaseRisk::None)
+        return lock.risk;
+    if (stateAt(index) == HolderState::Live)
+        return ReleaseRisk::LiveHolder;
+
+    const bool hasConnectedName = lock.hasConnectedName || m_groups.at(lock.group).hasConnectedName;
+    return hasConnectedName && !lock.hasOtherHolder ? ReleaseRisk::ConnectedName : ReleaseRisk::None;
 }
 
 HolderCount BatchHolders::count(HolderState state) const

@@ -13,7 +13,13 @@ enum class HolderState : quint8 { Dead, Unknown, Live };
 inline constexpr std::array holderStates { HolderState::Dead, HolderState::Unknown, HolderState::Live };
 
 /// Why a lock of a batch starts unchecked.
-enum class ReleaseRisk : quint8 { None, LiveHolder, Leader, PossibleLock };
+enum class ReleaseRisk : quint8 {
+    None,
+    LiveHolder,
+    ConnectedName, ///< a connection has the name in the token; it belongs to the holder, a sibling or a successor
+    Leader,
+    PossibleLock,
+};
 
 /// Whether the selected holder has renewed the lock since it was selected.
 [[nodiscard]] bool isRenewedSinceSelection(const ReleaseCandidate& candidate);
@@ -21,11 +27,14 @@ enum class ReleaseRisk : quint8 { None, LiveHolder, Leader, PossibleLock };
 [[nodiscard]] Assessment verdictOfCandidate(const ReleaseCandidate& candidate);
 [[nodiscard]] HolderState holderStateOf(const ReleaseCandidate& candidate);
 
-/// The locks of one process, or those whose tokens identify no process and whose holders had the same state at first.
+/// The locks of one process, or those whose tokens identify no process, and whose holders had the same name and state
+/// at first.
 struct HolderGroup {
     QByteArray process; ///< processKeyOf(); empty if the holders are unidentified
     QList<qsizetype> locks {}; ///< indexes of candidates
     std::array<qsizetype, holderStates.size()> locksByState {}; ///< by the evidence of each lock alone
+    QString name {}; ///< what the Holder column of the lock list shows for all these locks; may be empty
+    bool hasConnectedName = false; ///< of one lock; always false without `process`
 
     /// Live if one lock shows that, and dead only if all do.
     [[nodiscard]] HolderState state() const;
@@ -58,9 +67,11 @@ private:
         qsizetype group = 0;
         HolderState state = HolderState::Unknown;
         ReleaseRisk risk = ReleaseRisk::None; ///< apart from a live holder
+        bool hasConnectedName = false;
         bool hasOtherHolder = false; ///< the operator has selected a new holder, to which the group does not apply
     };
 
+    void noteConnectedName(QList<ReleaseCandidate>& candidates, qsizetype index);
     void uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index) const;
 
     QList<HolderGroup> m_groups;

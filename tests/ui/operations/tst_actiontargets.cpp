@@ -8,6 +8,7 @@
 #include "locktable/locktableview.h"
 #include "operations/acquiredialog.h"
 #include "recording/incidentfile.h"
+#include "recording/recordedlock.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "table/lockrows.h"
@@ -31,6 +32,8 @@ private Q_SLOTS:
     void cleanup() { m_live.reset(); }
     void anIncidentDoesNotReleaseTheOtherLocksOfItsAlert();
     void acquireWritesToTheSelectedDatabase();
+    void aReleaseInAnotherDatabaseIsUndoneThere();
+    void aRecordedHoldIsTheTarget();
     void aShortcutIgnoresTheSelectionOfAnotherPage();
     void theNextHolderNeedsANewChoice_data();
     void theNextHolderNeedsANewChoice();
@@ -139,6 +142,33 @@ void ActionTargetsTest::acquireWritesToTheSelectedDatabase()
     QCOMPARE(shownResults(), 1);
     acquire->close();
     QCOMPARE(shownResults(), 1);
+}
+
+void ActionTargetsTest::aReleaseInAnotherDatabaseIsUndoneThere()
+{
+    m_live->cli.ask({ "SELECT", "2" });
+    m_live->cli.ask({ "SET", "lock:a", "first-holder", "EX", "3600" });
+    Deployment& deployment = *m_live->window->deployment();
+    ForceReleaseTarget target { "lock:a", FamilyId::None, "first-holder" };
+    target.place.database = 2;
+    const auto released = await(deployment.forceRelease({ { target }, u"stuck"_s }));
+    QVERIFY(released && released->constFirst().canRestore);
+
+    const auto restored = await(deployment.restore({ released->constFirst().auditId, {} }));
+    QVERIFY2(restored, qPrintable(restored ? QString() : restored.error().detail));
+    QCOMPARE(m_live->cli.ask({ "GET", "lock:a" }), "first-holder");
+}
+
+void ActionTargetsTest::aRecordedHoldIsTheTarget()
+{
+    const SharedLock lock = hold("lock:a", processToken("web-1:7", 1));
+    for (const int recorded : { 1, 2 }) {
+        const TokenPrint print = tokenPrintOf(processToken("web-1:7", recorded));
+        request(LockRequest::Action::Release, { .locks = { { .key = lock->key, .recordedToken = print } } });
+        QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
+        QCOMPARE(dialog()->review().targetCount(), recorded == 1 ? 1 : 0);
+        dialog()->reject();
+    }
 }
 
 void ActionTargetsTest::aShortcutIgnoresTheSelectionOfAnotherPage()

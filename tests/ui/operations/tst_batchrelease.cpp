@@ -23,6 +23,9 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void holdersAreCountedAndRisksStartUnchecked();
+    void aConnectedNameStartsUnchecked();
+    void holdersAndAgesAreThoseOfTheList();
+    void anEndedHoldHasNoAge();
     void theCountIsTyped_data();
     void theCountIsTyped();
     void handoversAreSkippedAndCounted();
@@ -148,6 +151,53 @@ void BatchReleaseTest::holdersAreCountedAndRisksStartUnchecked()
     QVERIFY(m_live->waitForResults());
     QCOMPARE(keysLeft(), 4);
     QCOMPARE(m_client->run({ "EXISTS", locks.at(18).key, locks.at(20).key, locks.at(21).key }).number, 3);
+}
+
+void BatchReleaseTest::aConnectedNameStartsUnchecked()
+{
+    m_client->run({ "CLIENT", "SETNAME", "mail-2" });
+    // Few locks are all read in full, and of many only one for each process.
+    for (const int count : { 2, 12 }) {
+        QVERIFY(m_live->open(takeMany(count, "mail-2:77") + takeMany(count, "mail-21:78")));
+        for (int i = 0; i < 2 * count; ++i)
+            QCOMPARE(m_live->review().at(i).excluded, i < count);
+        // The connection may belong to another process of that name.
+        QCOMPARE(m_live->review().holderStateAt(0), HolderState::Unknown);
+        QVERIFY(visibleText(m_live->dialog()).contains(u"release only the locks whose holders have stopped"));
+    }
+    keepPictures(u"batch-connected"_s);
+}
+
+void BatchReleaseTest::holdersAndAgesAreThoseOfTheList()
+{
+    QList<LockRecord> locks = takeMany(2) << take("lock:traced", "7f9c2ba4e88f827d616045507605853e");
+    locks.last().extras.set(&LockExtras::owner, u"billing (10.0.0.5:4000)"_s);
+    QVERIFY(m_live->open(locks));
+    const ReleaseListModel& list = m_live->dialog().findChild<ReleaseList*>()->locks();
+    for (int i = 0; i < locks.size(); ++i) {
+        const QString name = list.indexOfLock(i).parent().data().toString();
+        QVERIFY2(name.startsWith(locks.at(i).extras->owner + u" ("), qPrintable(name));
+    }
+
+    // The list learns more about a hold after its selection.
+    LockRecord selected = locks.constFirst();
+    selected.id = { 0, 1 };
+    const auto listed = std::make_shared<LockRecord>(selected);
+    m_live->session.trace().setLockFinder([listed](LockId) { return listed.get(); });
+    QVERIFY(m_live->open({ selected }));
+    listed->acquiredAt = steadyNow() - std::chrono::minutes(9);
+    listed->extras.set(&LockExtras::owner, u"renderer"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(m_live->dialog()).contains(u"renderer"), releasePatience);
+    QVERIFY(m_live->dialog().findChild<QLabel*>(u"heldFor"_s)->text().startsWith(u"9 m"));
+}
+
+void BatchReleaseTest::anEndedHoldHasNoAge()
+{
+    const QList<LockRecord> locks = takeMany(1);
+    m_client->run({ "SET", locks.constFirst().key, "the-next-holder" });
+    QVERIFY(m_live->open(locks));
+    QVERIFY(visibleText(m_live->dialog()).contains(u"no longer held"));
+    QVERIFY(!visibleText(m_live->dialog()).contains(u"Held for"));
 }
 
 void BatchReleaseTest::theCountIsTyped_data()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/lockactionbar.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "past/holdspanel.h"
@@ -74,6 +75,9 @@ void HoldsPanelTest::listsWhoHeldWhat()
     fixture.window.findChild<StoryPage*>()->showHoldsOf({});
     QTRY_COMPARE(page->model()->rowCount(), 1);
     QCOMPARE(rowOf(page->model(), QStringLiteral("lock:other")), 0);
+
+    page->view()->selectRow(0);
+    QCOMPARE(page->findChild<LockActionBar*>()->subject().locks.value(0).recordedToken, tokenPrintOf("worker-2:78"));
 }
 
 void HoldsPanelTest::statesWhatItCovers()
