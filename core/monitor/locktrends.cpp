@@ -159,7 +159,6 @@ void LockTrends::sample(const TrendReading& reading)
     DeploymentSecond totals;
     if (isObserved && reading.tally.isKnown())
         totals = { float(reading.tally.problems), float(reading.tally.blocked) };
-    totals.held = isObserved ? float(reading.held) : -1;
     m_totals.insert(m_totals.end(), size_t(count), totals);
     m_totals.erase(m_totals.begin(), m_totals.end() - qsizetype(m_activity.seconds().size()));
 }

@@ -30,7 +30,6 @@ struct GroupTrend {
 struct DeploymentSecond {
     float problems = -1;
     float blocked = -1;
-    float held = -1;
 };
 
 /// What a watch knows at one moment. The references are used only during LockTrends::sample().

@@ -163,8 +163,6 @@ QString answerLine(const ProblemTally& tally, const ProblemReport& report, const
         answer = tally.quietSinceMs == 0
             ? QString()
             : tallySentence({ .state = State::Incomplete, .quietSinceMs = tally.quietSinceMs });
-    if (!setting.withheldProblem.isEmpty())
-        return joinedOutlineParts({ answer, setting.withheldProblem }, u" ");
     if (setting.canTrace && tally.problems > 0
         && (!report.wasTraced || std::ranges::any_of(report.problems, lacksTracedClients)))
         return joinedOutlineParts({ answer, OutlineText::tr("Click Diagnose to identify holders and waiters.") }, u" ");

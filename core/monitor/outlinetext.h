@@ -35,7 +35,6 @@ struct FindingRowText {
 [[nodiscard]] QString laneSentence(const ActivityTrend& activity, qsizetype span);
 
 struct AnswerSetting {
-    QString withheldProblem {}; ///< names a problem that has no row on screen; may be empty
     QString limit {}; ///< the first blind spot of the observation; may be empty
     bool isCountShown = false; ///< beside the answer, which then does not repeat it
     bool canTrace = false;

@@ -79,4 +79,32 @@ QString shortenedAround(
     return withKeptCharacters(text, importance, fitting);
 }
 
+QString shortenedHolder(
+    const QString& holder, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits)
+{
+    if (fits(holder))
+        return holder;
+
+    QString text = holder;
+    const qsizetype open = text.indexOf(u" (");
+    if (const qsizetype close = text.indexOf(u')', open); open > 0 && close > open)
+        text.remove(open, close + 1 - open);
+    if (fits(text))
+        return text;
+
+    text.replace(QStringLiteral(" \u00b7 pid "), QStringLiteral(":"));
+    QString ellipsis;
+    while (!fits(text + ellipsis) && text.contains(u" \u00b7 ")) {
+        text.truncate(text.lastIndexOf(u" \u00b7 "));
+        ellipsis = QStringLiteral(" \u2026");
+    }
+    if (fits(text + ellipsis))
+        return text + ellipsis;
+
+    // Several gaps in a name of a few characters leave nothing to read.
+    QList<qsizetype> inName = positions;
+    inName.removeIf([&text](qsizetype position) { return position >= text.size(); });
+    return shortenedAround(text, { inName.isEmpty() ? text.size() : inName.constLast() }, fits);
+}
+
 } // namespace lockscope

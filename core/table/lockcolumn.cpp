@@ -124,7 +124,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
         .tip
         = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. This column sorts by severity, then by age."),
-        .window = { 24, 21 },
+        .window = { 24, 19 },
         .terminal = { 11, 0 },
         .value = stateCellValue,
         .rank = [](const LockRecord& lock) { return (quint64(urgencyRank(lock)) << 56) | (heldRank(lock) >> 8); } },

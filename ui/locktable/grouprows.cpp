@@ -5,6 +5,7 @@
 #include "common/presentation.h"
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
+#include "monitor/holdertrends.h"
 #include "monitor/outlinetext.h"
 #include "monitor/trendpaint.h"
 
@@ -35,6 +36,14 @@ const GroupTrend* GroupRows::trendOf(const ListGroup& group) const
     return trend.place == index.key() ? &trend : nullptr; // the indexes are not updated while the list is paused
 }
 
+const ActivityTrend* GroupRows::activityOf(const ListGroup& group) const
+{
+    if (group.kind == ListGroup::Kind::Holder)
+        return m_trends && m_holders ? m_holders->activityOf(group.name) : nullptr;
+    const GroupTrend* trend = trendOf(group);
+    return trend ? &trend->activity : nullptr;
+}
+
 QString GroupRows::name(const ListSection& section) const
 {
     constexpr int longestName = 120;
@@ -60,11 +69,11 @@ QString GroupRows::name(const ListSection& section) const
     return tr("(other groups)");
 }
 
-QString GroupRows::rateText(const GroupTrend& trend) const
+QString GroupRows::rateText(const ActivityTrend& activity) const
 {
     const std::optional<double> rate = !m_period.isSet()
-        ? trend.activity.currentRate()
-        : trend.activity.rate(std::max<qint64>((m_period.untilMs - m_period.fromMs) / 1000, 1),
+        ? activity.currentRate()
+        : activity.rate(std::max<qint64>((m_period.untilMs - m_period.fromMs) / 1000, 1),
             std::max<qint64>((m_trends->endMs() - m_period.untilMs) / 1000, 0));
     return rate.value_or(0) > 0 ? acquisitionRateText(rate) : QString();
 }
@@ -73,12 +82,17 @@ QString GroupRows::status(const ListSection& section) const
 {
     const QString held = tr("%L1 held").arg(section.held);
     const GroupTrend* trend = trendOf(section.group);
-    if (!trend)
-        return held;
+    if (!trend) {
+        const ActivityTrend* holder = activityOf(section.group);
+        const QString rate = holder ? rateText(*holder) : QString();
+        if (rate.isEmpty())
+            return held;
+        return held + (m_holders->areRatesExact() ? u" \u00b7 " : u" \u00b7 \u2265 ") + rate;
+    }
 
     const auto standbys = m_standbys.constFind(trend->place);
-    return groupRowStatus(
-        *trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held, rateText(*trend));
+    return groupRowStatus(*trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held,
+        rateText(trend->activity));
 }
 
 QString GroupRows::details(const ListSection& section) const

@@ -41,14 +41,6 @@ void paintCurrentRow(QPainter& painter, const QStyleOptionViewItem& option, cons
     painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
 }
 
-/// A narrow column omits the address, so that the name stays whole.
-QString withoutHolderAddress(const QString& holder)
-{
-    const qsizetype open = holder.indexOf(u" (");
-    const qsizetype close = holder.indexOf(u')', open);
-    return open > 0 && close > open ? QString(holder.first(open) + holder.sliced(close + 1)) : holder;
-}
-
 } // namespace
 
 QFont LockCellDelegate::tokenFont(const QFont& like)
@@ -123,9 +115,7 @@ void LockCellDelegate::paintCell(
     const QString node = column == LockColumn::Node
         ? static_cast<const LockTableModel*>(index.model())->nodeName(cell.lock)
         : QString();
-    QString text = isHolder && cell.isOwn ? ownHolderText() : listCellText(cell.lock, column, cell.now, node);
-    if (isHolder && text.contains(u'(') && option.fontMetrics.horizontalAdvance(text) > cell.rect.width())
-        text = withoutHolderAddress(text);
+    const QString text = isHolder && cell.isOwn ? ownHolderText() : listCellText(cell.lock, column, cell.now, node);
     const bool isName = isToken || isHolder || column == LockColumn::Key;
     drawCellText(
         painter, option, { text, cell.rect, lockColumnAlignment(column), isToken, isName ? index : QModelIndex() });
@@ -156,6 +146,7 @@ const LockCellDelegate::LaidOutText& LockCellDelegate::laidOut(const TextKey& ke
     const QFontMetrics metrics(font);
     const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= key.width; };
     const QString shown = key.differences.isEmpty() ? metrics.elidedText(key.text, Qt::ElideRight, key.width)
+        : key.isHolder                              ? shortenedHolder(key.text, key.differences, fits)
                                                     : shortenedAround(key.text, key.differences, fits);
     auto* fresh = new LaidOutText { QStaticText(shown), shown != key.text };
     fresh->text.setTextFormat(Qt::PlainText);
@@ -177,6 +168,7 @@ void LockCellDelegate::drawCellText(
     TextKey key { cellText.text, cellText.rect.width(), cellText.isFixedWidth };
     if (cellText.index.isValid() && laidOut(key).isShortened) {
         key.differences = differingPositions(key.text, visibleTexts(option, cellText.index));
+        key.isHolder = cellText.index.column() == int(LockColumn::Owner);
         if (key.differences.isEmpty())
             key.differences = { key.text.size() }; // names usually end with their most specific part
     }

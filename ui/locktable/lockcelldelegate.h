@@ -66,6 +66,7 @@ private:
         int width = 0;
         bool isFixedWidth = false;
         QList<qsizetype> differences {}; // from the other rows; empty unless the text is shortened
+        bool isHolder = false; // false unless the text is shortened
         friend bool operator==(const TextKey&, const TextKey&) = default;
         friend size_t qHash(const TextKey& key, size_t seed = 0)
         {

@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace lockscope {
 
@@ -361,26 +362,35 @@ void LockTableLayout::squeeze()
     m_header->resizeSection(key, std::max(least, roomOfKey()));
 }
 
+/// Holder and token give way last, because they are unreadable when shortened. The key takes what the others leave.
 void LockTableLayout::giveWay(int missing)
 {
-    constexpr int token = int(LockColumn::Token);
-    QList<int> elastic;
-    int room = 0;
+    QList<int> first;
+    QList<int> last;
     for (int i = 0; i < lockColumnCount; ++i) {
-        if (i == int(LockColumn::Key) || i == token || !isShown(i) || m_sizedByHand.contains(i))
-            continue;
-        elastic += i;
-        room += wantedWidth(i) - leastWidth(i);
-    }
-    const double share = room > 0 ? std::min(1.0, double(missing) / room) : 0;
-    for (const int section : std::as_const(elastic)) {
-        const int give = wantedWidth(section) - leastWidth(section);
-        m_header->resizeSection(section, wantedWidth(section) - int(share * give));
+        const bool givesWayLast = i == int(LockColumn::Token) || i == int(LockColumn::Owner);
+        if (i != int(LockColumn::Key) && isShown(i) && !m_sizedByHand.contains(i))
+            (givesWayLast ? last : first) += i;
     }
 
-    // The token gives way last.
-    if (isShown(token) && !m_sizedByHand.contains(token))
-        m_header->resizeSection(token, std::max(leastWidth(token), wantedWidth(token) - std::max(missing - room, 0)));
+    const int keyRoom = charactersWide(lockColumnSpec(LockColumn::Key).window.usual) - leastWidth(int(LockColumn::Key));
+    missing -= shrink(first, missing);
+    shrink(last, std::max(missing - keyRoom, 0));
+}
+
+/// Takes up to `pixels` from the wanted widths, in proportion to what each section can spare. Returns how many.
+int LockTableLayout::shrink(const QList<int>& sections, int pixels)
+{
+    int room = 0;
+    for (const int section : sections)
+        room += wantedWidth(section) - leastWidth(section);
+
+    const double share = room > 0 ? std::min(1.0, double(pixels) / room) : 0;
+    for (const int section : sections) {
+        const int give = wantedWidth(section) - leastWidth(section);
+        m_header->resizeSection(section, wantedWidth(section) - int(std::ceil(share * give)));
+    }
+    return std::min(pixels, room);
 }
 
 // A section that is being hidden has lost its width first.

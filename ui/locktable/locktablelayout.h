@@ -55,6 +55,7 @@ private:
     void dropColumns();
     void showDropped();
     void giveWay(int missing);
+    int shrink(const QList<int>& sections, int pixels);
     void squeeze();
 
     QTableView* m_view;

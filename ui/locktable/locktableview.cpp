@@ -10,14 +10,15 @@
 #include "locktable/frameclock.h"
 #include "locktable/locktablelayout.h"
 #include "locktable/locktablemodel.h"
-#include "locktable/periodpicker.h"
 #include "locktable/pointerguard.h"
 #include "locktable/recentchangepaint.h"
+#include "locktable/scrollanchor.h"
 #include "locktable/selectedholds.h"
 #include "locktable/statedelegate.h"
 #include "locktable/tablefreeze.h"
 #include "locktable/tablescrollbar.h"
 #include "locktable/widerowpaint.h"
+#include "monitor/periodpicker.h"
 
 #include <QContextMenuEvent>
 #include <QHeaderView>
@@ -80,7 +81,7 @@ public:
     QString emptyTitle;
     bool rowsPainted = false;
     QString emptyDetail;
-    std::vector<std::pair<LockId, int>> anchors; // what was on screen, and its rows, before the structure changes
+    ScrollAnchor anchor;
     LockId current;
     int lastCurrentRow = -1; // where the keyboard goes on when the current lock is gone
     int selectionCount = 0;
@@ -270,16 +271,13 @@ void LockTableView::Private::tick()
 void LockTableView::Private::structureAboutToChange()
 {
     isChanging = true;
-    anchors.clear();
+    anchor = {};
     splitWholeSelection();
     lastCurrentRow = q->currentIndex().isValid() ? q->currentIndex().row() : lastCurrentRow;
     if (q->verticalScrollBar()->value() == 0)
         return;
     const auto [first, last] = visibleRows();
-    for (int row = first; row <= last; ++row) {
-        if (const LockRecord* lock = model->recordAt(row))
-            anchors.emplace_back(lock->id, row);
-    }
+    anchor.remember(*model, first, last);
 }
 
 // QItemSelectionModel takes one range over all of a large table for "everything", and selects whatever has come into
@@ -308,24 +306,9 @@ void LockTableView::Private::structureChanged()
         q->viewport()->update();
 }
 
-// The topmost lock keeps its pixel, so that rows which come or go above move nothing. One that was renewed and went far
-// away does not take the view along: it has to have moved about as most others did.
 void LockTableView::Private::keepScrolled()
 {
-    std::vector<int> moves;
-    for (const auto& [id, row] : anchors) {
-        const int now = model->rowOf(id);
-        if (now >= 0)
-            moves.push_back(now - row);
-    }
-    const auto visible = int(std::exchange(anchors, {}).size());
-    if (moves.empty())
-        return;
-    std::vector<int> sorted = moves;
-    const auto middle = sorted.begin() + ptrdiff_t(sorted.size() / 2);
-    std::nth_element(sorted.begin(), middle, sorted.end());
-    const int move = *std::find_if(
-        moves.begin(), moves.end(), [&](int candidate) { return std::abs(candidate - *middle) <= visible; });
+    const int move = anchor.takeShift(*model);
     if (move == 0)
         return;
     q->executeDelayedItemsLayout();
@@ -531,6 +514,7 @@ void LockTableView::selectAll()
     releasePointer();
     d->model->settle();
     if (d->model->liveRowCount() > selectionLimit) {
+        clearSelection(); // otherwise Del would act on an earlier selection
         Q_EMIT selectionRefused(selectionLimit);
         return;
     }

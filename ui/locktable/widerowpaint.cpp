@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/widerowpaint.h"
 
+#include "base/durationtext.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "locktable/grouprows.h"
@@ -15,6 +16,7 @@ namespace lockscope {
 namespace {
 
 constexpr int wideRowMargin = LockCellDelegate::margin;
+constexpr int laneEndLabelWidth = 36; // pixels
 
 void paintWideRowText(
     QPainter& painter, const QRect& area, const QString& text, const QColor& color, Qt::TextElideMode mode)
@@ -35,7 +37,28 @@ void paintGroupArrow(QPainter& painter, const QRect& area, bool isExpanded, cons
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
 
-void paintGroupLane(QPainter& painter, const QRect& lane, const GroupRows& groups, const GroupTrend& trend)
+/// The header belongs to the columns, so the axis is repeated in the rows, often enough for one to be on screen.
+bool showsTimeAxis(const ListSections& sections, const ListSection& section)
+{
+    constexpr qsizetype rowsPerAxis = 10;
+    const qsizetype index = &section - sections.sections().constData();
+    return index % rowsPerAxis == 0 || sections.sections().at(index - 1).isExpanded;
+}
+
+/// Labels both ends of the lane. Returns the left edge of the first label.
+int paintTimeAxis(QPainter& painter, const QRect& lane, qsizetype seconds, const QColor& color)
+{
+    const QString start = u'\u2212' + wholeSecondsText(Milliseconds(seconds * 1000));
+    const int left = lane.left() - wideRowMargin - painter.fontMetrics().horizontalAdvance(start);
+    painter.setPen(color);
+    painter.drawText(QRect(left, lane.top(), lane.left() - left, lane.height()), Qt::AlignVCenter, start);
+    painter.drawText(QRect(lane.right() + wideRowMargin, lane.top(), laneEndLabelWidth, lane.height()),
+        Qt::AlignVCenter, GroupRows::tr("now"));
+    return left;
+}
+
+void paintGroupLane(
+    QPainter& painter, const QRect& lane, const GroupRows& groups, const ActivityTrend& activity, bool showsVerdicts)
 {
     constexpr int barHeight = 10;
     const LockTrends& trends = *groups.trends();
@@ -50,19 +73,26 @@ void paintGroupLane(QPainter& painter, const QRect& lane, const GroupRows& group
         painter.fillRect(left, lane.y(), xOf(period.untilMs) - left, lane.height(), currentColors().infoGround);
     }
     paintVerdictTimeline(painter, { lane.x(), lane.y() + (lane.height() - barHeight) / 2, lane.width(), barHeight },
-        trends.span(), trend.activity, true);
+        trends.span(), activity, showsVerdicts);
 }
 
-void paintGroupRow(QPainter& painter, const QRect& rect, const GroupRows& groups, const ListSection& section,
+void paintGroupRow(QPainter& painter, const QRect& rect, const LockTableModel& model, const ListSection& section,
     const QColor& selectedText)
 {
+    const GroupRows& groups = model.groupRows();
     const ThemeColors& colors = currentColors();
     const auto color = [&selectedText](const QColor& usual) { return selectedText.isValid() ? selectedText : usual; };
     const GroupTrend* trend = groups.trendOf(section.group);
     const QRect arrow = groupArrowRect(rect);
     const QRect lane = groupLaneRect(rect);
     const int statusLeft = rect.left() + rect.width() * 36 / 100;
-    const int statusRight = (lane.isEmpty() ? rect.right() : lane.left()) - wideRowMargin;
+    int statusRight = (lane.isEmpty() ? rect.right() : lane.left()) - wideRowMargin;
+
+    if (const ActivityTrend* activity = groups.activityOf(section.group); activity && !lane.isEmpty()) {
+        paintGroupLane(painter, lane, groups, *activity, trend != nullptr);
+        if (showsTimeAxis(model.rows().sections(), section))
+            statusRight = paintTimeAxis(painter, lane, groups.trends()->span(), color(colors.muted)) - wideRowMargin;
+    }
 
     paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
     paintWideRowText(painter, { arrow.topRight(), QPoint(statusLeft - wideRowMargin, rect.bottom()) },
@@ -73,8 +103,6 @@ void paintGroupRow(QPainter& painter, const QRect& rect, const GroupRows& groups
     const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : isQuiet ? colors.warning : colors.muted;
     paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
         groups.status(section), color(tone), Qt::ElideRight);
-    if (trend && !lane.isEmpty())
-        paintGroupLane(painter, lane, groups, *trend);
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
@@ -99,8 +127,8 @@ QRect groupLaneRect(const QRect& row)
 {
     constexpr int narrowestRow = 600;
     const int width = row.width() * 26 / 100;
-    return row.width() < narrowestRow ? QRect()
-                                      : QRect(row.right() - wideRowMargin - width, row.top(), width, row.height());
+    const QRect withLabel(row.right() - wideRowMargin - width, row.top(), width, row.height());
+    return row.width() < narrowestRow ? QRect() : withLabel.adjusted(0, 0, -laneEndLabelWidth, 0);
 }
 
 qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x)
@@ -117,7 +145,7 @@ void paintWideRow(
 {
     const ExtraRow* extra = model.rows().extraAt(row);
     if (const ListSection* section = model.rows().groupAt(row))
-        paintGroupRow(painter, rect, model.groupRows(), *section, selectedText);
+        paintGroupRow(painter, rect, model, *section, selectedText);
     else if (extra && extra->kind == ExtraRow::Kind::Match && !model.recordAt(row))
         paintMatchRow(painter, rect, *extra, selectedText);
 }

@@ -26,6 +26,7 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     : QObject(parent)
     , m_session(session)
     , m_table(table)
+    , m_holderCount(this, &countHolderAcquisitions, [this](const HolderCensus& census) { m_holders.add(census); })
     , m_reading(this, &TrendSampler::summarize, [this](const RecordingRead& read) {
         if (read.trends)
             m_trends.setRecorded(*read.trends);
@@ -76,6 +77,9 @@ void TrendSampler::restart()
     ++m_generation;
     m_trends = {};
     m_holds.clear();
+    m_holders = {};
+    m_uncounted = {};
+    m_holderCount.forget();
     m_nextCensus = {};
     if (m_session.deployment())
         m_timer.start(std::chrono::seconds(1));
@@ -132,7 +136,33 @@ void TrendSampler::sample()
         return;
     m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(),
         qint64(status.locks), health, steadyNow(), QDateTime::currentMSecsSinceEpoch() });
+    sampleHolders();
     Q_EMIT sampled();
+}
+
+// Counting by holder parses every token, so only a list that shows the result pays for it.
+bool TrendSampler::followsHolders() const { return m_table.grouping() == ListGrouping::Holder && !m_session.past(); }
+
+void TrendSampler::takeEvents(const std::shared_ptr<const std::vector<LockEvent>>& events)
+{
+    if (followsHolders() && !events->empty() && !m_trends.totals().empty())
+        m_uncounted.events.push_back(events);
+}
+
+void TrendSampler::sampleHolders()
+{
+    HolderCensus uncounted = std::exchange(m_uncounted, {});
+    if (!followsHolders()) {
+        m_holderCount.forget();
+        m_holders = {};
+        return;
+    }
+
+    if (!isRateExact())
+        m_holders.noteMissedAcquisitions();
+    m_holders.sample(m_table.rows().sections().sections(), m_trends.activity(), m_trends.endMs());
+    if (!uncounted.events.empty())
+        m_holderCount.start(std::move(uncounted));
 }
 
 } // namespace lockscope

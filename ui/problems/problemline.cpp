@@ -12,12 +12,14 @@
 #include "problems/problemsubject.h"
 
 #include <QPainter>
+#include <QTextLayout>
 
 namespace lockscope {
 
 namespace {
 
 constexpr int problemLinePadding = 8;
+constexpr int lineBadgeIconSize = 14;
 
 /// Returns the width of the text.
 int paintLineText(QPainter& painter, const QRect& area, const QString& text, const QColor& color,
@@ -38,23 +40,49 @@ void paintLineBox(QPainter& painter, const QRect& box, const QColor& ground, con
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
 
-/// All badges have one width, so that all sentences start at the same place. Returns the badge's rectangle.
-QRect paintLineBadge(QPainter& painter, const QRect& line, const QString& text, Tone tone)
+/// All badges have one width, so that all sentences start at the same place.
+QRect lineBadgeRect(const QRect& line, const QFontMetrics& metrics)
 {
-    constexpr int iconSize = 14;
-    const ThemeColors& colors = currentColors();
-    const QFontMetrics metrics = painter.fontMetrics();
     const int widest = std::max({ metrics.horizontalAdvance(problemTitle(ProblemKind::Blocking, Urgency::Warning)),
         metrics.horizontalAdvance(problemTitle(ProblemKind::LeaseTooShort, Urgency::Warning)),
         metrics.horizontalAdvance(urgencyText(Urgency::WorthChecking)) });
-    const QRect badge(line.left() + problemLinePadding, line.top() + 3, widest + iconSize + 20, line.height() - 6);
+    return { line.left() + problemLinePadding, line.top() + 3, widest + lineBadgeIconSize + 20,
+        ProblemLine::heightFor(metrics) - 6 };
+}
+
+/// Lays the headline and the muted evidence out as one paragraph of at most `mostLines` lines.
+void wrapLineText(QTextLayout& layout, const FindingRowText& text, int width, int mostLines)
+{
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    QTextCharFormat muted;
+    muted.setForeground(currentColors().muted);
+    layout.setText(text.headline + u"   " + text.evidence);
+    layout.setTextOption(option);
+    layout.setFormats({ { int(text.headline.size()), int(layout.text().size() - text.headline.size()), muted } });
+
+    layout.beginLayout();
+    for (int i = 0; i < mostLines; ++i) {
+        QTextLine line = layout.createLine();
+        if (!line.isValid())
+            break;
+        line.setLineWidth(width);
+        line.setPosition({ 0, qreal(i * QFontMetrics(layout.font()).height()) });
+    }
+    layout.endLayout();
+}
+
+void paintLineBadge(QPainter& painter, const QRect& line, const QString& text, Tone tone)
+{
+    constexpr int iconSize = lineBadgeIconSize;
+    const ThemeColors& colors = currentColors();
+    const QRect badge = lineBadgeRect(line, painter.fontMetrics());
 
     paintLineBox(painter, badge, colors.ground(tone), colors.ground(tone));
     painter.drawPixmap(badge.left() + 6, badge.top() + (badge.height() - iconSize) / 2,
         tintedPixmap(tone == Tone::Neutral ? QStringLiteral("help") : toneIcon(tone), colors.tone(tone), iconSize,
             painter.device()->devicePixelRatioF()));
     paintLineText(painter, badge.adjusted(iconSize + 11, 0, 0, 0), text, colors.tone(tone));
-    return badge;
 }
 
 } // namespace
@@ -111,12 +139,30 @@ QList<ProblemLine::Button> ProblemLine::buttons(const QRect& rect) const
         all.append({ tr("Test this lock"), LockRequest::Action::Test, {} });
 
     const int width = 13 * listWidget()->fontMetrics().horizontalAdvance(u'0');
+    const int buttonHeight = heightFor(listWidget()->fontMetrics()) - 4;
     int right = rect.right();
     for (Button& button : all) {
-        button.rect = QRect(right - problemLinePadding - width, rect.top() + 2, width, rect.height() - 4);
+        button.rect = QRect(right - problemLinePadding - width, rect.top() + 2, width, buttonHeight);
         right = button.rect.left();
     }
     return all;
+}
+
+QRect ProblemLine::textRect(const QRect& rect) const
+{
+    QRect area = rect;
+    area.setLeft(lineBadgeRect(rect, listWidget()->fontMetrics()).right() + 12);
+    if (const QList<Button> all = buttons(rect); !all.isEmpty())
+        area.setRight(all.constLast().rect.left() - problemLinePadding);
+    return area;
+}
+
+int ProblemLine::wantedTextLines(const QRect& rect) const
+{
+    constexpr int mostTextLines = 4;
+    QTextLayout layout({}, listWidget()->font());
+    wrapLineText(layout, findingText(), textRect(rect).width(), mostTextLines);
+    return std::max(layout.lineCount(), 1);
 }
 
 void ProblemLine::paint(QPainter& painter, const QRect& rect) const
@@ -124,25 +170,31 @@ void ProblemLine::paint(QPainter& painter, const QRect& rect) const
     const ThemeColors& colors = currentColors();
     const FindingRowText text = findingText();
     painter.fillRect(rect, isSelected() ? colors.infoGround : colors.base);
-    const QRect badge
-        = paintLineBadge(painter, rect, text.badge, isOutdated ? Tone::Neutral : urgencyTone(text.urgency));
+    paintLineBadge(painter, rect, text.badge, isOutdated ? Tone::Neutral : urgencyTone(text.urgency));
 
-    QRect area = rect;
-    area.setLeft(badge.right() + 12);
     for (const QList<Button> all = buttons(rect); const Button& button : all) {
         paintLineBox(painter, button.rect, colors.alternate, colors.border);
         paintLineText(painter, button.rect, button.text,
             button.action == LockRequest::Action::Release ? colors.danger : colors.text, Qt::ElideRight,
             Qt::AlignHCenter);
-        area.setRight(button.rect.left() - problemLinePadding);
     }
 
-    // A lead's headline is a key, which must leave room for the facts.
+    const QRect area = textRect(rect);
     const QColor color = isOutdated ? colors.muted : colors.text;
-    const int width = row.lead
-        ? paintLineText(painter, area.adjusted(0, 0, -area.width() / 2, 0), text.headline, color, Qt::ElideMiddle)
-        : paintLineText(painter, area, text.headline, color);
-    paintLineText(painter, area.adjusted(width + 12, 0, 0, 0), text.evidence, colors.muted);
+    if (textLines > 1) {
+        QTextLayout layout({}, painter.font());
+        wrapLineText(layout, text, area.width(), textLines);
+        painter.setPen(color);
+        layout.draw(&painter, area.topLeft() + QPoint(0, 5));
+    } else {
+        // A lead's headline is a key, which must leave room for the facts.
+        const int room
+            = std::max(area.width() / 2, area.width() - 12 - painter.fontMetrics().horizontalAdvance(text.evidence));
+        const int width = row.lead ? paintLineText(painter, { area.topLeft(), QSize(room, area.height()) },
+                              text.headline, color, Qt::ElideMiddle)
+                                   : paintLineText(painter, area, text.headline, color);
+        paintLineText(painter, area.adjusted(width + 12, 0, 0, 0), text.evidence, colors.muted);
+    }
 
     const QListWidget* list = listWidget();
     if (list->hasFocus() && list->currentItem() == this && list->window()->testAttribute(Qt::WA_KeyboardFocusChange))

@@ -37,17 +37,25 @@ public:
     /// The main action comes first. `rect` is that of the line.
     [[nodiscard]] QList<Button> buttons(const QRect& rect) const;
     [[nodiscard]] static int heightFor(const QFontMetrics& metrics) { return metrics.height() + 11; }
+    [[nodiscard]] int height(const QFontMetrics& metrics) const
+    {
+        return heightFor(metrics) + (textLines - 1) * metrics.height();
+    }
+    /// The number of text lines that show the whole text in a line of this width, up to four.
+    [[nodiscard]] int wantedTextLines(const QRect& rect) const;
 
     void paint(QPainter& painter, const QRect& rect) const;
     [[nodiscard]] QVariant data(int role) const override;
 
     OutlineRow row;
+    int textLines = 1; ///< with more than one, the text wraps
     bool isOutdated = false; ///< the line stays only because lines must not move now
     QList<OutlineRow> folded; ///< of the fold line
     bool isExpanded = false; ///< of the fold line
 
 private:
     [[nodiscard]] QString explanation() const;
+    [[nodiscard]] QRect textRect(const QRect& rect) const; ///< between the badge and the buttons
 
     const ProblemReport& m_report;
     const LockTrends& m_trends;

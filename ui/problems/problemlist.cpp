@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/problemlist.h"
 
+#include "common/presentation.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/tablefreeze.h"
 
@@ -25,9 +26,9 @@ public:
         painter->restore();
     }
 
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        return { 0, ProblemLine::heightFor(option.fontMetrics) };
+        return { 0, static_cast<const ProblemList*>(parent())->line(index.row())->height(option.fontMetrics) };
     }
 };
 
@@ -45,7 +46,7 @@ ProblemList::ProblemList(
     setAccessibleName(tr("Problems and leads"));
     setItemDelegate(new ProblemLineDelegate(this));
     setFrameShape(NoFrame);
-    setUniformItemSizes(true);
+    setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     setMouseTracking(true);
@@ -119,6 +120,14 @@ void ProblemList::updateLinesInPlace(QList<OutlineRow> rows)
             line(i)->isOutdated = false;
         }
     }
+
+    // A further line moves only the locks below, so it can come unless the user aims at those.
+    const int room = mostLines() * ProblemLine::heightFor(fontMetrics());
+    while (!m_table.isStill() && !rows.isEmpty() && rows.constFirst().isProblem() && shownHeight() < room) {
+        auto* added = new ProblemLine(m_report, m_trends);
+        added->row = rows.takeFirst();
+        addItem(added);
+    }
 }
 
 void ProblemList::foldLeads()
@@ -135,9 +144,34 @@ void ProblemList::foldLeads()
         line(i)->folded = line(i)->isFold() ? leads : QList<OutlineRow>();
         line(i)->isExpanded = m_areLeadsExpanded;
     }
+    if (!isStill || !m_isArranging)
+        wrapLeads();
     setVisible(count() > 0 && !m_showsPast);
     updateGeometry();
     viewport()->update();
+}
+
+void ProblemList::wrapLeads()
+{
+    // The width allows for a scroll bar, because wrapping can make one appear.
+    const QRect rect(0, 0, width() - style()->pixelMetric(QStyle::PM_ScrollBarExtent), 0);
+    bool hasChanged = false;
+    for (int i = 0; i < count(); ++i) {
+        const bool isLead = !isRowHidden(i) && !line(i)->isFold() && !line(i)->row.isProblem();
+        const int lines = isLead && isVisible() ? line(i)->wantedTextLines(rect) : 1;
+        hasChanged = std::exchange(line(i)->textLines, lines) != lines || hasChanged;
+    }
+    if (hasChanged) {
+        scheduleDelayedItemsLayout();
+        updateGeometry();
+    }
+}
+
+void ProblemList::resizeEvent(QResizeEvent* event)
+{
+    QListWidget::resizeEvent(event);
+    if (!m_freeze->isStill() && !m_table.isStill())
+        wrapLeads();
 }
 
 void ProblemList::setLeadsExpanded(bool isExpanded)
@@ -152,6 +186,8 @@ void ProblemList::setShowsPast(bool showsPast)
     if (showsPast)
         clearSelection();
     setVisible(count() > 0 && !showsPast);
+    if (showsPast)
+        Q_EMIT refreshed();
 }
 
 void ProblemList::forget()
@@ -167,25 +203,33 @@ ProblemLine* ProblemList::selectedLine() const
     return selected && !selected->isFold() && !selected->isOutdated ? selected : nullptr;
 }
 
-const Problem* ProblemList::withheldProblem() const
+QList<FindingRowText> ProblemList::withheldProblems() const
 {
+    if (m_showsPast)
+        return {};
+
     QSet<QByteArray> shown;
     for (int i = 0; i < count(); ++i)
         shown.insert(isRowHidden(i) ? QByteArray() : line(i)->row.id);
+    QList<FindingRowText> withheld;
     for (const OutlineRow& row : m_outline.rows()) {
         if (row.isProblem() && !shown.contains(row.id))
-            return row.problem.get();
+            withheld += findingRowText(row, m_report, !Presentation::isOn());
     }
-    return nullptr;
+    return withheld;
+}
+
+int ProblemList::shownHeight() const
+{
+    int height = 0;
+    for (int i = 0; i < count(); ++i)
+        height += isRowHidden(i) ? 0 : line(i)->height(fontMetrics());
+    return height;
 }
 
 QSize ProblemList::sizeHint() const
 {
-    const int mostLines = m_areLeadsExpanded ? 10 : 5; // further lines scroll
-    int lines = 0;
-    for (int i = 0; i < count() && lines < mostLines; ++i)
-        lines += isRowHidden(i) ? 0 : 1;
-    return { 0, lines * ProblemLine::heightFor(fontMetrics()) };
+    return { 0, std::min(shownHeight(), mostLines() * ProblemLine::heightFor(fontMetrics())) };
 }
 
 QSize ProblemList::minimumSizeHint() const { return { 0, ProblemLine::heightFor(fontMetrics()) }; }

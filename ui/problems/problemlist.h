@@ -9,8 +9,8 @@ class LockTableModel;
 class TableFreeze;
 
 /// The problems above the lock list, one line each, followed by one line for all leads. It is hidden while it is empty.
-/// No line comes, goes or moves while the user aims at a line or at a lock below. Its buttons send a LockRequest.
-/// GUI thread.
+/// No line goes or moves while the user aims at a line or at a lock below, and none comes while the user aims at a
+/// lock. Its buttons send a LockRequest. GUI thread.
 class ProblemList final : public QListWidget {
     Q_OBJECT
 
@@ -28,8 +28,8 @@ public:
     [[nodiscard]] const LockOutline& outline() const { return m_outline; }
     [[nodiscard]] ProblemLine* line(int index) const { return static_cast<ProblemLine*>(item(index)); }
     [[nodiscard]] ProblemLine* selectedLine() const; ///< null unless a current problem or lead is selected
-    /// The worst problem that has no line, because the lines hold still; null if there is none.
-    [[nodiscard]] const Problem* withheldProblem() const;
+    /// The problems that have no line because the rows hold still, the worst first.
+    [[nodiscard]] QList<FindingRowText> withheldProblems() const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -40,6 +40,7 @@ Q_SIGNALS:
     void menuRequested(const QPoint& globalPosition); ///< for the selected line
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
@@ -53,6 +54,9 @@ private:
     void placeLines(const QList<OutlineRow>& rows);
     void updateLinesInPlace(QList<OutlineRow> rows);
     void foldLeads();
+    void wrapLeads();
+    [[nodiscard]] int mostLines() const { return m_areLeadsExpanded ? 10 : 5; } ///< further lines scroll
+    [[nodiscard]] int shownHeight() const;
     void open(const ProblemLine& line);
     [[nodiscard]] std::optional<LockRequest::Action> buttonAt(const QPoint& point) const;
 

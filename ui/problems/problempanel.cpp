@@ -56,13 +56,6 @@ ProblemPanel::ProblemPanel(const Session& session, QWidget* totals, QAction* exp
     refresh();
 }
 
-void ProblemPanel::setWithheldProblem(const Problem* problem)
-{
-    m_withheld = problem ? tr("%1: %2").arg(problemTitle(problem->kind, urgencyOf(*problem)), problemSubject(*problem))
-                         : QString();
-    showSummary();
-}
-
 void ProblemPanel::resizeEvent(QResizeEvent*)
 {
     // In a narrow line, the answer needs the room.
@@ -119,14 +112,14 @@ void ProblemPanel::showSummary()
     const ProblemTally& tally = trace.tally();
     const bool canTrace = trace.refusal().isEmpty() && trace.flow().step() == TraceFlow::Step::Idle;
     m_export->setVisible(tally.problems + tally.all.past() > 0 && !isTracing);
-    AnswerSetting setting { m_withheld, limits.value(0), !m_totals->isHidden(), canTrace };
+    AnswerSetting setting { limits.value(0), !m_totals->isHidden(), canTrace };
     // The tooltip has the limits, so a sentence that would be cut off leaves them out.
     const auto widthOf = [](const QWidget* part) { return part->isHidden() ? 0 : part->sizeHint().width(); };
     const int room = width() - widthOf(m_totals) - widthOf(m_export) - 4 * m_line->spacing();
     if (!setting.limit.isEmpty() && fontMetrics().horizontalAdvance(answerLine(tally, report, setting)) > room)
         setting.limit = tr("Some checks are missing; see the tooltip.");
     m_summary->setText(answerLine(tally, report, setting));
-    m_summary->setMuted(m_withheld.isEmpty() && tally.quietSinceMs == 0);
+    m_summary->setMuted(tally.quietSinceMs == 0);
     m_summary->setToolTip(plainTip((QStringList { tallySentence(tally) } + limits).join(u'\n')));
 }
 

@@ -11,7 +11,6 @@ namespace lockscope {
 class ElidedLabel;
 class Session;
 class TraceConsent;
-struct Problem;
 
 /// The line above the locks: the totals, the answer if there is no problem, and the progress of Diagnose, whose
 /// question opens below it. It only displays the session's ProblemWatch. GUI thread.
@@ -21,8 +20,6 @@ public:
     /// `session` and `exportAction` outlive it. It takes ownership of `totals`.
     ProblemPanel(const Session& session, QWidget* totals, QAction* exportAction, QWidget* parent);
 
-    /// Names a problem that has no row on screen; null if there is none.
-    void setWithheldProblem(const Problem* problem);
     /// Shows the server's load and asks for consent.
     void askToDiagnose();
     /// Diagnoses with consent already given. If the safety check has anything to report, the panel asks anyway.
@@ -42,7 +39,6 @@ private:
     TraceConsent* m_consent;
     ElidedLabel* m_summary;
     QToolButton* m_export;
-    QString m_withheld;
     bool m_isUnasked = false; // diagnoseNow() waits for the load check
     bool m_isLatestTrace = false; // so its error belongs here
 };

@@ -33,6 +33,7 @@
 #include "past/recordingsign.h"
 #include "problems/problemlist.h"
 #include "problems/problempanel.h"
+#include "problems/withheldproblems.h"
 #include "story/searchresults.h"
 #include "tab/announcementstrip.h"
 #include "tab/bannerarea.h"
@@ -216,8 +217,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
-    connect(problems, &ProblemList::refreshed, this,
-        [this, problems] { m_problems->panel()->setWithheldProblem(problems->withheldProblem()); });
+    new WithheldProblems(*problems, *view());
     connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
         rows->clear();
@@ -461,6 +461,7 @@ void DeploymentTab::showDelta(LockDelta&& delta)
         m_monitor->sampler().noteDroppedEvents();
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     details()->appendEvents(events);
+    m_monitor->sampler().takeEvents(events);
     m_story->results()->takeEvents(*events);
     // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
     std::ranges::copy_if(

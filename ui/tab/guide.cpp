@@ -106,7 +106,7 @@ void Guide::showTyped()
     const QString typed = m_table.filterBar()->text().trimmed();
     const int firstRow = model->rows().groupAt(0) ? 1 : 0;
     if (typed.isEmpty())
-        return;
+        return m_table.view()->setFocus(Qt::OtherFocusReason);
     if (const LockRecord* first = model->recordAt(firstRow);
         first && !model->isGhost(firstRow) && !model->isArranging())
         return m_table.hasLiveSelection() ? m_table.view()->setFocus(Qt::OtherFocusReason) : showLock(first->id);

@@ -7,8 +7,8 @@
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "locktable/periodpicker.h"
 #include "monitor/groupdeclarer.h"
+#include "monitor/periodpicker.h"
 #include "monitor/trendsampler.h"
 #include "monitor/trendstrip.h"
 #include "problems/problemlist.h"
@@ -29,6 +29,7 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_periodStrip(new MessageStrip(context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
+    table.model()->groupRows().setHolderTrends(&m_sampler->holders());
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
     // The brief holds of the latest sample have ended by now, and others have begun.
     connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);

@@ -174,8 +174,9 @@ void TableControl::wireLooks()
     bind(ActionId::FoldBrief, Setting::ShowBrief, false, [this](bool fold) { m_model->foldBrief(fold); });
     bind(ActionId::ReduceMotion, Setting::ReducedMotion, true, setMotionReduced);
     connect(m_view, &LockTableView::selectionRefused, this, [this](int limit) {
-        m_context.notice.showMessage(Tone::Info, tr("At most %Ln locks can be selected at a time.", nullptr, limit),
-            tr("Use the filter to narrow the list first."));
+        m_context.notice.showMessage(Tone::Warning,
+            tr("The locks were not selected: you can select at most %L1 at a time.").arg(limit),
+            tr("The list has %L1 locks. Use the filter to narrow it first.").arg(m_model->liveRowCount()));
     });
     connect(&Presentation::instance(), &Presentation::changed, this, [this, hidden = QString()]() mutable {
         if (const QString text = std::exchange(hidden, {}); !text.isEmpty() && m_filterBar->text().isEmpty())

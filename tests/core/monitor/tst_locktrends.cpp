@@ -122,7 +122,6 @@ void LockTrendsTest::aGroupKeepsItsPlaceAndHasItsFigures()
     QCOMPARE(watch.group(0).holds.waiters, 4);
     QCOMPARE(watch.group(1).role, LockRole::Leader);
     QCOMPARE(watch.group(1).holds.waiters, 1);
-    QCOMPARE(watch.trends.totals().back().held, 2.0F);
 }
 
 void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
@@ -168,7 +167,7 @@ void LockTrendsTest::unobservedTimeIsNeitherActivityNorSilence()
     watch.health = Health::Unreachable;
     watch.pass(30);
     QVERIFY(!watch.group(0).activity.currentRate());
-    QCOMPARE(watch.trends.totals().back().held, -1.0F);
+    QCOMPARE(watch.trends.totals().back().problems, -1.0F);
     watch.health = Health::Rescanning;
     watch.pass(30);
     QVERIFY(!watch.group(0).activity.currentRate());

@@ -6,7 +6,7 @@
 #include "deployment/alertwatch.h"
 #include "deployment/recordingplace.h"
 #include "locktable/filterbar.h"
-#include "locktable/periodpicker.h"
+#include "monitor/periodpicker.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"

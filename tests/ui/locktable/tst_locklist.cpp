@@ -2,12 +2,15 @@
 #include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
+#include "locktable/grouprows.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/widerowpaint.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "table/distincttext.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -125,6 +128,12 @@ private Q_SLOTS:
     void rowsStayUnderARestingPointer();
     void anUnattendedListShowsNewLocks();
     void linesHoldStillAndTheSelectionFollows();
+    void newProblemsAreInSightUnderARestingPointer();
+    void longLeadsWrap();
+    void holdersAreReadableBesideTheDetails();
+    void aHolderHasARateAndATimeline();
+    void enterInAnEmptySearchFocusesTheList();
+    void tooManyLocksLeaveNoSelection();
     void theMenuHasEachActionOnce();
     void myLocksLeaveTheDetailsTheirHeight();
     void groupingAndColumnsAreRemembered();
@@ -321,7 +330,8 @@ void LockListTest::aProcessIsOneHolder()
 
     // A lock that joins the group later was not selected.
     ui.fake->put("lock:order:40", "render-3:4121:0badcafe", 1h);
-    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State), u"31 held"_s, listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State).startsWith(u"31 held"), listPatience);
     const QByteArrayList keys = ui.releasedKeys();
     QVERIFY(keys.size() == 30 && !keys.contains("lock:order:40"));
 
@@ -424,15 +434,15 @@ void LockListTest::linesHoldStillAndTheSelectionFollows()
     QVERIFY(list.selectedLine() == list.line(2) && spokenText(list.line(2)).contains(u"lock:a"));
     report.problems.pop_back();
     list.refresh();
-    QVERIFY(!list.selectedLine() && !list.withheldProblem());
+    QVERIFY(!list.selectedLine() && list.withheldProblems().isEmpty());
 
     pointAt(list, lineRect(list.line(0)).center());
     report.problems.erase(report.problems.begin());
     addFirst("lock:d");
     list.refresh();
-    QCOMPARE(list.count(), 2);
+    QCOMPARE(list.count(), 3);
     QVERIFY(spokenText(list.line(0)).contains(u"lock:c") && list.line(0)->buttons({}).isEmpty());
-    QCOMPARE(list.withheldProblem()->keys, QByteArrayList { "lock:d" });
+    QVERIFY(spokenText(list.line(2)).contains(u"lock:d") && list.withheldProblems().isEmpty());
 
     pointAway(list);
     const auto isShown = [&list] {
@@ -440,6 +450,112 @@ void LockListTest::linesHoldStillAndTheSelectionFollows()
         return spokenText(list.line(0)).contains(u"lock:d");
     };
     QTRY_VERIFY_WITH_TIMEOUT(isShown(), listPatience);
+}
+
+void LockListTest::newProblemsAreInSightUnderARestingPointer()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    const QPoint pointer = cellCenter(*ui.view, 4);
+    pointAt(*ui.view, pointer);
+    const QMap<QByteArray, int> before = ui.places();
+    for (const char* key : { "mail:lock", "report:lock", "backup:lock" }) {
+        LockRecord lock;
+        lock.key = key;
+        lock.token = "7f9c2ba4e88f827d-" + lock.key;
+        lock.firstSeen = lock.acquiredAt = steadyNow() - 1h * (ui.fake->lockCount() + 3);
+        ui.fake->putRecord(lock);
+    }
+
+    const auto* message = ui.view->findChild<MessageStrip*>(u"withheldProblems"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(message->text().contains(u"New problems: 3"), qPrintable(message->text()), listPatience);
+    for (const auto* key : { u"mail:lock", u"report:lock", u"backup:lock" })
+        QVERIFY2(visibleText(*message).contains(QStringView(key)), qPrintable(visibleText(*message)));
+    QVERIFY(!message->geometry().contains(ui.view->viewport()->mapTo(ui.view, pointer)));
+    for (auto place = before.cbegin(); place != before.cend(); ++place)
+        QCOMPARE(ui.places().value(place.key()), place.value());
+    ui.keepPictures(u"list-new-problems"_s);
+
+    pointAway(*ui.view);
+    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(ui.window)->count(), 6, listPatience);
+    QVERIFY(message->isHidden());
+}
+
+void LockListTest::longLeadsWrap()
+{
+    ProblemReport report;
+    const QByteArray key = QByteArray("lock:tenant-with-a-long-name:").repeated(3);
+    report.groups.append({ .pattern = key, .glob = key, .result = GroupResult::Unverified });
+    const LockTableModel table;
+    const LockTrends trends;
+    ProblemList list(report, table, trends, nullptr);
+    const int line = ProblemLine::heightFor(list.fontMetrics());
+    list.resize(2000, 200);
+    list.refresh();
+    QCOMPARE(list.sizeHint().height(), line);
+
+    list.resize(600, 200);
+    QTRY_VERIFY(list.sizeHint().height() > line);
+    QTRY_COMPARE(lineRect(list.line(0)).height(), list.sizeHint().height());
+    keepPicture(list, u"list-long-lead"_s);
+}
+
+void LockListTest::holdersAreReadableBesideTheDetails()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.click(u"lock:order:10"_s);
+    QTRY_VERIFY(ui.window.details()->isVisible() && ui.view->width() < 1000);
+    const int room = ui.view->columnWidth(int(LockColumn::Owner)) - 2 * LockCellDelegate::margin;
+    QVERIFY2(ui.view->fontMetrics().horizontalAdvance(u"pricing-worker-9:4123"_s) <= room,
+        qPrintable(QString::number(room)));
+
+    const auto shortened = [](qsizetype length) {
+        return shortenedHolder(u"mailer (10.0.0.5:40312) · web-12 · pid 4123 · thread 7"_s, { 0, 4, 30 },
+            [length](const QString& text) { return text.size() <= length; });
+    };
+    QCOMPARE(shortened(40), u"mailer · web-12 · pid 4123 · thread 7"_s);
+    QCOMPARE(shortened(24), u"mailer · web-12:4123 …"_s);
+    QCOMPARE(shortened(12), u"mailer …"_s);
+    QCOMPARE(shortened(6), u"mailer"_s);
+}
+
+void LockListTest::aHolderHasARateAndATimeline()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    groupList(ui.window, ListGrouping::Holder);
+    ui.fake->put("lock:mail:1", "mail-2:77:0badcafe", 1h);
+    const auto status = [&ui](const QString& name) { return ui.cell(ui.rowOf(name), LockColumn::State); };
+    QTRY_VERIFY2_WITH_TIMEOUT(status(u"mail-2:77"_s).contains(u'/'), qPrintable(status(u"mail-2:77"_s)), listPatience);
+    QCOMPARE(status(u"render-3:4121"_s), u"30 held"_s);
+
+    const ListGroup idle { ListGroup::Kind::Holder, "process/render-3:4121" };
+    const ActivityTrend* activity = ui.model->groupRows().activityOf(idle);
+    QVERIFY(activity && activity->seconds().back().isHeld);
+    ui.keepPictures(u"list-holder-rates"_s);
+}
+
+void LockListTest::enterInAnEmptySearchFocusesTheList()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    QWidget* search = ui.window.filterBar()->searchBox();
+    search->setFocus();
+    QTest::keyClick(search, Qt::Key_Return);
+    QCOMPARE(ui.shell.focusWidget(), ui.view);
+}
+
+void LockListTest::tooManyLocksLeaveNoSelection()
+{
+    const WindowFixture ui({ .locks = 10'001 });
+    LockTableView* view = ui.window.view();
+    QTRY_COMPARE_WITH_TIMEOUT(ui.window.model()->liveRowCount(), 10'001, listPatience);
+    view->selectRow(0);
+    QVERIFY(view->hasLiveSelection());
+    view->selectAll();
+    QVERIFY(!view->hasLiveSelection());
+    QVERIFY(visibleText(ui.window).contains(u"The locks were not selected"));
 }
 
 void LockListTest::theMenuHasEachActionOnce()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "locktable/periodpicker.h"
+#include "monitor/periodpicker.h"
 
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
@@ -38,7 +38,7 @@ bool PeriodPicker::eventFilter(QObject* watched, QEvent* event)
 
     if (type == QEvent::MouseButtonPress) {
         const ListSection* section = m_model.rows().groupAt(m_view.rowAt(point.y()));
-        const bool isOnLane = section && m_model.groupRows().trendOf(section->group)
+        const bool isOnLane = section && m_model.groupRows().activityOf(section->group)
             && groupLaneRect(m_view.viewport()->rect()).contains(point);
         const bool startsDrag = isOnLane && mouse->button() == Qt::LeftButton && mouse->modifiers() == Qt::NoModifier;
         m_fromX = startsDrag ? std::optional(point.x()) : std::nullopt;
