@@ -38,11 +38,15 @@ void paintGroupArrow(QPainter& painter, const QRect& area, bool isExpanded, cons
 }
 
 /// The header belongs to the columns, so the axis is repeated in the rows, often enough for one to be on screen.
-bool showsTimeAxis(const ListSections& sections, const ListSection& section)
+bool showsTimeAxis(const ListSections& sections, const GroupRows& groups, const ListSection& section)
 {
     constexpr qsizetype rowsPerAxis = 10;
     const qsizetype index = &section - sections.sections().constData();
-    return index % rowsPerAxis == 0 || sections.sections().at(index - 1).isExpanded;
+    if (index % rowsPerAxis == 0)
+        return true;
+
+    const ListSection& above = sections.sections().at(index - 1);
+    return above.isExpanded || !groups.activityOf(above.group);
 }
 
 /// Labels both ends of the lane. Returns the left edge of the first label.
@@ -90,7 +94,7 @@ void paintGroupRow(QPainter& painter, const QRect& rect, const LockTableModel& m
 
     if (const ActivityTrend* activity = groups.activityOf(section.group); activity && !lane.isEmpty()) {
         paintGroupLane(painter, lane, groups, *activity, trend != nullptr);
-        if (showsTimeAxis(model.rows().sections(), section))
+        if (showsTimeAxis(model.rows().sections(), groups, section))
             statusRight = paintTimeAxis(painter, lane, groups.trends()->span(), color(colors.muted)) - wideRowMargin;
     }
 

@@ -48,7 +48,7 @@ QString uncheckedText(ReleaseRisk risk)
     case ReleaseRisk::LiveHolder:
         return ReleaseListModel::tr("skipped: live holder");
     case ReleaseRisk::ConnectedName:
-        return ReleaseListModel::tr("skipped: its client name is connected");
+        return ReleaseListModel::tr("skipped: may be connected");
     case ReleaseRisk::Leader:
         return ReleaseListModel::tr("skipped: leader");
     case ReleaseRisk::PossibleLock:
