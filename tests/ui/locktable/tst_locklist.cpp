@@ -133,7 +133,6 @@ private Q_SLOTS:
     void holdersAreReadableBesideTheDetails();
     void aHolderHasARateAndATimeline();
     void enterInAnEmptySearchFocusesTheList();
-    void tooManyLocksLeaveNoSelection();
     void theMenuHasEachActionOnce();
     void myLocksLeaveTheDetailsTheirHeight();
     void groupingAndColumnsAreRemembered();
@@ -544,18 +543,6 @@ void LockListTest::enterInAnEmptySearchFocusesTheList()
     search->setFocus();
     QTest::keyClick(search, Qt::Key_Return);
     QCOMPARE(ui.shell.focusWidget(), ui.view);
-}
-
-void LockListTest::tooManyLocksLeaveNoSelection()
-{
-    const WindowFixture ui({ .locks = 10'001 });
-    LockTableView* view = ui.window.view();
-    QTRY_COMPARE_WITH_TIMEOUT(ui.window.model()->liveRowCount(), 10'001, listPatience);
-    view->selectRow(0);
-    QVERIFY(view->hasLiveSelection());
-    view->selectAll();
-    QVERIFY(!view->hasLiveSelection());
-    QVERIFY(visibleText(ui.window).contains(u"The locks were not selected"));
 }
 
 void LockListTest::theMenuHasEachActionOnce()

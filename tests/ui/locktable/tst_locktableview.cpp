@@ -656,6 +656,7 @@ void TestLockTableView::selectAllHasALimit()
     m_model->apply(std::move(delta));
     QTRY_COMPARE(m_model->rowCount(), 20000);
     QSignalSpy refused(m_view.get(), &LockTableView::selectionRefused);
+    m_view->selectRow(5); // Del must not act on this lock after the refusal
     m_view->selectAll();
     QVERIFY(m_view->selectedLocks().isEmpty());
     QCOMPARE(refused.size(), 1);
