@@ -74,7 +74,8 @@ bool countsLocks(AlertCondition condition)
 bool isToldByRecord(AlertCondition condition)
 {
     return !countsLocks(condition) && condition != AlertCondition::FenceBack && condition != AlertCondition::Lost
-        && condition != AlertCondition::LeaseExpired;
+        && condition != AlertCondition::LeaseExpired && condition != AlertCondition::Failing
+        && condition != AlertCondition::TraceFinding;
 }
 
 std::optional<SuspicionKind> suspicionOf(AlertCondition condition)

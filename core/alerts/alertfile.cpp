@@ -124,6 +124,7 @@ AlertFileContents AlertFileParser::parse(const QByteArray& text)
     }
     endSection();
     sortByLine(m_contents.faults);
+    sortByLine(m_contents.doubts);
     return std::move(m_contents);
 }
 
@@ -175,7 +176,9 @@ void AlertFileParser::beginSection(const QString& line)
 /// filter or another condition, and keeps its meaning: it replaces the shipped rule instead of inheriting from it.
 void AlertFileParser::keepOwnRuleOfLaterName()
 {
-    const bool isLaterName = m_rule.name == alertConditionName(AlertCondition::NoTtl)
+    const bool isLatestName = m_rule.name == alertConditionName(AlertCondition::Failing)
+        || m_rule.name == alertConditionName(AlertCondition::TraceFinding);
+    const bool isLaterName = isLatestName || m_rule.name == alertConditionName(AlertCondition::NoTtl)
         || m_rule.name == alertConditionName(AlertCondition::LeaseExpired)
         || m_rule.name == alertConditionName(AlertCondition::Polled)
         || m_rule.name == alertConditionName(AlertCondition::Deadlock)
@@ -183,6 +186,10 @@ void AlertFileParser::keepOwnRuleOfLaterName()
     const auto has = [this](const char* key) { return m_seen.contains(QString::fromLatin1(key)); };
     if (!isLaterName || (has("condition") ? m_rule.name == alertConditionName(m_rule.condition) : !has("filter")))
         return;
+    if (isLatestName) {
+        m_contents.doubts.append({ m_sectionLine,
+            AlertText::tr("this rule replaces the default rule '%1'; rename it to use both").arg(m_rule.name) });
+    }
     const AlertRule defaults;
     m_rule.isShipped = false;
     m_rule.condition = has("condition") ? m_rule.condition : defaults.condition;
@@ -213,6 +220,9 @@ void AlertFileParser::endSection()
         return;
     if (!m_saysSomething)
         return fault(AlertText::tr("this rule has neither 'filter' nor 'condition'"), m_sectionLine);
+    if (m_rule.condition == AlertCondition::Failing && !m_rule.filterText.isEmpty())
+        return fault(
+            AlertText::tr("the condition 'failing' is about the server, and accepts no filter"), m_sectionLine);
     const auto same = std::find_if(m_contents.rules.begin(), m_contents.rules.end(),
         [this](const AlertRule& rule) { return rule.name == m_rule.name; });
     if (same != m_contents.rules.end())
@@ -420,7 +430,8 @@ QByteArray alertFileTemplate()
 #for = 30s
 
 # Change or disable a default rule by using its name: holder-gone, lost, fence-back,
-# renewals-missed, waiters, held-long, no-ttl, lease-expired, polled, deadlock or blocking.
+# renewals-missed, waiters, held-long, no-ttl, lease-expired, polled, deadlock, blocking,
+# failing or trace-finding.
 
 #[rule waiters]
 #condition = waiters 50

@@ -3,6 +3,7 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/noticetext.h"
+#include "families/lockrole.h"
 
 #include <QCryptographicHash>
 
@@ -34,6 +35,13 @@ bool isAnnouncedIn(const AlertGroup& group, const AlertSubject& subject)
 {
     return std::ranges::any_of(subject.findings,
         [&group](const AlertFinding& finding) { return finding.group == &group && finding.isAnnounced; });
+}
+
+/// Whether this is a default rule whose problems belong to a lock group instead of a hold.
+bool reportsLockGroups(const AlertRule& rule)
+{
+    return rule.isShipped
+        && (rule.condition == AlertCondition::LeaseExpired || rule.condition == AlertCondition::TraceFinding);
 }
 
 } // namespace
@@ -75,10 +83,33 @@ AlertGroup* AlertGrouper::toldLately(
     return cause.kind != AlertCause::Kind::Server && !subject.isRule() && isRecent(crowd) ? crowd : nullptr;
 }
 
+/// The expiries of a lock group are one problem, whoever held the locks, and a trace may see the same expiries or the
+/// same loss. Returns the alert in which a default rule already reports this finding's problem; null if there is none.
+AlertGroup* AlertGrouper::alertOfSameFault(const AlertSubject& subject, const AlertFinding& finding)
+{
+    const AlertRule& rule = m_rules[finding.rule];
+    if (!reportsLockGroups(rule))
+        return nullptr;
+
+    for (const AlertFinding& other : subject.findings) {
+        const AlertRule& by = m_rules[other.rule];
+        if (rule.condition == AlertCondition::TraceFinding && by.isShipped && by.condition == AlertCondition::Lost)
+            return other.group;
+    }
+
+    const std::pair lockGroup(subject.database, groupPatternOf(subject.key));
+    const auto found = std::ranges::find_if(m_groups, [&lockGroup](const AlertGroup& group) {
+        return !group.members.empty() && group.lockGroups.contains(lockGroup);
+    });
+    return found == m_groups.end() ? nullptr : &*found;
+}
+
 void AlertGrouper::join(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)
 {
     const AlertCause cause = causeOf(subject, finding, moment);
-    AlertGroup* group = finding.isReady ? toldLately(subject, cause, moment) : nullptr;
+    AlertGroup* group = alertOfSameFault(subject, finding);
+    if (!group && finding.isReady)
+        group = toldLately(subject, cause, moment);
     if (!group)
         group = m_pending.value(cause);
     enter(group ? *group : newGroup(cause, moment), subject, finding, moment);
@@ -88,6 +119,8 @@ void AlertGrouper::enter(AlertGroup& group, AlertSubject& subject, AlertFinding&
 {
     finding.group = &group;
     group.members.insert(&subject);
+    if (reportsLockGroups(m_rules[finding.rule]))
+        group.lockGroups.insert({ subject.database, groupPatternOf(subject.key) });
     group.isChanged = true;
     if (finding.isReady)
         countReady(finding, moment);

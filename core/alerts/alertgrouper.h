@@ -65,6 +65,7 @@ private:
     [[nodiscard]] AlertGroup* toldLately(
         const AlertSubject& subject, const AlertCause& cause, const AlertMoment& moment) const;
     [[nodiscard]] AlertGroup* alertOfSameHold(const AlertSubject& subject, const AlertFinding& finding) const;
+    [[nodiscard]] AlertGroup* alertOfSameFault(const AlertSubject& subject, const AlertFinding& finding);
     void enter(AlertGroup& group, AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment);
     void countReady(const AlertFinding& finding, const AlertMoment& moment);
     void gatherCrowd(const AlertMoment& moment);

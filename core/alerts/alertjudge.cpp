@@ -5,6 +5,7 @@
 #include "alerts/alertmemory.h"
 #include "alerts/alertremarks.h"
 #include "alerts/leadervacancy.h"
+#include "alerts/problems/criticalproblems.h"
 #include "alerts/unobservedevidence.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"
@@ -31,7 +32,7 @@ AlertJudge::AlertJudge(const AlertSetting& setting)
     : m_setting(setting)
     , m_visibility(setting.server)
     , m_visibilityAlerts(setting)
-    , m_incidents(setting)
+    , m_fencing(setting)
     , m_grouper(setting)
 {
     setRules(shippedAlertRules(), {});
@@ -384,21 +385,28 @@ void AlertJudge::countFor(qsizetype rule, const AlertMoment& moment)
     if (blindness())
         return;
     const AlertRule& by = m_rules[rule];
-    const QByteArray name = by.name.toUtf8();
     qint64 count = 0;
     m_locks.each(
         [&](const SharedLock& lock) { count += !isPossible(*lock) && by.filter.accepts(*lock, moment.now) ? 1 : 0; });
     const bool holds = by.condition == AlertCondition::MoreThan ? count > by.number : count < by.number;
-    AlertSubject* subject = m_subjects.find(AlertSubject::countingDatabase, name);
-    if (!subject && !holds)
-        return;
-    if (!subject)
-        subject = &m_subjects.findOrAdd(AlertSubject::countingDatabase, name);
-    regainSight(*subject, moment);
-    subject->count = count;
-    subject->isLive = true;
-    follow(*subject, rule, holds, false, moment);
-    m_subjects.dropIfIdle(*subject);
+    followRule(rule, holds, count, moment);
+}
+
+AlertFinding* AlertJudge::followRule(qsizetype rule, bool holds, qint64 lockCount, const AlertMoment& moment)
+{
+    const QByteArray name = m_rules[rule].name.toUtf8();
+    if (!holds && !m_subjects.contains(AlertSubject::countingDatabase, name))
+        return nullptr;
+
+    AlertSubject& subject = m_subjects.findOrAdd(AlertSubject::countingDatabase, name);
+    regainSight(subject, moment);
+    subject.count = lockCount;
+    subject.isLive = true;
+    follow(subject, rule, holds, false, moment);
+
+    AlertFinding* finding = subject.find(rule);
+    m_subjects.dropIfIdle(subject);
+    return finding;
 }
 
 /// True where nothing is left to tell of it.
@@ -493,8 +501,9 @@ void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
     }
     if (isLoss(event))
         m_grouper.upheavals().noteLoss(event, m_locks.status().nodeName(event.node), moment);
-    for (const LockIncident& incident : m_incidents.take(event, m_locks, moment))
-        addIncident(incident, moment);
+    m_selection.take(event, m_locks, moment);
+    if (const std::optional<LockIncident> incident = m_fencing.take(event, m_locks, moment))
+        addIncident(*incident, moment);
 }
 
 void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& moment)
@@ -505,10 +514,20 @@ void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& mo
         const bool isTooFew = incident.condition == AlertCondition::LeaseExpired && incident.occurrences < rule.number;
         if (!rule.isOn || isTooFew || rule.condition != incident.condition || !rule.filter.accepts(*lock, moment.now))
             continue;
+
+        // The log reports a finding of a trace again and again, but only a new observation prolongs its alert.
+        const bool isRepeated = incident.condition == AlertCondition::TraceFinding;
+        const SteadyTime endsAt
+            = (isRepeated ? incident.seen.now : moment.now) + std::max<Milliseconds>(rule.keep, 1min);
+        if (endsAt <= moment.now + 1s)
+            continue;
         AlertSubject& subject = m_subjects.findOrAdd(lock->database, lock->key);
+        if (const AlertFinding* found = subject.find(i); found && isRepeated && endsAt <= found->endsAt + 1s)
+            continue;
+
         if (!subject.lock)
             subject.lock = lock;
-        AlertFinding finding { i, moment.wallMs, moment.now, moment.now + std::max<Milliseconds>(rule.keep, 1min) };
+        AlertFinding finding { i, incident.seen.wallMs, moment.now, endsAt };
         finding.isReady = true;
         finding.evidence = incident.evidence;
         finding.lock = lock;
@@ -553,6 +572,24 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     m_countsChanged = m_countsChanged || delta.reset || !delta.removed.empty() || !delta.changed.empty();
     lookAt(std::min(
         nextSweep(), m_subjects.isEmpty() ? SteadyTime::max() : m_mayMissPollingUntil.value_or(SteadyTime::max())));
+    return look(moment);
+}
+
+QList<Notice> AlertJudge::take(const ProblemReport& problems, const AlertMoment& moment)
+{
+    for (const LockIncident& incident : m_selection.select(problems, m_locks)) {
+        // A loss is known before the scan that follows it is complete, but a key that is not listed yet is no finding.
+        if (incident.condition != AlertCondition::TraceFinding || (hasStatus() && !blindness()))
+            addIncident(incident, moment);
+    }
+
+    const QString refusal = refusedWritesText(problems);
+    for (qsizetype i = 0; hasStatus() && !blindness() && i < m_rules.size(); ++i) {
+        if (!m_rules[i].isOn || m_rules[i].condition != AlertCondition::Failing)
+            continue;
+        if (AlertFinding* finding = followRule(i, !refusal.isEmpty(), 0, moment); finding && !refusal.isEmpty())
+            finding->evidence = refusal;
+    }
     return look(moment);
 }
 

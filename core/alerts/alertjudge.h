@@ -3,7 +3,7 @@
 
 #include "alerts/alertgrouper.h"
 #include "alerts/firingalerts.h"
-#include "alerts/lockincidents.h"
+#include "alerts/problems/problemselection.h"
 #include "alerts/visibilityalerts.h"
 
 #include <QJsonObject>
@@ -29,6 +29,9 @@ public:
     /// Every delta of one watch, in their order. Answers what has to be told now: each notice once when it fires, again
     /// if it becomes graver or locks join it, and once when it is resolved.
     [[nodiscard]] QList<Notice> take(const LockDelta& delta, const AlertMoment& moment);
+    /// The same for the latest report of that watch's problem log, about once a second. The conditions `lost`,
+    /// `lease-expired`, `failing` and `trace-finding` select from these reports, and never hold without them.
+    [[nodiscard]] QList<Notice> take(const ProblemReport& problems, const AlertMoment& moment);
     /// The same where only time has passed; worth calling at nextLook().
     [[nodiscard]] QList<Notice> look(const AlertMoment& moment);
     [[nodiscard]] SteadyTime nextLook() const { return std::max(m_nextLook, m_mayAdvanceAt); } ///< max(): never
@@ -84,6 +87,8 @@ private:
     [[nodiscard]] bool isExplained(const AlertSubject& subject) const;
     [[nodiscard]] bool isPolledRuleActive(const AlertSubject& subject) const;
     void countFor(qsizetype rule, const AlertMoment& moment);
+    /// For a rule that is about no single lock. Returns its finding, or null.
+    AlertFinding* followRule(qsizetype rule, bool holds, qint64 lockCount, const AlertMoment& moment);
     void advance(const AlertMoment& moment);
     [[nodiscard]] bool advance(AlertSubject& subject, const AlertMoment& moment);
     void lookAt(SteadyTime time) { m_nextLook = std::min(m_nextLook, time); }
@@ -102,7 +107,8 @@ private:
     AlertSubjects m_subjects;
     ServerVisibility m_visibility;
     VisibilityAlerts m_visibilityAlerts;
-    LockIncidents m_incidents;
+    FencingCheck m_fencing;
+    ProblemSelection m_selection;
     AlertGrouper m_grouper;
     SteadyTime m_eventsDroppedUntil = SteadyTime::min(); // how long the remarks mention that events were dropped
     std::optional<SteadyTime> m_mayMissPollingUntil; // max(): the server hides polling at present

@@ -216,6 +216,18 @@ void AlertKeeper::take(const LockDelta& delta)
     plan();
 }
 
+void AlertKeeper::take(const ProblemReport& problems)
+{
+    // See lookIfDue(): a stopped process must not fire by what it knew before.
+    const bool wasStopped = steadyNow() - m_lookDueAt > stoppedLookLateness;
+    const bool awaitsWatch = m_look.intervalAsDuration() == lookDelayAfterStop;
+    if (m_look.isActive() && (wasStopped || awaitsWatch))
+        return;
+
+    tell(m_judge.take(problems, moment()));
+    plan();
+}
+
 void AlertKeeper::look()
 {
     tell(m_judge.look(moment()));

@@ -34,6 +34,8 @@ public:
 
     /// Every delta of the watch, in their order.
     void take(const LockDelta& delta);
+    /// The latest report of the watch's problem log, about once a second.
+    void take(const ProblemReport& problems);
 
     [[nodiscard]] const AlertJudge& judge() const { return m_judge; }
     [[nodiscard]] QList<Notice> notices() const { return m_judge.notices(moment()); }

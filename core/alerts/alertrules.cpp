@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertrules.h"
 
+#include "alerts/problems/criticalproblems.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -14,7 +16,8 @@ using namespace std::chrono_literals;
 
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
-    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock", "blocking" };
+    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock", "blocking", "failing",
+    "trace-finding" };
 static_assert(conditionNames.size() == size_t(alertConditionCount));
 
 AlertRule shippedRule(const char* name, const char* about, AlertCondition condition, qint64 number = 0)
@@ -26,6 +29,25 @@ AlertRule shippedRule(const char* name, const char* about, AlertCondition condit
     rule.number = number;
     rule.isShipped = true;
     return rule;
+}
+
+/// The rules for the critical problems that are not about a hold in the table.
+QList<AlertRule> shippedProblemRules()
+{
+    AlertRule failing = shippedRule("failing",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "cannot be acquired, because the server refuses writes"),
+        AlertCondition::Failing);
+    // A new master refuses writes until its replicas connect, and a full server accepts a few now and then.
+    failing.wait = 15s;
+    failing.keep = 1min;
+    failing.severity = AlertSeverity::Critical;
+
+    AlertRule traced = shippedRule("trace-finding",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a critical problem that only a trace can detect"),
+        AlertCondition::TraceFinding);
+    traced.keep = eventAlertKeep;
+    traced.severity = AlertSeverity::Critical;
+    return { failing, traced };
 }
 
 } // namespace
@@ -66,7 +88,7 @@ QList<AlertRule> shippedAlertRules()
     AlertRule lost = shippedRule("lost",
         QT_TRANSLATE_NOOP("lockscope::Alerts", "was lost in a restart, failover, flush or eviction"),
         AlertCondition::Lost);
-    lost.keep = 10min;
+    lost.keep = eventAlertKeep;
     lost.severity = AlertSeverity::Critical;
     rules += lost;
     AlertRule fence = shippedRule("fence-back",
@@ -115,7 +137,7 @@ QList<AlertRule> shippedAlertRules()
         AlertCondition::Blocking);
     blocking.wait = 2min;
     rules += blocking;
-    return rules;
+    return rules + shippedProblemRules();
 }
 
 } // namespace lockscope

@@ -23,10 +23,12 @@ enum class AlertCondition : quint8 {
     Polled, ///< other clients keep accessing it, and its holder does not change
     Deadlock, ///< a trace has found it in a deadlock
     Blocking, ///< its verdict is a `blocking` or `abandoned` warning that no earlier condition covers
+    Failing, ///< the server refuses writes; this is not about a lock
+    TraceFinding, ///< a trace has found a critical problem of it that no other condition covers
 };
-inline constexpr int alertConditionCount = int(AlertCondition::Blocking) + 1;
+inline constexpr int alertConditionCount = int(AlertCondition::TraceFinding) + 1;
 /// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`,
-/// `no-ttl`, `lease-expired`, `polled`, `deadlock`, `blocking`.
+/// `no-ttl`, `lease-expired`, `polled`, `deadlock`, `blocking`, `failing`, `trace-finding`.
 [[nodiscard]] QLatin1StringView alertConditionName(AlertCondition condition);
 
 struct AlertRule {
@@ -77,7 +79,7 @@ struct AlertFileContents {
 };
 
 inline constexpr qsizetype maximumAlertFileBytes = 1024 * 1024;
-inline constexpr int maximumAlertRules = 205; ///< the shipped ones included
+inline constexpr int maximumAlertRules = 207; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();

@@ -4,6 +4,7 @@
 #include "alerts/alertrules.h"
 
 #include <QHash>
+#include <QSet>
 
 #include <unordered_map>
 #include <unordered_set>
@@ -32,7 +33,7 @@ struct AlertFinding {
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };
 
-/// A lock about which there is something to tell, or a rule that counts locks.
+/// A lock about which there is something to tell, or a rule that counts locks or is about the server.
 struct AlertSubject {
     qint32 database = 0; ///< countingDatabase: `key` is the name of a rule
     QByteArray key;
@@ -126,6 +127,8 @@ struct AlertGroup {
     SteadyTime endedAt {}; ///< Resolved: when
     std::unordered_set<AlertSubject*> members {}; ///< each has findings in it
     size_t ready = 0; ///< findings
+    /// The databases and lock groups that the default rules `lease-expired` and `trace-finding` have reported in it.
+    QSet<std::pair<qint32, QByteArray>> lockGroups {};
     bool isChanged = false; ///< since it was last reviewed
     Notice last {}; ///< as it was last put into words; its id, times and state are the group's own
     size_t lastMembers = 0; ///< that it speaks of

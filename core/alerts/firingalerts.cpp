@@ -7,26 +7,31 @@ namespace lockscope {
 
 namespace {
 
-FiringAlert::Claim claimOfCondition(AlertCondition condition)
+/// See FiringAlert::label. `lock` may be null.
+Rule incidentLabelOf(AlertCondition condition, const SharedLock& lock)
 {
-    using Claim = FiringAlert::Claim;
+    // The lock of a live holder is never called abandoned.
+    const auto isAlive = [&lock] { return lock && assess(*lock).liveness == Liveness::Alive; };
     switch (condition) {
     case AlertCondition::HeldLong:
-        return Claim::HeldLong;
+        return isAlive() ? Rule::NoHandover : Rule::LongerThanPeers;
     case AlertCondition::NoTtl:
-        return Claim::NoTtl;
+        return isAlive() ? Rule::NoHandover : Rule::NoTtl;
     case AlertCondition::HolderGone:
-        return Claim::HolderGone;
+        return Rule::HolderGone;
     case AlertCondition::RenewalsMissed:
-        return Claim::NotRenewed;
+        return Rule::RenewalsStopped;
     case AlertCondition::LeaseExpired:
-        return Claim::Expires;
+        return Rule::RepeatedExpiry;
     case AlertCondition::Lost:
-        return Claim::Lost;
+        return Rule::DroppedByServer;
     case AlertCondition::FenceBack:
-        return Claim::FenceBack;
+    case AlertCondition::TraceFinding:
+        return Rule::Misuse;
+    case AlertCondition::Failing:
+        return Rule::WritesRefused;
     default:
-        return Claim::Stuck;
+        return Rule::NoHandover;
     }
 }
 
@@ -45,11 +50,13 @@ QList<FiringAlert> firingAlertsOf(const AlertSubjects& subjects, const QList<Ale
     QList<FiringAlert> alerts;
     for (const auto& [name, subject] : subjects) {
         for (const AlertFinding& finding : subject.findings) {
-            if (!finding.isReady || !finding.lock || !subject.canTell(finding))
-                continue;
             const AlertRule& rule = rules[finding.rule];
-            alerts.append({ rule.name, claimOfCondition(rule.condition), problemSeverityOf(rule.severity), finding.lock,
-                finding.sinceMs, finding.isOver() || finding.endedHoldMs || !isToldByRecord(rule.condition) });
+            const bool hasSubject = finding.lock || rule.condition == AlertCondition::Failing;
+            if (!finding.isReady || !hasSubject || !subject.canTell(finding))
+                continue;
+            alerts.append({ rule.name, incidentLabelOf(rule.condition, finding.lock), problemSeverityOf(rule.severity),
+                finding.lock, finding.sinceMs,
+                finding.isOver() || finding.endedHoldMs || !isToldByRecord(rule.condition) });
         }
         if (alerts.size() >= mostFiringAlerts)
             break;

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "alerts/alertsubject.h"
-#include "locks/evidence/firingalert.h"
+#include "recording/problems/firingalert.h"
 
 namespace lockscope {
 
-/// The findings about single locks that have fired and can be evaluated, at most 2,000. Pure function.
+/// The findings about single locks or the server that have fired and can be evaluated, at most 2,000. Pure function.
 [[nodiscard]] QList<FiringAlert> firingAlertsOf(const AlertSubjects& subjects, const QList<AlertRule>& rules);
 
 } // namespace lockscope

@@ -2,7 +2,6 @@
 #include "alerts/lockincidents.h"
 
 #include "alerts/alerttext.h"
-#include "assessment/assessmenttext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "locks/holdend.h"
@@ -32,19 +31,6 @@ LockRecord recordOf(const LockEvent& event, const AlertMoment& moment)
     return record;
 }
 
-void addIncident(std::vector<LockIncident>& incidents, LockIncident incident, const LockEvent& event,
-    const LockMirror& locks, const AlertMoment& moment)
-{
-    const SharedLock* known = locks.find(event.id);
-    const bool isSame = known && (*known)->hasToken == event.hasToken && (*known)->token == event.token;
-    if (isSame && isPossible(**known))
-        return;
-    incident.lock = isSame ? *known : SharedLock(recordOf(event, moment));
-    if (incident.condition != AlertCondition::FenceBack) // the others are about a hold that has ended
-        incident.endedHoldMs = endedHoldMs(event, locks, moment);
-    incidents.push_back(std::move(incident));
-}
-
 } // namespace
 
 qint64 endedHoldMs(const LockEvent& event, const LockMirror& locks, const AlertMoment& moment)
@@ -61,41 +47,37 @@ qint64 endedHoldMs(const LockEvent& event, const LockMirror& locks, const AlertM
     return std::max<qint64>(0, lock.heldFor(end).count());
 }
 
-std::vector<LockIncident> LockIncidents::take(
-    const LockEvent& event, const LockMirror& locks, const AlertMoment& moment)
+std::optional<LockIncident> incidentOfEvent(
+    AlertCondition condition, const LockEvent& event, const LockMirror& locks, const AlertMoment& moment)
 {
-    std::vector<LockIncident> incidents;
-    if (isLoss(event)) {
-        const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
-        addIncident(
-            incidents, { .condition = AlertCondition::Lost, .evidence = lostLockText(cause) }, event, locks, moment);
-    }
-    const SharedLock* known = event.kind == LockEventKind::Expired ? locks.find(event.id) : nullptr;
-    if (const auto streak
-        = m_expiries.take(event, known ? HoldSummary::of(**known, moment.now) : HoldSummary(), moment.now)) {
-        LockEvent expired = event;
-        if (streak->evidence == ExpiryEvidence::Contended) { // the event is about the next holder
-            expired.id = {};
-            expired.token.clear();
-            expired.hasToken = false;
-        }
-        addIncident(incidents,
-            { .condition = AlertCondition::LeaseExpired,
-                .evidence = expiryStreakText(*streak, event.family) + u' '
-                    + AlertText::tr(
-                        "If the holder was still working, increase the TTL or renew the lock earlier. If the key is a "
-                        "rate limiter that is meant to expire, exclude it with a filter in this rule."),
-                .occurrences = streak->expiries },
-            expired, locks, moment);
-    }
-    const bool isHeld = event.kind == LockEventKind::Found || event.kind == LockEventKind::Acquired
-        || event.kind == LockEventKind::HolderChanged;
-    if (const QString evidence = isHeld && event.hasToken ? checkFence(event) : QString(); !evidence.isEmpty())
-        addIncident(incidents, { .condition = AlertCondition::FenceBack, .evidence = evidence }, event, locks, moment);
-    return incidents;
+    const SharedLock* known = locks.find(event.id);
+    const bool isSame = known && (*known)->hasToken == event.hasToken && (*known)->token == event.token;
+    if (isSame && isPossible(**known))
+        return {};
+
+    LockIncident incident { .condition = condition, .seen = moment };
+    incident.lock = isSame ? *known : SharedLock(recordOf(event, moment));
+    if (condition != AlertCondition::FenceBack) // the others are about a hold that has ended
+        incident.endedHoldMs = endedHoldMs(event, locks, moment);
+    return incident;
 }
 
-QString LockIncidents::checkFence(const LockEvent& event)
+std::optional<LockIncident> FencingCheck::take(
+    const LockEvent& event, const LockMirror& locks, const AlertMoment& moment)
+{
+    const bool isHeld = event.kind == LockEventKind::Found || event.kind == LockEventKind::Acquired
+        || event.kind == LockEventKind::HolderChanged;
+    const QString evidence = isHeld && event.hasToken ? checkFence(event) : QString();
+    if (evidence.isEmpty())
+        return {};
+
+    std::optional<LockIncident> incident = incidentOfEvent(AlertCondition::FenceBack, event, locks, moment);
+    if (incident)
+        incident->evidence = evidence;
+    return incident;
+}
+
+QString FencingCheck::checkFence(const LockEvent& event)
 {
     const std::optional<qint64> number = m_fenceOf(event.token);
     if (!number)

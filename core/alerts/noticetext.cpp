@@ -60,6 +60,9 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 appears to be stuck"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks appear to be stuck") },
+    { nullptr, nullptr }, // see writeServerFailure()
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "a trace found a critical problem with %1"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "a trace found a critical problem with %1 locks") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 /// For AlertCondition::Polled, once a trace has confirmed the waiters.
@@ -113,6 +116,7 @@ private:
     void chooseLocks();
     void chooseHolder();
     void writeCause();
+    void writeServerFailure();
     void writeCommands();
     void writeRelease();
     [[nodiscard]] NoticedLock lockOf(const NoticedTrouble& trouble) const;
@@ -311,6 +315,14 @@ void NoticeWriter::writeCause()
             = displayText(m_notice.locks.first().key, longestNoticedKey) + QStringLiteral(": ") + m_notice.evidence;
 }
 
+void NoticeWriter::writeServerFailure()
+{
+    m_notice.cause = AlertText::tr("the server refuses writes, so locks cannot be acquired or renewed");
+    m_notice.evidence = m_troubles.front().finding->evidence;
+    m_notice.diagnose = command(SuggestedCommand("diagnose").inScope());
+    m_notice.look = command(SuggestedCommand("doctor"));
+}
+
 QString NoticeWriter::command(const SuggestedCommand& suggested) const
 {
     return suggested.text(m_setting.target.orNode(m_status.nodeName(0)));
@@ -348,6 +360,9 @@ void NoticeWriter::writeCommands()
     SuggestedCommand diagnose("diagnose");
     m_notice.diagnose
         = command((m_notice.keyCount > 1 ? diagnose.inScope() : diagnose.key(worst.key)).database(worst.database));
+    // The finding says what to fix, and the alert knows no hold to release.
+    if (m_rules[finding.rule].condition == AlertCondition::TraceFinding)
+        return;
     if (rules::isTakenOver(*finding.lock)) {
         m_notice.evidence
             += u' ' + AlertText::tr("An operator has taken this lock over. Ask that operator before you change it.");
@@ -408,8 +423,12 @@ Notice NoticeWriter::write()
     chooseRule();
     chooseLocks();
     chooseHolder();
-    writeCause();
-    writeCommands();
+    if (leading().condition == AlertCondition::Failing) {
+        writeServerFailure();
+    } else {
+        writeCause();
+        writeCommands();
+    }
     return m_notice;
 }
 

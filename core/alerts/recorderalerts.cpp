@@ -21,6 +21,8 @@ const Notice* coveringAlert(const Notice& own, const QList<Notice>& shared)
         if (other.state == NoticeState::CannotTell || alertRankOf(other) > alertRankOf(own)
             || (other.state == NoticeState::Resolved && own.state != NoticeState::Resolved))
             return false;
+        if (own.locks.isEmpty())
+            return other.locks.isEmpty() && other.rule == own.rule;
         const auto common = std::ranges::count_if(own.locks, [&other](const NoticedLock& lock) {
             return std::ranges::any_of(other.locks,
                 [&lock](const NoticedLock& same) { return same.key == lock.key && same.database == lock.database; });

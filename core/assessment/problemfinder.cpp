@@ -695,6 +695,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
             rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));
     addProblemFamilies(diagnosis.problems, m_account, trace, m_memory.get());
     std::ranges::sort(diagnosis.problems, isWorseProblem);
+    diagnosis.expiryStreaks = rules::expiryStreaks(m_account, trace, diagnosis.problems, now.wallMs);
     diagnosis.coverage = coverageOf(m_status);
     diagnosis.coverage.merge(traceCoverageOf(trace));
     addOwnLimits(diagnosis.coverage);

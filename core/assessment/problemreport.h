@@ -34,7 +34,6 @@ struct PeriodValues {
     bool mayBeData = false; ///< RefusingKey: a diagnosis of that key would treat it as a lock
     qint64 burstMs = 0; ///< RepeatedRun
     QStringList alerts {}; ///< the names of the alert rules that a recorder saw firing for it
-    bool isAlertOnly = false; ///< no rule of a diagnosis agrees; only a custom alert stands for the entry
     ExpiryRecord expiries {}; ///< of the group of a short lease, if a watch has seen it expire
     qint64 lastSeenMs = 0; ///< of a remembered problem, or the latest expiry after a trace; wall clock
 };

@@ -264,6 +264,12 @@ void AlertWatch::take(LockDelta delta)
     });
 }
 
+void AlertWatch::take(std::shared_ptr<const ProblemReport> problems)
+{
+    if (m_isWatching)
+        m_thread->post([problems = std::move(problems)](AlertWorker& worker) { worker.keeper().take(*problems); });
+}
+
 void AlertWatch::setRecorderAlerts(const RecorderAlerts& alerts)
 {
     if (!m_isWatching)

@@ -3,7 +3,7 @@
 
 #include "alerts/alertkeeper.h"
 #include "alerts/recorderalerts.h"
-#include "locks/evidence/firingalert.h"
+#include "recording/problems/firingalert.h"
 #include "redis/connectionuri.h"
 
 #include <memory>
@@ -28,6 +28,8 @@ public:
     void setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target = {}, bool publishes = false);
     /// Every delta of the watch, in order. Deltas are merged if the thread falls behind.
     void take(LockDelta delta);
+    /// The latest report of the watch's problem log, about once a second; not null.
+    void take(std::shared_ptr<const ProblemReport> problems);
     /// Adds a shared recorder's alerts to notices(), where they replace those that report the same problem. Its
     /// silences also apply to the window's own alerts. setServers() removes both.
     void setRecorderAlerts(const RecorderAlerts& alerts);

@@ -167,6 +167,8 @@ public:
     [[nodiscard]] virtual std::optional<RecorderStatus> recorderStatus() const { return {}; }
     /// Where the watch learns usual hold times, for the WatchSession to restore and save; null if it learns none.
     [[nodiscard]] virtual std::shared_ptr<HoldHistory> holdHistory() const { return {}; }
+    /// The latest report of the recorder's problem log, about a second old; null if there is none yet.
+    [[nodiscard]] virtual std::shared_ptr<const ProblemReport> recordedProblems() const { return {}; }
     /// All alerts that fire now, so that the recording has an incident for each. By default nothing happens.
     virtual void recordAlerts(const QList<FiringAlert>& /*alerts*/) { }
 

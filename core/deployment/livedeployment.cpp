@@ -497,6 +497,11 @@ std::optional<RecorderStatus> LiveDeployment::recorderStatus() const
 
 std::shared_ptr<HoldHistory> LiveDeployment::holdHistory() const { return d->options.watch.holds; }
 
+std::shared_ptr<const ProblemReport> LiveDeployment::recordedProblems() const
+{
+    return d->recorder ? d->recorder->problems() : nullptr;
+}
+
 void LiveDeployment::recordAlerts(const QList<FiringAlert>& alerts)
 {
     if (d->recorder)

@@ -8,6 +8,7 @@
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
+#include "deployment/problemwatch.h"
 #include "deployment/recordingplace.h"
 #include "locks/changes/lockprefetch.h"
 #include "watch/holds/holdhistory.h"
@@ -25,7 +26,7 @@ constexpr size_t mostSessionEvents = 100'000;
 constexpr Milliseconds firstHoldsSave = 2s;
 constexpr Milliseconds longestHoldsSave = 1min;
 /// An alert is sent 3 s after its rule applies, and its incident should be saved by then.
-constexpr Milliseconds alertsRecordInterval = 1s;
+constexpr Milliseconds logExchangeInterval = 1s;
 
 bool isSandboxSession(const WatchSession::Options& options)
 {
@@ -64,7 +65,7 @@ WatchSession::WatchSession(Deployment& deployment, Options options)
         if (!m_pull.isActive())
             m_pull.start();
     });
-    connect(&m_alertsRecord, &QTimer::timeout, this, &WatchSession::recordAlerts);
+    connect(&m_logExchange, &QTimer::timeout, this, &WatchSession::exchangeWithLog);
     connect(&m_holdsSave, &QTimer::timeout, this, [this] { saveHolds(true); });
 }
 
@@ -91,7 +92,7 @@ Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment,
     if (maySaveHolds && mayWrite)
         session->m_holdsSave.start(firstHoldsSave);
     if (session->m_alerts || used.windowAlerts)
-        session->m_alertsRecord.start(alertsRecordInterval);
+        session->m_logExchange.start(logExchangeInterval);
     // deltaReady is not repeated, and may have been emitted before this session existed.
     session->m_pull.start();
     return session;
@@ -144,10 +145,18 @@ void WatchSession::saveHolds(bool inBackground)
         save();
 }
 
-void WatchSession::recordAlerts()
+/// The alert rules get the latest problems, and the recording gets the alerts that fire.
+void WatchSession::exchangeWithLog()
 {
-    if (m_deployment)
-        m_deployment->recordAlerts(m_alerts ? m_alerts->judge().firing() : m_options.windowAlerts->firing());
+    if (!m_deployment)
+        return;
+
+    if (const auto problems = m_alerts ? m_deployment->recordedProblems() : nullptr)
+        m_alerts->take(*problems);
+    if (m_options.windowAlerts && m_options.windowProblems)
+        m_options.windowAlerts->take(std::make_shared<const ProblemReport>(m_options.windowProblems->diagnosis()));
+
+    m_deployment->recordAlerts(m_alerts ? m_alerts->judge().firing() : m_options.windowAlerts->firing());
 }
 
 void WatchSession::pull()

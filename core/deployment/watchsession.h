@@ -13,6 +13,7 @@ namespace lockscope {
 
 class AlertTracer;
 class AlertWatch;
+class ProblemWatch;
 struct WatchOptions;
 
 /// The one consumer of a watched deployment, in the window as in the recorder. It pulls each delta once and feeds the
@@ -30,10 +31,13 @@ public:
         /// Nothing: the session leaves the deployment's recording as it is.
         std::optional<RecordingOptions> recording {};
         bool hasMetrics = false;
-        /// Evaluates this rules file in this thread, and runs its hooks. Empty: no.
+        /// Evaluates this rules file in this thread, with the problem log of `recording`, and runs its hooks. Empty:
+        /// no.
         QString rulesFile {};
         /// Evaluates the rules in the background, without hooks. Outlives the session; may be null.
         AlertWatch* windowAlerts = nullptr;
+        /// The problem log from which `windowAlerts` selects, fed by `consumer`. Outlives the session; may be null.
+        const ProblemWatch* windowProblems = nullptr;
     };
     static constexpr size_t mostShownEvents = 5000;
 
@@ -54,7 +58,7 @@ private:
     /// False if the file is from a later version and must not be overwritten.
     [[nodiscard]] bool loadHolds();
     void saveHolds(bool inBackground);
-    void recordAlerts();
+    void exchangeWithLog();
     void pull();
 
     const QPointer<Deployment> m_deployment;
@@ -65,7 +69,7 @@ private:
     LockMeter m_meter;
     QTimer m_pull;
     QTimer m_holdsSave;
-    QTimer m_alertsRecord;
+    QTimer m_logExchange;
     quint64 m_savedHolds = 0; // HoldHistory::changes()
 };
 

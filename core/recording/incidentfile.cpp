@@ -230,6 +230,12 @@ Result<QList<RecordedIncident>> readIncidents(const QString& file)
         return fail(stored.error());
     QList<RecordedIncident> incidents;
     IncidentDecoder::read(stored->value(u"incidents"), incidents);
+
+    // Version 0.5.0 did not mark the incidents of alerts. The problem `no_handover` always has waiters.
+    for (RecordedIncident& incident : incidents) {
+        if (incident.rule == ruleName(Rule::NoHandover) && !incident.wasContended && !incident.alerts.isEmpty())
+            incident.isAlertOnly = true;
+    }
     return incidents;
 }
 

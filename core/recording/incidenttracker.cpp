@@ -57,9 +57,9 @@ bool contradictsAbandonment(const RecordedIncident& incident, const LockRecord& 
 }
 
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
-std::tuple<TraceSeverity, qsizetype, bool, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
+std::tuple<TraceSeverity, bool, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
 {
-    return { incident.severity, incident.alerts.size(), incident.story.value(0).isTraced,
+    return { incident.severity, incident.story.value(0).isTraced,
         std::ranges::count_if(incident.holds, [](const IncidentHold& hold) { return hold.client.has_value(); }) };
 }
 
@@ -72,12 +72,6 @@ std::optional<qint64> cycleBrokenMs(const RecordedIncident& incident)
             first = std::min(first.value_or(endedMs), endedMs);
     }
     return first;
-}
-
-void addIncidentAlerts(RecordedIncident& incident, const Problem& problem)
-{
-    incident.alerts += problem.values.alerts;
-    incident.alerts.removeDuplicates();
 }
 
 /// Stories take most of an incident's bytes, and must not push older incidents out of the file.
@@ -111,6 +105,13 @@ RecordedIncident withNamedHolds(RecordedIncident incident)
 
 } // namespace
 
+IncidentHold incidentHoldOf(const LockRecord& lock)
+{
+    IncidentHold hold { .key = lock.key, .fingerprint = fingerprintOfHold(lock) };
+    describeIncidentHolder(hold, lock);
+    return hold;
+}
+
 qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs)
 {
     const qint64 tracedMs = nowMs - std::max(problem.verdict.evidenceAge, problem.verdict.findingAge).count();
@@ -137,7 +138,6 @@ RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdent
     incident.wasContended = problem.isContended;
     incident.loss = problem.values.loss;
     incident.alerts = problem.values.alerts;
-    incident.isAlertOnly = problem.values.isAlertOnly;
     incident.expiries = problem.values.expiries;
     incident.resolution = problem.resolution;
     incident.lastSeenMs = incident.endedMs = problem.endedAtMs;
@@ -169,7 +169,7 @@ void IncidentTracker::resume(const QList<RecordedIncident>& stored)
             m_ended.append(incident);
             continue;
         }
-        Open& open = m_open.emplace_back(Open { .incident = incident, .isInherited = !incident.isAlertOnly });
+        Open& open = m_open.emplace_back(Open { .incident = incident, .isInherited = true });
         m_hasInherited = true;
         for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
             m_vacant.insert({ incident.database, incident.keys[i] });
@@ -415,9 +415,9 @@ IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
     const LockRecord& lock = *problem.locks.front();
     const auto ended = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {
         return incident.kind == problem.kind && incident.database == lock.database
-            && incident.isAlertOnly == problem.values.isAlertOnly && problem.startedAtMs < incident.lastSeenMs
-            && incident.holds.size() == 1 && incident.holds.first().endedMs == 0
-            && incident.holds.first().key == lock.key && incident.holds.first().fingerprint == fingerprintOfHold(lock);
+            && problem.startedAtMs < incident.lastSeenMs && incident.holds.size() == 1
+            && incident.holds.first().endedMs == 0 && incident.holds.first().key == lock.key
+            && incident.holds.first().fingerprint == fingerprintOfHold(lock);
     });
     if (ended == m_ended.end() || m_byKey.contains({ lock.database, lock.key }))
         return nullptr;
@@ -492,11 +492,6 @@ void IncidentTracker::addHolds(Open& open, const Problem& problem, bool keepsCyc
 void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
 {
     RecordedIncident& incident = open.incident;
-    // A custom alert neither prolongs nor describes a problem.
-    if (problem.values.isAlertOnly && !incident.isAlertOnly && !incident.rule.isEmpty())
-        return addIncidentAlerts(incident, problem);
-    if (std::exchange(incident.isAlertOnly, problem.values.isAlertOnly) && !problem.values.isAlertOnly)
-        incident.rule.clear();
     // What happens to the holders of a deadlock afterwards, such as a restart, does not replace the cause.
     const bool hidesDeadlock = incident.kind == ProblemKind::Deadlock && problem.kind != ProblemKind::Deadlock;
     // The same goes for a hung holder.
@@ -536,7 +531,6 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
     if (problem.finding && !problem.finding->story.isEmpty())
         incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
     open.isSeen = true;
-    addIncidentAlerts(incident, problem);
     open.absentSinceMs = 0;
 }
 
@@ -664,8 +658,7 @@ bool IncidentTracker::update(ProblemReport& report)
         // The token and the end of a hold are known only once the watch lists it.
         const bool isUnlisted = problem.isAboutCurrentHolds()
             && std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); });
-        if ((problem.severity == TraceSeverity::Info && problem.values.alerts.isEmpty()) || problem.remembered
-            || isUnlisted)
+        if (problem.severity == TraceSeverity::Info || problem.remembered || isUnlisted)
             continue;
         if (problem.hasEnded()) {
             noteResolved(problem);
@@ -703,30 +696,6 @@ bool IncidentTracker::update(ProblemReport& report)
     }
     m_hasInherited = std::ranges::any_of(m_open, &Open::isInherited);
     return std::exchange(m_hasNews, false);
-}
-
-bool IncidentTracker::addEnded(const Problem& problem, const QList<ServerIdentity>& servers)
-{
-    const ProblemIdentity identity = identityOfProblem(problem);
-    const auto covers = [&](const RecordedIncident& incident) {
-        const auto isNamed = [&incident](const QByteArray& key) { return incident.keys.contains(key); };
-        if (incident.database != problem.database
-            || std::max(incident.lastSeenMs, incident.endedMs) < problem.startedAtMs - problemGraceMs)
-            return false;
-        if (problem.rule == Rule::DroppedByServer)
-            return incident.rule == ruleName(problem.rule);
-        return std::ranges::any_of(problem.keys, isNamed) || isSameProblem(identityOfIncident(incident), identity);
-    };
-    const auto open = std::ranges::find_if(m_open, covers, &Open::incident);
-    const auto ended = std::ranges::find_if(m_ended, covers);
-    if (open == m_open.end() && ended == m_ended.end()) {
-        m_ended.append(endedIncidentOf(problem, servers));
-        return true;
-    }
-    RecordedIncident& known = open != m_open.end() ? open->incident : *ended;
-    const qsizetype before = known.alerts.size();
-    addIncidentAlerts(known, problem);
-    return known.alerts.size() != before;
 }
 
 void IncidentTracker::shiftOpenIncidents(qint64 byMs)
@@ -769,12 +738,12 @@ QList<RecordedIncident> IncidentTracker::overSince(qint64 ms, qsizetype most) co
     QList<RecordedIncident> over;
     for (const Open& open : m_open) {
         // While the locks cannot be seen, no problem counts as absent.
-        const bool isAbsent = !open.isSeen && open.absentSinceMs != 0 && !open.incident.isAlertOnly;
+        const bool isAbsent = !open.isSeen && open.absentSinceMs != 0;
         if (isAbsent && over.size() < most && (!open.incident.keys.isEmpty() || open.incident.holds.isEmpty()))
             over.append(closed(open));
     }
     for (auto ended = m_ended.crbegin(); ended != m_ended.crend() && over.size() < most; ++ended) {
-        if (ended->endedMs >= ms && !ended->isAlertOnly)
+        if (ended->endedMs >= ms)
             over.append(*ended);
     }
     return over;

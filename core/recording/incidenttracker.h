@@ -16,6 +16,9 @@ namespace lockscope {
 /// The incident of a problem with an end time. Pure function.
 [[nodiscard]] RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers);
 
+/// A hold that has not ended, with its holder. Pure function.
+[[nodiscard]] IncidentHold incidentHoldOf(const LockRecord& lock);
+
 /// When evidence last confirmed a current problem of a report of `nowMs`. Wall clock; pure function.
 [[nodiscard]] qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs);
 
@@ -39,9 +42,6 @@ public:
     bool update(ProblemReport& report);
     /// The wall clock was set by this much. Open incidents keep their durations, and take the times of the new clock.
     void shiftOpenIncidents(qint64 byMs);
-    /// Records a problem that has already ended, unless an incident of that time covers it. That incident then gets the
-    /// problem's alerts. Returns whether anything has changed.
-    bool addEnded(const Problem& problem, const QList<ServerIdentity>& servers);
     /// Forgets the incidents that ended before `ms`, and the oldest ended ones beyond `most`. Returns whether it did.
     bool prune(qint64 ms, qsizetype most);
 

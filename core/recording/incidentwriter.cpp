@@ -54,7 +54,7 @@ void IncidentWriter::load()
     if (!stored)
         qCWarning(logDeployment).noquote() << errorMessage(stored.error());
     m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
-    m_log.resume(stored.value_or(QList<RecordedIncident>()));
+    m_log.resume(m_alerted.resume(stored.value_or(QList<RecordedIncident>())));
 }
 
 void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool isLast)
@@ -67,21 +67,23 @@ void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool is
     ProblemReport& report = m_report = m_log.find(m_trace ? &*m_trace : nullptr, now);
     if (!report.wasTraced)
         m_trace.reset();
-    m_alerted.addTo(report);
     bool isChanged = m_log.enter(report);
-    for (const Problem& problem : m_alerted.ended(report))
-        isChanged = m_log.entries().addEnded(problem, report.servers) || isChanged;
-    const bool isPruned
-        = m_log.entries().prune(m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0, mostEndedIncidents);
+    isChanged = m_alerted.update(m_firing, now) || isChanged;
+
+    const qint64 oldestMs = m_limits.age.count() > 0 ? now.wallMs - m_limits.age.count() : 0;
+    bool isPruned = m_log.entries().prune(oldestMs, mostEndedIncidents);
+    isPruned = m_alerted.prune(oldestMs, mostEndedIncidents) || isPruned;
     if (!ownsRecording)
         return;
 
-    m_isUnsaved = m_isUnsaved || isChanged || isPruned || m_log.entries().hasOpenIncidents();
+    m_isUnsaved
+        = m_isUnsaved || isChanged || isPruned || m_log.entries().hasOpenIncidents() || m_alerted.hasOpenIncidents();
     const bool isDue = isLast || (isChanged && !m_hasFailed) || std::abs(now.wallMs - m_savedMs) >= incidentRefreshMs;
     if (!m_isUnsaved || !isDue || !m_maySave)
         return;
     const qint64 share = m_limits.bytes > 0 ? m_limits.bytes / incidentShare : mostIncidentFileBytes;
-    const Status saved = saveIncidents(m_file, m_log.entries().incidents(), std::min(share, mostIncidentFileBytes));
+    const Status saved = saveIncidents(
+        m_file, m_alerted.mergedWith(m_log.entries().incidents()), std::min(share, mostIncidentFileBytes));
     if (!saved && !m_hasFailed)
         qCWarning(logDeployment).noquote() << errorMessage(saved.error());
     m_savedMs = now.wallMs;

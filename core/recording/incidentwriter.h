@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "recording/alertedproblems.h"
+#include "recording/problems/alertincidents.h"
 #include "recording/problems/problemlog.h"
 #include "recording/segmentfile.h"
 
@@ -19,7 +19,7 @@ public:
     /// The final report of a trace of all locks, which replaces the previous one.
     void take(TraceReport trace) { m_trace = std::move(trace); }
     /// All alerts that fire now. Each gets an incident.
-    void take(QList<FiringAlert> alerts) { m_alerted.replace(std::move(alerts)); }
+    void take(QList<FiringAlert> alerts) { m_firing = std::move(alerts); }
     /// Call it about once a second. Only the process that writes the recording may write its incidents, which
     /// `ownsRecording` says. With `isLast`, everything is saved now.
     void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
@@ -38,7 +38,8 @@ private:
     ProblemLog m_log;
     ProblemReport m_report;
     std::optional<TraceReport> m_trace;
-    AlertedProblems m_alerted;
+    QList<FiringAlert> m_firing;
+    AlertIncidents m_alerted;
     EvidenceMoment m_clockSeen; // the latest
     qint64 m_savedMs = 0; // of the last attempt
     bool m_isLoaded = false;

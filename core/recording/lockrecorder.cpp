@@ -100,6 +100,12 @@ RecorderStatus LockRecorder::status() const
     return m_status;
 }
 
+std::shared_ptr<const ProblemReport> LockRecorder::problems() const
+{
+    const std::lock_guard guard(m_mutex);
+    return m_problems;
+}
+
 void LockRecorder::take(const LockDelta& delta)
 {
     Taken taken { delta, m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch() };
@@ -138,6 +144,9 @@ void LockRecorder::run()
         incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), isLast);
         announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
         noteTroubles(incidents.isBehind() || announcements.isBehind(), announcements.droppedAtMs());
+        auto problems = std::make_shared<const ProblemReport>(incidents.report());
+        const std::lock_guard guard(m_mutex);
+        m_problems.swap(problems);
     };
     // The stored incidents must be known before the first scan, which confirms their holds.
     incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting());

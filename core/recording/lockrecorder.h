@@ -2,15 +2,17 @@
 #pragma once
 
 #include "base/async/plainthread.h"
-#include "locks/evidence/firingalert.h"
 #include "locks/evidence/tracereport.h"
 #include "recording/deltawriter.h"
+#include "recording/problems/firingalert.h"
 
 #include <condition_variable>
 #include <functional>
 #include <mutex>
 
 namespace lockscope {
+
+struct ProblemReport;
 
 struct RecordingOptions {
     QString file; ///< made with its folder where it is missing
@@ -51,6 +53,8 @@ public:
     /// All alerts that fire now, each of which gets an incident. Any thread.
     void take(const QList<FiringAlert>& alerts);
     [[nodiscard]] RecorderStatus status() const; ///< any thread
+    /// The latest report of the problem log, even if nothing can be written; null before the first one. Any thread.
+    [[nodiscard]] std::shared_ptr<const ProblemReport> problems() const;
     /// Writes what is queued and unlocks the file before it returns. Later deltas are not recorded. Owner's thread.
     void finish();
 
@@ -78,6 +82,7 @@ private:
     std::vector<Taken> m_queue; // under m_mutex, as what follows
     std::optional<TraceReport> m_trace;
     std::optional<QList<FiringAlert>> m_alerts;
+    std::shared_ptr<const ProblemReport> m_problems;
     size_t m_queuedEvents = 0;
     bool m_isEnding = false;
     RecorderStatus m_status;

@@ -52,7 +52,7 @@ struct RecordedIncident {
     QList<TracedClient> waiterClients;
     LossCause loss = LossCause::None; ///< if the server dropped the locks
     QStringList alerts; ///< the names of the alert rules that fired for it
-    bool isAlertOnly = false; ///< no rule of a diagnosis has agreed; only a custom alert stands for the incident
+    bool isAlertOnly = false; ///< no rule of a diagnosis has agreed; only an alert stands for the incident
     ExpiryRecord expiries {}; ///< of a short lease
     qint64 heldMs = -1; ///< without a handover; a lower bound. -1: does not apply
 

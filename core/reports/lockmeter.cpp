@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/lockmeter.h"
 
+#include "alerts/problems/criticalproblems.h"
 #include "assessment/assessment.h"
 #include "assessment/rules/expiryevidence.h"
 #include "audit/auditplace.h"
@@ -55,6 +56,17 @@ void writeProblemMetrics(MetricsWriter& writer, const std::array<quint64, proble
     for (size_t kind = 0; kind < locks.size(); ++kind) {
         const QLatin1StringView name = problemKindName(ProblemKind(kind));
         writer.sample(double(locks[kind]), { { "kind", { name.data(), name.size() } } });
+    }
+}
+
+/// The label matches that of `lockscope_alert_locks`, so that a Prometheus rule can skip what an alert already reports.
+void writeCriticalProblemMetrics(MetricsWriter& writer, const ProblemReport& problems)
+{
+    writer.begin(
+        Kind::Gauge, "lockscope_critical_problems", "Critical problems, by the default alert rule that covers them.");
+    for (const auto& [condition, count] : criticalProblemCounts(problems)) {
+        const QLatin1StringView name = alertConditionName(condition);
+        writer.sample(double(count), { { "rule", { name.data(), name.size() } } });
     }
 }
 
@@ -282,6 +294,8 @@ void LockMeter::write(MetricsWriter& writer, const Beside& beside)
     m_holds.write(writer);
     writer.begin(Kind::Counter, "lockscope_forced_ends", "Total force-releases, audited locally or announced.");
     writer.sample(double(beside.forcedEnds + m_announcedEnds));
+    if (beside.problems)
+        writeCriticalProblemMetrics(writer, *beside.problems);
     if (beside.alerts)
         writeAlerts(writer, *beside.alerts);
     if (!beside.hooks.isEmpty())

@@ -24,6 +24,7 @@ public:
         quint64 forcedEnds = 0; ///< locks that were ended by force since the meter was made
         const AlertJudge* alerts = nullptr; ///< who judges the same watch; null: nobody
         QList<HookCounts> hooks {};
+        std::shared_ptr<const ProblemReport> problems {}; ///< of the same watch; null: unknown
     };
     /// Families that have figures of their own; those seen later share theirs.
     static constexpr size_t mostFamilies = 30;

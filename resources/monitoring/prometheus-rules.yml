@@ -61,11 +61,21 @@ groups:
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: Redis lost held {{ $labels.family }} locks"
           description: "The locks were lost to eviction, a restart, a failover or a flush. Two clients may hold the same lock. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
+      - alert: LockProblemCritical
+        # LocksLost reports losses, and LockscopeRule reports the problems for which the recorder has a critical alert.
+        expr: >-
+          sum by (instance, deployment, uri, rule) (lockscope_critical_problems{rule!="lost"}) > 0
+          unless on (instance, deployment, rule) lockscope_alert_locks{severity="critical"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ or $labels.deployment $labels.instance }}: {{ if eq $labels.rule \"failing\" }}Redis refuses writes{{ else }}locks have a critical problem ({{ $labels.rule }}){{ end }}"
+          description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockscopeRule
         expr: sum by (instance, deployment, uri, rule, severity) (lockscope_alert_locks) > 0
         for: 1m
         annotations:
-          summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} locks match the rule {{ $labels.rule }}"
+          summary: "{{ or $labels.deployment $labels.instance }}: {{ if eq $labels.rule \"failing\" }}the rule failing is firing{{ else }}{{ $value }} locks match the rule {{ $labels.rule }}{{ end }}"
           description: "Run: lockscope-cli diagnose{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockscopeHookFailing
         expr: increase(lockscope_hook_failures_total[10m]) > 2 or increase(lockscope_hook_dropped_total[10m]) > 0

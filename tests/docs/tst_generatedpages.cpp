@@ -124,7 +124,8 @@ QString exampleMetrics()
     LockMeter meter(workload.server());
     meter.take(watch.takeDelta());
     const AlertJudge judge;
-    return QString::fromUtf8(meter.text(MetricsForm::Prometheus, { RecorderStatus(), 0, &judge, { HookCounts() } }));
+    return QString::fromUtf8(meter.text(
+        MetricsForm::Prometheus, { RecorderStatus(), 0, &judge, { HookCounts() }, std::make_shared<ProblemReport>() }));
 }
 
 } // namespace

@@ -83,3 +83,31 @@ tests:
         exp_samples:
           - {labels: '{instance="h"}', value: 1}
           - {labels: '{instance="i"}', value: 1}
+  # Every kind of critical problem raises one alert, whether or not the recorder evaluates its own rules.
+  - interval: 1m
+    input_series:
+      - {series: 'lockscope_critical_problems{instance="k",rule="holder-gone"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="k",rule="deadlock"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="k",rule="blocking"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="k",rule="failing"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="k",rule="trace-finding"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="k",rule="lost"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_losses_total{instance="k",family="plain"}', values: '0x4 1x25'}
+      - {series: 'lockscope_critical_problems{instance="l",rule="failing"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_alert_locks{instance="l",rule="failing",severity="critical"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_critical_problems{instance="l",rule="blocking"}', values: '0x4 1x5 0x20'}
+      - {series: 'lockscope_alert_locks{instance="l",rule="blocking",severity="warning"}', values: '0x30'}
+    promql_expr_test:
+      - expr: count by (alertname, instance, rule) (ALERTS{alertstate="firing",severity="critical"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="LockProblemCritical",instance="k",rule="holder-gone"}', value: 1}
+          - {labels: '{alertname="LockProblemCritical",instance="k",rule="deadlock"}', value: 1}
+          - {labels: '{alertname="LockProblemCritical",instance="k",rule="blocking"}', value: 1}
+          - {labels: '{alertname="LockProblemCritical",instance="k",rule="failing"}', value: 1}
+          - {labels: '{alertname="LockProblemCritical",instance="k",rule="trace-finding"}', value: 1}
+          - {labels: '{alertname="LocksLost",instance="k"}', value: 1}
+          - {labels: '{alertname="LockscopeRule",instance="l",rule="failing"}', value: 1}
+          - {labels: '{alertname="LockProblemCritical",instance="l",rule="blocking"}', value: 1}
+      - {expr: ALERTS, eval_time: 4m, exp_samples: []}
+      - {expr: ALERTS, eval_time: 25m, exp_samples: []}

@@ -228,6 +228,7 @@ void MetricsTest::rulesAndDashboardNameWhatThereIs()
     QVERIFY(rules.open(QIODevice::WriteOnly) && rules.write("[hook log]\ncommand = cat\n") > 0 && rules.flush());
     const Recorder recorder = start({ QStringLiteral("--alerts"), QStringLiteral("--rules"), rules.fileName() });
     QVERIFY(QTest::qWaitFor([&] { return textOf(recorder).contains("lockscope_waiters{"); }, patienceMs));
+    QVERIFY(comes(recorder, "lockscope_critical_problems{rule=\"failing\"} 0"));
     const QSet<QString> served = metricNames(textOf(recorder));
     QVERIFY(!QJsonDocument::fromJson(sourceText(dashboardFile)).object().value(QLatin1StringView("panels")).isNull());
     for (const QString& file : { rulesFile, dashboardFile }) {

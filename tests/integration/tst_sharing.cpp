@@ -677,7 +677,8 @@ void SharingTest::twoOperatorsRespondOverSsh()
     const auto firstLine = [&](const QString& person, const QString& line) {
         return team.run(person, line + u" --json"_s + recorder).lines().value(0);
     };
-    QTRY_COMPARE_WITH_TIMEOUT(firstLine(u"a"_s, u"history --incidents"_s)[u"kind"].toString(), u"blocking", 60'000);
+    QTRY_VERIFY_WITH_TIMEOUT(!firstLine(u"a"_s, u"history --incidents"_s)[u"alert_only"].toBool(true), 60'000);
+    QCOMPARE(firstLine(u"a"_s, u"history --incidents"_s)[u"kind"].toString(), u"blocking");
     QTRY_COMPARE_WITH_TIMEOUT(firstLine(u"a"_s, u"alerts"_s)[u"state"].toString(), u"firing", 30'000);
 
     // The first operator runs the alert's command, and then the release that the diagnosis suggests.

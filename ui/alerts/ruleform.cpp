@@ -44,6 +44,8 @@ constexpr std::array<ConditionChoice, alertConditionCount> conditionChoices { {
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "Other clients keep polling for a lock"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A trace finds a deadlock"), -1 },
     { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A lock is stuck, and no other default rule applies"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "The server refuses writes"), -1 },
+    { QT_TRANSLATE_NOOP("lockscope::RuleForm", "A trace finds another critical problem"), -1 },
 } };
 static_assert(conditionChoices.back().title != nullptr);
 

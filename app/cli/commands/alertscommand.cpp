@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/hookcommand.h"
+#include "alerts/problems/rehearsedlog.h"
 #include "base/durationtext.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/commands/commands.h"
@@ -232,6 +233,15 @@ Result<int> AlertsCommand::show(Session& session) const
     return 0;
 }
 
+Coverage rehearsedCoverage(Recording& recording, qint64 sinceMs, qint64 untilMs)
+{
+    HistoryQuery period;
+    period.key = QByteArray(); // matches no lock, so only the coverage is read
+    period.sinceMs = sinceMs;
+    period.untilMs = untilMs;
+    return coverageOf(historyOf(recording, period), period);
+}
+
 Result<int> AlertsCommand::rehearse(Session& session) const
 {
     const Result<AlertFileContents> contents = readRules();
@@ -261,13 +271,15 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     };
     bool hasBegun = false;
     SteadyTime looked {};
+    RehearsedLog log;
     const auto passTime = [&](qint64 untilMs) {
         // Time goes on whatever the judge wants, and nobody runs an event loop that would hear a signal.
         while (hasBegun && !session.hearsSignal()) {
-            const SteadyTime next = std::max(judge.nextLook(), looked + Milliseconds(1));
+            const SteadyTime next = std::max(std::min(judge.nextLook(), log.nextReport()), looked + Milliseconds(1));
             if (next >= pastTime(untilMs))
                 return;
-            tell(judge.look({ next, pastMs(next) }));
+            const AlertMoment moment { next, pastMs(next) };
+            tell(next >= log.nextReport() ? judge.take(log.report(moment), moment) : judge.look(moment));
             looked = next;
         }
     };
@@ -276,21 +288,18 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         if (!std::exchange(hasBegun, true))
             judge.setRules(contents->rules, { pastTime(atMs), atMs });
         passTime(atMs);
+        log.take(delta, judge.locks(), { pastTime(atMs), atMs });
         tell(judge.take(delta, { pastTime(atMs), atMs }));
         return !session.outputClosed();
     });
     source = &replay;
     const qint64 knownMs = replay.run(*recording, untilMs);
     passTime(std::min(knownMs, untilMs));
-    HistoryQuery period;
-    period.key = QByteArray(); // matches no lock, so only the coverage is read
-    period.sinceMs = m_since.value_or(0);
-    period.untilMs = untilMs;
     if (!hasBegun) {
         session.complain(Cli::tr("nothing was recorded at that time"));
         return session.exitStatus(0);
     }
-    session.noteCoverage(coverageOf(historyOf(*recording, period), period));
+    session.noteCoverage(rehearsedCoverage(*recording, m_since.value_or(0), untilMs));
     session.note(Cli::tr("alerts that would have fired by %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }

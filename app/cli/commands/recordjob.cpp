@@ -206,7 +206,8 @@ void RecordJob::writeMetrics(MetricsWriter& writer, quint64 forcedEnds) const
     writer.setDeployment(m_name);
     meter().write(writer,
         { m_deployment ? m_deployment->recorderStatus() : RecorderStatus(), forcedEnds,
-            alerts ? &alerts->judge() : nullptr, alerts ? alerts->hookCounts() : QList<HookCounts>() });
+            alerts ? &alerts->judge() : nullptr, alerts ? alerts->hookCounts() : QList<HookCounts>(),
+            m_deployment ? m_deployment->recordedProblems() : nullptr });
 }
 
 SharedDeployment RecordJob::shared() const

@@ -32,6 +32,10 @@ namespace lockscope::rules {
 
 /// `trace` may be null. `nowMs`: wall clock.
 [[nodiscard]] std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceReport* trace, qint64 nowMs);
+/// As repeatedExpiry(), but from the first expiry on, and with the time of the latest one in `values.lastSeenMs`. The
+/// trace does not excuse a group that has a warning in `known`.
+[[nodiscard]] std::vector<Problem> expiryStreaks(
+    const LockAccount& account, const TraceReport* trace, const std::vector<Problem>& known, qint64 nowMs);
 [[nodiscard]] std::vector<Problem> leaderExpired(const LockAccount& account, qint64 nowMs);
 [[nodiscard]] std::vector<Problem> expiredPredecessor(const std::vector<Problem>& known, const Recollection& memory);
 [[nodiscard]] std::vector<Problem> failingCommands(const WatchStatus& status, const ErrorTrend& errors);

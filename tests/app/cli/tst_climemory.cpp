@@ -75,7 +75,7 @@ private Q_SLOTS:
     void noLaterCommandGivesAYoungerAge();
     void everyDiagnosisKnowsAnOldLockWithoutATtl();
     void aSharedRecorderGivesAgesAndActions();
-    void anAlertsCommandConfirmsItOrSaysHowItEnded();
+    void aDiagnosisMentionsACustomAlert();
     void aVacantLeaderIsRemembered();
     void aDamagedSourceIsABlindSpot();
     void aLaterDiagnosisKnowsAnEarlierLead();
@@ -132,24 +132,23 @@ void CliMemoryTest::aSharedRecorderGivesAgesAndActions()
         one.run(u"show lock:cron:report --note --recorder " + socket).out.contains("INC-7"), 30'000);
 }
 
-void CliMemoryTest::anAlertsCommandConfirmsItOrSaysHowItEnded()
+void CliMemoryTest::aDiagnosisMentionsACustomAlert()
 {
     Operator one;
     one.cli.ask({ "SET", "lock:feed", "8c1c2d1e9a7b4c38b1d6e4f2a9c07722", "EX", "600" });
     QVERIFY(one.record(u"--alerts"_s, "[rule slow-feed]\nfilter = lock:feed\n"));
     QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history --incidents"_s).out.contains("slow-feed"), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"alerts --json"_s).out.contains(R"("state":"firing")"), 30'000);
     const CliResult firing = one.diagnose(u"lock:feed --fail-on-findings"_s);
-    QVERIFY2(firing.out.contains("alert: slow-feed") && !firing.out.contains("No problem"), firing.out.constData());
-    QCOMPARE(firing.status, 5);
+    QVERIFY2(firing.err.contains("alert slow-feed is firing"), firing.err.constData());
+    QVERIFY2(!firing.out.contains("force-release"), firing.out.constData());
+    QCOMPARE(firing.status, 0);
 
     QCOMPARE(one.run(u"force-release lock:feed --any-token --yes --reason INC-7"_s).status, 0);
     QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history --incidents"_s).out.contains("force-released"), 30'000);
-    const CliResult ended = one.diagnose(u"lock:feed --fail-on-findings"_s);
-    QVERIFY2(ended.out.contains("by a force-release"), ended.out.constData());
-    QCOMPARE(ended.status, 0);
     const CliResult asked = one.diagnose(u"--since 1h --fail-on-findings --json"_s);
-    QCOMPARE(asked.status, 5);
-    QVERIFY(asked.json()[u"problems"][0][u"ended_at"].isString());
+    QCOMPARE(asked.status, 0);
+    QVERIFY(asked.json()[u"problems"].toArray().isEmpty());
     QVERIFY(asked.json()[u"memory"][u"sources"].toArray().contains(u"recording"_s));
 }
 

@@ -59,6 +59,20 @@ void TestAlertFile::ownRuleKeepsItsMeaningUnderANewShippedName()
         = parseAlertFile("[rule no-ttl]\ncondition = no-ttl\nfilter = lock:*\n[rule lease-expired]\nkeep = 1h\n");
     QCOMPARE(ruleNamed(tuned, "no-ttl")->wait, Milliseconds(4min));
     QCOMPARE(ruleNamed(tuned, "lease-expired")->condition, AlertCondition::LeaseExpired);
+
+    const AlertFileContents latest
+        = parseAlertFile("[rule failing]\nfilter = lock:*\n[rule trace-finding]\nkeep = 1h\n");
+    QCOMPARE(ruleNamed(latest, "failing")->condition, AlertCondition::Any);
+    QCOMPARE(ruleNamed(latest, "failing")->severity, AlertSeverity::Warning);
+    QCOMPARE(ruleNamed(latest, "trace-finding")->condition, AlertCondition::TraceFinding);
+    QCOMPARE(latest.doubts.size(), 1);
+    QCOMPARE(parseAlertFile("[rule mine]\ncondition = failing\nfilter = lock:*\n").faults.size(), 1);
+
+    // Version 0.5.0 allowed this many custom rules.
+    QByteArray many;
+    for (int i = 0; i < 194; ++i)
+        many += "[rule r" + QByteArray::number(i) + "]\nfilter = lock:*\n";
+    QVERIFY(parseAlertFile(many).faults.isEmpty());
 }
 
 void TestAlertFile::alertmanagerHookRepeatsByDefault()

@@ -5,11 +5,13 @@
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "recording/problems/problemlog.h"
 #include "support/buildpaths.h"
 #include "support/messagetexts.h"
 #include "support/steppedclock.h"
 #include "support/testfiles.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
 #include <QTranslator>
@@ -135,18 +137,36 @@ public:
         event.token = record.token;
         event.hasToken = true;
         event.certain = isCertain;
+        if (kind == LockEventKind::Expired)
+            event.hold = HoldSummary::of(record, m_clock.now());
         m_delta.events.push_back(event);
     }
     /// What is told now.
     QList<Notice> take()
     {
-        const QList<Notice> told = m_judge->take(m_delta, moment());
+        QList<Notice> told = m_judge->take(m_delta, moment());
+        m_log.take(m_delta);
+        told += takeProblems();
         m_delta.reset = false;
         m_delta.changed.clear();
         m_delta.removed.clear();
         m_delta.events.clear();
         return told;
     }
+    QList<Notice> takeProblems()
+    {
+        const AlertMoment now = moment();
+        return m_judge->take(m_log.update(m_trace ? &*m_trace : nullptr, { now.now, now.wallMs }), now);
+    }
+    /// A trace that ends now has found this.
+    void trace(const TraceFinding& finding)
+    {
+        m_trace.emplace();
+        m_trace->isFinal = true;
+        m_trace->startedMs = moment().wallMs;
+        m_trace->findings = { finding };
+    }
+    void setTroubles(const QList<Error>& troubles) { m_delta.status.troubles = troubles; }
     /// What is told in so much time, in which the judge is asked when it wants to be.
     QList<Notice> wait(Milliseconds time)
     {
@@ -168,6 +188,7 @@ public:
         m_judge = std::make_unique<AlertJudge>(AlertSetting { QStringLiteral("10.0.0.5:6379"), {} });
         m_judge->setRules(rules, moment());
         m_judge->remember(memory, moment());
+        m_log = ProblemLog(m_clock);
         setLink(LinkState::Connecting, false);
         reset();
     }
@@ -175,6 +196,8 @@ public:
 private:
     SteppedClock m_clock;
     std::unique_ptr<AlertJudge> m_judge;
+    ProblemLog m_log { m_clock };
+    std::optional<TraceReport> m_trace;
     LockDelta m_delta;
     QHash<QByteArray, quint32> m_slots;
     qint64 m_wallSetBy = 0;
@@ -202,6 +225,30 @@ AlertRule ruleOf(const char* filter, AlertCondition condition = AlertCondition::
     rule.condition = condition;
     rule.number = number;
     return rule;
+}
+
+/// A hold of a mutex library lasts for its whole lease. Returns the messages.
+QList<Notice> expireLock(ToldWatch& watch, const QByteArray& key)
+{
+    LockRecord lock = watch.lock(key, "7f9c2ba4e88f827d616045507605853e");
+    lock.extras.set(&LockExtras::owner, QString());
+    lock.family = FamilyRegistry::instance().byName("redis-py");
+    watch.tell(LockEventKind::Acquired, lock);
+    watch.change(lock);
+    const QList<Notice> told = watch.wait(30s);
+    watch.tell(LockEventKind::Expired, lock);
+    watch.remove(lock);
+    return told + watch.wait(5s);
+}
+
+TraceFinding overlapOn(const QByteArray& key)
+{
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
+    finding.severity = TraceSeverity::Critical;
+    finding.keys = { key };
+    finding.evidence = QStringLiteral("Two clients held the lock.");
+    return finding;
 }
 
 } // namespace
@@ -279,6 +326,13 @@ private Q_SLOTS:
     void aStuckLockRaisesExactlyOneAlert();
     void rolesKeepAlertsQuiet();
     void aNewHoldInheritsNoAlertAcrossARestart();
+    void refusedWritesAreOneAlertUntilTheyEnd();
+    void aRuleKeepsItsOwnNumberOfExpiries_data();
+    void aRuleKeepsItsOwnNumberOfExpiries();
+    void aFilterFindsItsLockAmongManyLostOnes();
+    void aTraceRaisesTheAlertOfItsExpiries();
+    void aFindingIsNotSentAgainAfterARestart();
+    void anUpgradeSendsNothingAgain();
 };
 
 void TestAlertJudge::aStuckLockRaisesExactlyOneAlert()
@@ -1588,6 +1642,133 @@ void TestAlertJudge::aDeadLeadersAlertWaitsForASuccessor()
         QVERIFY2(resolved.evidence.contains(hasSuccessor ? u"successor has acquired" : u"no successor seen"),
             qPrintable(resolved.evidence));
     }
+}
+
+void TestAlertJudge::refusedWritesAreOneAlertUntilTheyEnd()
+{
+    const QList<Error> troubles { makeTrouble(Trouble::TooFewReplicas, {}, QStringLiteral("10.0.0.5:6379")),
+        makeTrouble(Trouble::OutOfMemory, {}, QStringLiteral("10.0.0.5:6379")) };
+    ToldWatch watch;
+    watch.setTroubles(troubles);
+    QVERIFY(watch.wait(5s).isEmpty());
+    watch.setTroubles({});
+    QVERIFY(watch.wait(5min).isEmpty()); // as after a failover
+
+    watch.setTroubles(troubles);
+    const QList<Notice> told = watch.wait(20s);
+    QCOMPARE(told.size(), 1);
+    const Notice& alert = told.first();
+    QCOMPARE(std::tuple(alert.rule, alert.severity, alert.keyCount),
+        std::tuple(QStringLiteral("failing"), AlertSeverity::Critical, quint64(0)));
+    QVERIFY2(statesFacts(alert.evidence, { "replicas", "memory" }), qPrintable(alert.evidence));
+    QVERIFY(alert.mend.isEmpty() && alert.diagnose.contains(u"diagnose"));
+
+    // Neither a restart of the recorder, nor an outage, nor a moment with free memory ends the alert.
+    watch.restart();
+    watch.setTroubles({});
+    QVERIFY(watch.wait(20s).isEmpty());
+    watch.setLink(LinkState::Ready, false);
+    QVERIFY(watch.wait(20s).isEmpty());
+    watch.setTroubles(troubles);
+    QVERIFY(watch.wait(1h).isEmpty());
+
+    watch.setTroubles({});
+    const Notice resolved = watch.wait(70s).value(0);
+    QCOMPARE(std::pair(resolved.id, resolved.state), std::pair(alert.id, NoticeState::Resolved));
+}
+
+void TestAlertJudge::aRuleKeepsItsOwnNumberOfExpiries_data()
+{
+    QTest::addColumn<int>("number");
+    for (const int number : { 1, 2, 3, 6 })
+        QTest::addRow("%d", number) << number;
+}
+
+void TestAlertJudge::aRuleKeepsItsOwnNumberOfExpiries()
+{
+    QFETCH(const int, number);
+    ToldWatch watch({ ruleOf("lock:invoice:* family:redis-py", AlertCondition::LeaseExpired, number) });
+    for (int round = 1; round < number; ++round)
+        QVERIFY(expireLock(watch, "lock:invoice:" + QByteArray::number(round)).isEmpty());
+    const Notice alert = expireLock(watch, "lock:invoice:99").value(0);
+    QCOMPARE(alert.keyCount, quint64(1));
+    QCOMPARE(alert.locks.value(0).key, "lock:invoice:99");
+}
+
+/// The log names only some of the keys, and no holders.
+void TestAlertJudge::aFilterFindsItsLockAmongManyLostOnes()
+{
+    ToldWatch watch({ ruleOf("holder:billing-1", AlertCondition::Lost) });
+    for (int i = 0; i < 12'000; ++i)
+        loseLock(watch, watch.lock("orders:" + QByteArray::number(i)), LossCause::Flush);
+    loseLock(watch, watch.lock("lock:billing", "billing-1:77"), LossCause::Flush);
+    const Notice alert = watch.wait(10s).value(0);
+    QCOMPARE(alert.keyCount, quint64(1));
+    QCOMPARE(alert.locks.value(0).key, "lock:billing");
+}
+
+void TestAlertJudge::aTraceRaisesTheAlertOfItsExpiries()
+{
+    ToldWatch watch;
+    QList<Notice> told;
+    for (int round = 1; round <= 3; ++round)
+        told += expireLock(watch, "lock:invoice:" + QByteArray::number(round));
+    QCOMPARE(told.size(), 1);
+    QCOMPARE(told.first().severity, AlertSeverity::Warning);
+
+    watch.trace(overlapOn("lock:invoice:4"));
+    const QList<Notice> raised = watch.wait(10s);
+    QCOMPARE(raised.value(0).rule, u"trace-finding");
+    QCOMPARE(raised.value(0).severity, AlertSeverity::Critical);
+    QVERIFY2(raised.value(0).evidence.contains(u"Two clients"), qPrintable(raised.value(0).evidence));
+    for (const Notice& message : raised + expireLock(watch, "lock:invoice:5"))
+        QCOMPARE(message.id, told.first().id);
+}
+
+void TestAlertJudge::aFindingIsNotSentAgainAfterARestart()
+{
+    ToldWatch watch;
+    watch.trace(overlapOn("lock:invoice:4"));
+    QCOMPARE(watch.wait(1min).size(), 1);
+    watch.restart();
+    watch.setLink(LinkState::Ready, false);
+
+    // The log has the finding for longer than the alert lasts.
+    QList<Notice> told;
+    for (int minute = 0; minute < 20; ++minute)
+        told += watch.wait(1min);
+    QCOMPARE(told.size(), 1);
+    QCOMPARE(told.first().state, NoticeState::Resolved);
+}
+
+/// Version 0.5.0 wrote the sample while `lost`, `lease-expired` and a custom rule named `failing` were firing.
+void TestAlertJudge::anUpgradeSendsNothingAgain()
+{
+    const QJsonObject state
+        = QJsonDocument::fromJson(fileContents(sourceDir("/tests/core/alerts/release-0.5.0.alerts.json"))).object();
+    const AlertFileContents own = parseAlertFile("[rule failing]\nfilter = lock:payments\n");
+    QVERIFY(own.faults.isEmpty());
+    QCOMPARE(own.doubts.size(), 1);
+    QSet<QString> ids;
+    for (const QJsonValue& notice : state[u"notices"].toArray())
+        ids.insert(notice[u"id"].toString());
+    QCOMPARE(ids.size(), 3);
+
+    ToldWatch watch;
+    watch.restart(own.rules, QJsonDocument(state[u"memory"].toObject()).toJson());
+    watch.setLink(LinkState::Ready, false);
+    const LockRecord payments = watch.withoutTtl("lock:payments");
+    watch.change(payments);
+    QList<Notice> told = watch.wait(10s);
+    for (int round = 0; round < 4; ++round)
+        told += expireLock(watch, "lock:invoice:1");
+    QVERIFY2(told.isEmpty(), qPrintable(told.value(0).cause));
+    QCOMPARE(watch.judge().activeNotices(watch.moment()).size(), 3);
+
+    watch.remove(payments);
+    for (const QList<Notice> resolved = watch.wait(20min); const Notice& message : resolved)
+        QVERIFY(message.state == NoticeState::Resolved && ids.remove(message.id));
+    QVERIFY(ids.isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

@@ -30,22 +30,18 @@ void LockIncidentsTest::aLossDescribesTheHoldThatEnded()
     event.key = record.key;
     event.token = record.token;
     event.hasToken = true;
-    event.kind = LockEventKind::Released;
-    LockIncidents incidents((AlertSetting()));
-    QVERIFY(incidents.take(event, locks, momentAfter(4s)).empty());
     event.kind = LockEventKind::Evicted;
-    const std::vector<LockIncident> found = incidents.take(event, locks, momentAfter(4s));
-    QCOMPARE(found.size(), size_t(1));
-    QCOMPARE(found[0].condition, AlertCondition::Lost);
-    QCOMPARE(found[0].lock->key, record.key);
-    QCOMPARE(found[0].endedHoldMs.value_or(0), 4000);
+    const LockIncident found = incidentOfEvent(AlertCondition::Lost, event, locks, momentAfter(4s)).value();
+    QCOMPARE(found.condition, AlertCondition::Lost);
+    QCOMPARE(found.lock->key, record.key);
+    QCOMPARE(found.endedHoldMs.value_or(0), 4000);
 }
 
 void LockIncidentsTest::fencingTokensAreComparedByKeyAndDatabase()
 {
     AlertSetting setting;
     setting.fenceOf = [](const QByteArray& token) { return std::optional<qint64>(token.toLongLong()); };
-    LockIncidents incidents(setting);
+    FencingCheck incidents(setting);
     const auto isBack = [&incidents](qint32 database, const QByteArray& token) {
         LockEvent event;
         event.kind = LockEventKind::Acquired;
@@ -53,8 +49,8 @@ void LockIncidentsTest::fencingTokensAreComparedByKeyAndDatabase()
         event.key = "lock:a";
         event.token = token;
         event.hasToken = true;
-        const std::vector<LockIncident> found = incidents.take(event, LockMirror(), momentAfter(0s));
-        return found.size() == 1 && found[0].condition == AlertCondition::FenceBack && !found[0].endedHoldMs;
+        const std::optional<LockIncident> found = incidents.take(event, LockMirror(), momentAfter(0s));
+        return found && found->condition == AlertCondition::FenceBack && !found->endedHoldMs;
     };
     QVERIFY(!isBack(0, "7"));
     QVERIFY(!isBack(0, "9"));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
+#include "recording/problems/problemlog.h"
 #include "support/steppedclock.h"
 #include "watch/state/locktracker.h"
 
@@ -63,6 +64,8 @@ public:
             m_tracker.store().takeChanges(delta);
             m_tracker.takeEvents(delta);
             told += m_judge.take(delta, moment());
+            m_log.take(delta);
+            told += m_judge.take(m_log.update(nullptr), moment());
         }
         return told;
     }
@@ -218,6 +221,7 @@ private:
     QByteArray m_hanging;
     const std::shared_ptr<HoldHistory> m_history = std::make_shared<HoldHistory>();
     LockTracker m_tracker { m_clock, { .holds = m_history } };
+    ProblemLog m_log { m_clock };
     AlertJudge m_judge { AlertSetting { QStringLiteral("sandbox"), {} } };
     WatchStatus m_status;
     int m_holds = 0;

@@ -29,6 +29,7 @@ private Q_SLOTS:
     void aHoldThatEndedDuringARestartIsNotStillHeld();
     void lostLocksAreOneIncident();
     void everyFiringAlertHasAnIncident();
+    void anAlertSharesTheIncidentOfItsProblem();
     void oldIncidentsAreDeleted();
     void fileOfVersionOneOpens();
     void laterVersionIsKept();
@@ -263,26 +264,45 @@ void IncidentsTest::lostLocksAreOneIncident()
 
 void IncidentsTest::everyFiringAlertHasAnIncident()
 {
-    using Claim = FiringAlert::Claim;
-    for (int claim = 0; claim <= int(Claim::FenceBack); ++claim) {
+    for (const Rule label : { Rule::NoHandover, Rule::LongerThanPeers, Rule::NoTtl, Rule::HolderGone,
+             Rule::RenewalsStopped, Rule::RepeatedExpiry, Rule::DroppedByServer, Rule::Misuse }) {
         init();
         m_lock.id = { 1, 1 };
         m_lock.key = "lock:feed";
         m_lock.token = "worker-7:4711";
         m_lock.firstSeen = m_lock.verifiedAt = m_clock.now();
-        const bool isEvent = Claim(claim) >= Claim::Expires;
-        m_writer->take(QList<FiringAlert> {
-            { QStringLiteral("mine"), Claim(claim), TraceSeverity::Warning, m_lock, nowMs(), isEvent } });
+        const bool isEvent = label == Rule::RepeatedExpiry || label == Rule::DroppedByServer || label == Rule::Misuse;
+        m_writer->take(
+            QList<FiringAlert> { { QStringLiteral("mine"), label, TraceSeverity::Warning, m_lock, nowMs(), isEvent } });
         pass(3s);
         QCOMPARE(stored().size(), 1);
         QCOMPARE(stored().constFirst().alerts, QStringList { QStringLiteral("mine") });
         QCOMPARE(stored().constFirst().endedMs != 0, isEvent);
+        QVERIFY(stored().constFirst().isAlertOnly);
+        QVERIFY(m_writer->report().problems.empty());
         // The rules learn of the release later than the recorder does.
         end(LockEventKind::Released);
         pass(2s);
         QCOMPARE(stored().size(), 1);
         QVERIFY(isEvent || stored().constFirst().ending == HoldEnd::Released);
     }
+}
+
+void IncidentsTest::anAlertSharesTheIncidentOfItsProblem()
+{
+    block();
+    const QList<FiringAlert> firing { { QStringLiteral("mine"), Rule::NoHandover, TraceSeverity::Info, m_lock,
+        nowMs() } };
+    m_writer->take(firing);
+    pass(2min);
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().alerts, QStringList { QStringLiteral("mine") });
+    QVERIFY(!stored().constFirst().isAlertOnly);
+
+    end(LockEventKind::Released);
+    pass(1min);
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
 }
 
 void IncidentsTest::oldIncidentsAreDeleted()

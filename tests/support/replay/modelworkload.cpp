@@ -59,6 +59,20 @@ QByteArray ModelWorkload::act()
     return m_out.take();
 }
 
+void ModelWorkload::shutDown()
+{
+    m_workers.clear();
+    m_captured.clear();
+    m_endMs = m_server.nowMs() + never;
+
+    const auto commandOf = [this](const QByteArrayList& words) {
+        return TimedCommand { .atMs = m_server.nowMs(), .client = "127.0.0.1:2", .words = words };
+    };
+    m_commands = { commandOf({ "!info", "role:master" }) };
+    for (const QByteArrayList keys = m_server.keys(); const QByteArray& key : keys)
+        m_commands += commandOf({ "DEL", key });
+}
+
 void ModelWorkload::runUntil(qint64 untilMs, const std::function<void(const QByteArray&)>& observe)
 {
     for (;;) {

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] std::optional<Milliseconds> duration() const { return m_duration; }
     /// Calls `observe` with the MONITOR output after each action and expiry, and at `untilMs`.
     void runUntil(qint64 untilMs, const std::function<void(const QByteArray&)>& observe);
+    /// Stops all clients. The next runUntil() deletes their keys, and the server has no troubles from then on.
+    void shutDown();
 
 private:
     [[nodiscard]] QByteArray act();

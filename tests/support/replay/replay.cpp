@@ -144,8 +144,23 @@ void Replay::publish()
         m_windowReport = m_window->update(m_latestTrace ? &*m_latestTrace : nullptr);
     }
     m_meter.take(delta);
-    for (const QList<Notice> told = m_judge.take(delta, { m_server.now(), m_server.nowMs() });
-         const Notice& notice : told) {
+    m_log.take(delta);
+    m_problems = std::make_shared<const ProblemReport>(m_log.update(m_latestTrace ? &*m_latestTrace : nullptr));
+    const AlertMoment moment { m_server.now(), m_server.nowMs() };
+    noteMessages(m_judge.take(delta, moment));
+    noteMessages(m_judge.take(*m_problems, moment));
+}
+
+void Replay::waitForAlerts(Milliseconds time)
+{
+    for (Milliseconds passed(replayStepMs); passed <= time; passed += Milliseconds(replayStepMs))
+        noteMessages(m_judge.look({ m_server.now() + passed, m_server.nowMs() + passed.count() }));
+}
+
+void Replay::noteMessages(const QList<Notice>& messages)
+{
+    m_messages += messages;
+    for (const Notice& notice : messages) {
         if (notice.state == NoticeState::Firing
             && std::ranges::count(std::as_const(m_alerts), notice.id, &Notice::id) == 0)
             m_alerts += notice;

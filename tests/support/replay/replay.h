@@ -43,15 +43,24 @@ public:
     [[nodiscard]] std::vector<SharedLock> list();
     /// The lock as `show` prints it; null if the key is free.
     [[nodiscard]] SharedLock show(const QByteArray& key);
+    /// Lets only the clock of the alert rules run on, as after the end of a capture. The replay cannot continue.
+    void waitForAlerts(Milliseconds time);
 
     /// As of the latest second; requires openWindow().
     [[nodiscard]] const ProblemReport& window() const { return m_windowReport; }
     /// The stored incidents; none without record().
     [[nodiscard]] QList<RecordedIncident> incidents();
     [[nodiscard]] const LockMirror& table() const { return m_judge.locks(); }
-    [[nodiscard]] QByteArray metrics() { return m_meter.text(MetricsForm::Prometheus, {}); }
+    [[nodiscard]] QByteArray metrics()
+    {
+        return m_meter.text(MetricsForm::Prometheus, { .recorder = {}, .problems = m_problems });
+    }
     /// The first message of each alert that has fired.
     [[nodiscard]] const QList<Notice>& alerts() const { return m_alerts; }
+    /// Every message that hooks would have received.
+    [[nodiscard]] const QList<Notice>& messages() const { return m_messages; }
+    /// The latest report from which the alert rules have selected. Call diagnose() or watchFor() first.
+    [[nodiscard]] const ProblemReport& problems() const { return *m_problems; }
     [[nodiscard]] QByteArray evidenceFile() const;
 
 private:
@@ -61,6 +70,7 @@ private:
     void reportTrace(bool isFinal);
     void publish();
     void recallForWindow();
+    void noteMessages(const QList<Notice>& messages);
 
     ModelWorkload& m_workload;
     ModelServer& m_server;
@@ -80,9 +90,12 @@ private:
     TraceScope m_scope;
     std::optional<TraceAnalysis> m_analysis;
     NodeTrace* m_trace = nullptr; // while MONITOR runs
+    ProblemLog m_log { m_server }; // of the alert rules
+    std::shared_ptr<const ProblemReport> m_problems;
     AlertJudge m_judge;
     LockMeter m_meter;
     QList<Notice> m_alerts;
+    QList<Notice> m_messages;
     bool m_isTraced;
 };
 

@@ -8,6 +8,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QJsonArray>
 
 #include <algorithm>
 
@@ -25,6 +26,7 @@ private Q_SLOTS:
     void whoNeverJudgedCannotTell();
     void secondJudgeIsRefused();
     void damagedStateKeepsNobodyAway();
+    void aCustomAlertIsNoProblem();
     void shippedRulesFire_data();
     void shippedRulesFire();
 
@@ -219,11 +221,26 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     QVERIFY(folder.exists(state + QStringLiteral(".damaged")));
 }
 
+void CliAlertsTest::aCustomAlertIsNoProblem()
+{
+    writeRules(m_hook + "[rule slow-invoices]\nfilter = lock:invoice:*\nseverity = critical\n");
+    m_cli->ask({ "SET", "lock:invoice:7", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    const auto recorder = record();
+    QTRY_VERIFY_WITH_TIMEOUT(!told().isEmpty(), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(run("history --incidents --json").out.contains(R"("alert_only":true)"), 20000);
+
+    const QJsonObject diagnosis = run("diagnose --yes --force --duration 2s --json").lines().value(0);
+    QVERIFY(diagnosis.value(u"problems").isArray());
+    QVERIFY(diagnosis.value(u"problems").toArray().isEmpty());
+    recorder->terminate();
+    QCOMPARE(CliFixture::finish(*recorder).status, 130);
+}
+
 void CliAlertsTest::shippedRulesFire_data()
 {
     QTest::addColumn<QByteArray>("rule");
     // holder-gone has a test of its own.
-    for (const char* rule : { "lost", "fence-back", "renewals-missed", "waiters", "held-long" })
+    for (const char* rule : { "lost", "fence-back", "renewals-missed", "waiters", "held-long", "failing" })
         QTest::newRow(rule) << QByteArray(rule);
 }
 
@@ -232,6 +249,8 @@ void CliAlertsTest::makeTrouble(const QByteArray& rule)
 {
     if (rule == "lost") {
         VERIFY_RESULT(m_cli->server().restart());
+    } else if (rule == "failing") {
+        m_cli->ask({ "CONFIG", "SET", "min-replicas-to-write", "1" });
     } else if (rule == "fence-back") {
         m_cli->ask({ "SET", "lock:orders:1", fencedToken(3), "PX", "600000" });
     } else if (rule == "renewals-missed") {
@@ -257,7 +276,7 @@ void CliAlertsTest::makeTrouble(const QByteArray& rule)
 void CliAlertsTest::shippedRulesFire()
 {
     QFETCH(QByteArray, rule);
-    writeRules(m_hook + "[rule waiters]\nfor = 1s\n[rule held-long]\nfor = 1s\n");
+    writeRules(m_hook + "[rule waiters]\nfor = 1s\n[rule held-long]\nfor = 1s\n[rule failing]\nfor = 1s\n");
     m_cli->ask({ "CONFIG", "SET", "notify-keyspace-events", "KEA" });
     m_cli->ask({ "SET", "lock:orders:1", fencedToken(9), "PX", "600000" });
     const auto recorder = record();
@@ -268,6 +287,10 @@ void CliAlertsTest::shippedRulesFire()
     QCOMPARE(text(told().first(), "state"), QStringLiteral("firing"));
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
+
+    // These two select from the problem log, of which a rehearsal has its own.
+    if (rule == "lost" || rule == "failing")
+        QCOMPARE(text(run("alerts --rehearse --json").lines().value(0), "rule").toUtf8(), rule);
 }
 
 QTEST_GUILESS_MAIN(CliAlertsTest)
