@@ -211,9 +211,10 @@ endforeach()
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults
     tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver
-    tst_announcements tst_lockmistakes tst_quorumchecks tst_strategychecks PROPERTIES COST 30)
+    tst_announcements tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_strategychecks PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
-set_tests_properties(tst_scenarios tst_lockmistakes tst_quorumchecks tst_stresstopologies PROPERTIES TIMEOUT 900)
+set_tests_properties(tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies
+    PROPERTIES TIMEOUT 900)
 
 add_dependencies(tst_install manual)
 if(LOCKSCOPE_GUI)

@@ -18,6 +18,8 @@ DELETE = f"if not ({IS_MINE}) then return 0 end {SIGNAL if has('signal-key') els
 if has("script-hides-error"):
     DELETE = f"if not ({IS_MINE}) then return 0 end redis.pcall('DEL', KEYS[1]) return 1"
 RENEW = f"if not ({IS_MINE}) then return 0 end return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+if has("renewal-persists"):
+    RENEW = f"if not ({IS_MINE}) then return 0 end redis.call('SET', KEYS[1], ARGV[1]) return 1"
 REVIVE = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 1 end " + RENEW
 if has("expiry-in-hash"):  # the key's own TTL only removes leftovers
     IS_LIVE = """local time = redis.call('TIME') local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -29,7 +31,7 @@ if has("expiry-in-hash"):  # the key's own TTL only removes leftovers
     RENEW = IS_LIVE + "if not live or owner ~= ARGV[1] then return 0 end " + WRITE
     DELETE = IS_LIVE + "if owner ~= ARGV[1] then return 0 end return redis.call('DEL', KEYS[1])"
 local, output, loaded = threading.local(), threading.Lock(), set()
-shared = type("Shared", (), {})()
+shared = type("Shared", (), {"token": None, "releases": 0})()
 
 
 def call(port, *words):
@@ -81,11 +83,13 @@ class Lock:
     def __init__(self, key, ttl):
         self.key = "library:" + key if has("own-prefix") else key
         self.ttl = (ttl // 1000 + 1) * 1000 if has("whole-seconds") else 7000 if has("own-ttl") else ttl
-        self.ttl = 3_600_000 if has("one-hour") else self.ttl
+        self.ttl = 3_600_000 if has("one-hour") else self.ttl * 10 if has("tenfold") else self.ttl
         self.token = "taken" if has("one-token") else str(os.getpid()) if has("process-token") else os.urandom(8).hex()
         self.renewals, self.done, self.since = 0, threading.Event(), time.monotonic()
 
     def take(self, port):
+        if has("misspells") or has("no-key") or (has("single-use") and shared.releases):
+            return call(port, "SETNXX" if has("misspells") else "PING") and has("no-key")
         if has("hash") or has("expiry-in-hash"):
             return script(port, ENTER, self.key, self.token, self.ttl)
         if has("deletes-expired"):
@@ -98,7 +102,12 @@ class Lock:
             return call(port, "GET", self.key) is None and call(port, "SET", self.key, self.token, "PX", self.ttl)
         if has("ttl-later"):
             return call(port, "SETNX", self.key, self.token) and script(port, RENEW, self.key, self.token, self.ttl)
+        if has("hour-first") or has("expires-twice"):
+            taken = call(port, "SET", self.key, self.token, "NX", "PX", 3_600_000 if has("hour-first") else self.ttl)
+            return taken and call(port, "PEXPIRE", self.key, self.ttl)
         expiry = [] if has("no-ttl") else ["EX" if has("wrong-unit") else "PX", self.ttl]
+        if has("deducts-wait"):
+            expiry = ["PX", max(1, self.ttl - int((time.monotonic() - self.since) * 1000))]
         if has("side-keys"):
             script(port, "redis.call('INCR', KEYS[1]) return redis.call('EXPIRE', KEYS[1], 3600)", "fence:" + self.key)
         taken = call(port, "SET", self.key, self.token, *([] if has("no-nx") else ["NX"]), *expiry)
@@ -131,9 +140,14 @@ class Lock:
         while not self.attempt():
             if has("sleeps-through"):
                 time.sleep(wait)
+            while has("awaits-signal") and time.monotonic() < self.since + wait:
+                if call(ports[0], "LPOP", self.key + ":signal"):
+                    break
+                time.sleep(0.05)
             if time.monotonic() >= self.since + wait:
                 return wait > 0 and has("barges-in")
             time.sleep(0.05)
+        shared.token = self.token
         if has("watchdog"):
             threading.Thread(target=self.watch, daemon=True).start()
         return True
@@ -161,7 +175,7 @@ class Lock:
         if has("silent-extend") or (has("renewal-limit") and self.renewals > 1):
             return has("silent-extend")
         try:
-            return majority(self.renew)
+            return (majority(self.renew) or has("ignores-renewal")) and not has("denies-renewal")
         except OSError:
             if has("error-renews"):
                 return True
@@ -174,12 +188,17 @@ class Lock:
 
     def release(self):
         self.done.set()
+        shared.releases += 1
+        if has("clears-token"):
+            self.token = shared.token or "cleared"
         try:
-            return majority(self.delete)
+            return majority(self.delete) and not has("denies-release")
         except OSError:
             if has("hides-error"):
                 return True
             raise
+        finally:
+            shared.token = None
 
 
 def perform(request):
