@@ -227,6 +227,15 @@ QString holderName(const LockRecord& record)
     return isLinked ? displayText(doubts->identity, widestClientName) : byToken;
 }
 
+QString ownerActivityText(const LockRecord& record, SteadyTime now)
+{
+    const SteadyTime seenAt = evidenceIn(record).ownerSeenAt;
+    if (seenAt == unknownTime)
+        return {};
+    return AssessmentText::tr("The holder's process was still running %1 ago, when it acquired another lock.")
+        .arg(evidenceAgo(seenAt, now));
+}
+
 QString livenessText(const LockRecord& record, const Assessment& verdict, SteadyTime now)
 {
     if (verdict.holdsData)
@@ -244,8 +253,13 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
                                   : AssessmentText::tr("The holder is alive: it checked its lock %1 ago.").arg(quiet);
     case Liveness::Silent:
         if (verdict.haveRenewalsStopped && verdict.renewalInterval.count() > 0) {
-            return AssessmentText::tr("The holder is silent: it renewed the lock every %1, but stopped %2 ago.")
-                .arg(durationText(verdict.renewalInterval), quiet);
+            const QString stopped
+                = AssessmentText::tr("The holder is silent: it renewed the lock every %1, but stopped %2 ago.")
+                      .arg(durationText(verdict.renewalInterval), quiet);
+            return stopped + u' '
+                + (isInSlowStep(record, verdict)
+                        ? AssessmentText::tr("It is still connected, and may still be working on one slow step.")
+                        : AssessmentText::tr("It may still be working."));
         }
         if (verdict.expectsNoRenewal) {
             return AssessmentText::tr("The holder is silent: no activity for at least %1. It may still be working, "
@@ -400,6 +414,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
         texts += suspicionEvidence(record, suspicion.kind, now);
     if (!evidence)
         return texts;
+    if (evidence->ownerSeenAt != unknownTime && verdict.liveness != Liveness::Alive)
+        texts += ownerActivityText(record, now);
     if (verdict.isPresumed)
         texts += presumptionText();
     if (verdict.estimatedAge.count() > 0 && verdict.problem) {

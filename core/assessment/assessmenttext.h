@@ -25,6 +25,8 @@ namespace lockscope {
 
 /// Answers "Alive?": the liveness and its evidence, as one or two sentences.
 [[nodiscard]] QString livenessText(const LockRecord& record, const Assessment& verdict, SteadyTime now);
+/// States HoldEvidence::ownerSeenAt; empty if that is unknown.
+[[nodiscard]] QString ownerActivityText(const LockRecord& record, SteadyTime now);
 /// Answers "Waiting": the number and the first names. Empty if the number is unknown and nothing suggests waiters.
 [[nodiscard]] QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyTime now);
 /// A phrase for one line, such as `5 clients waiting, no handover for at least 14 m 05 s`. Empty without a problem.

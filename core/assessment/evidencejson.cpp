@@ -129,6 +129,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("last_sign", hold.lastSign);
     field("last_sign_estimated", hold.isLastSignEstimated);
     field("renewed", hold.wasRenewed);
+    field("owner_seen_at", hold.ownerSeenAt);
     field("extended_by_others", hold.isExtendedByOthers);
     field("renewal_interval_ms", hold.renewalInterval);
     field("lease_ms", hold.lease);

@@ -359,7 +359,8 @@ LedgerEntries EvidenceLedger::entries() const
         const HoldEvidence& hold = it->hold;
         const bool isWorthStoring = hold.holdsData || !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
-            || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
+            || hold.ownerSeenAt != unknownTime || it->mistakesSeenAt != unknownTime
+            || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }
@@ -393,19 +394,23 @@ std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, co
 
 SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
 {
-    const auto entry = m_entries.constFind({ lock->database, lock->key });
-    if (entry == m_entries.cend())
+    static const Tracked none;
+    const auto found = m_entries.constFind({ lock->database, lock->key });
+    const SteadyTime ownerSeenAt = m_owners.seenAt(*lock);
+    if (found == m_entries.cend() && ownerSeenAt == unknownTime)
         return lock;
+    const Tracked* entry = found == m_entries.cend() ? &none : &*found;
     const SteadyTime now = m_clock.now();
     const HoldIdentity observed = holdIdentityOf(*lock, m_servers);
     const std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
     const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= threshold::mistakeLifetime
         && isSameDeployment(entry->servers, m_servers);
     const bool holdsData = entry->hold.holdsData && hasDataValue(*lock) && isSameDeployment(entry->servers, m_servers);
-    if (!own && !hasMistakes && !holdsData)
+    if (!own && !hasMistakes && !holdsData && ownerSeenAt == unknownTime)
         return lock;
     HoldEvidence evidence = own.value_or(HoldEvidence());
     evidence.holdsData = evidence.holdsData || holdsData;
+    evidence.ownerSeenAt = std::max(evidence.ownerSeenAt, ownerSeenAt);
     // A deadlock ends with any of its holds. Without a watch, the other holds cannot be checked.
     if (!entry->id.isValid() && own && now - evidence.observedUntil > threshold::longestPresumption)
         evidence.findings.clear();
@@ -486,6 +491,7 @@ void EvidenceLedger::observe(const LockRecord& record)
     } else if (watched.observedUntil > entry->hold.observedUntil + ledgerSlack) {
         entry->hold = accumulated(watched, entry->hold);
     }
+    entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
     if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled()) {
         // Frequent renewals interrupt the evidence of polling, which then seems to begin again.
         if (entry->hold.isTraced() && doubts->polledSince <= entry->hold.tracedUntil)
@@ -559,8 +565,11 @@ void EvidenceLedger::checkStoredDeadlocks(const Finder& find)
 void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
 {
     takeStatus(delta.status);
-    for (const LockEvent& event : delta.events)
+    const EvidenceMoment now = EvidenceMoment::of(m_clock);
+    for (const LockEvent& event : delta.events) {
         m_account.take(event);
+        m_owners.take(event, now);
+    }
     if (!m_entries.isEmpty())
         noteEndings(delta);
     QHash<LockPlace, size_t> positions;
@@ -607,7 +616,10 @@ void EvidenceLedger::review(const Finder& find)
 {
     for (const LockPlace& place : std::as_const(m_listed)) {
         const SharedLock lock = find(place);
-        if (lock && publishedVerdict(*annotated(lock)) != m_entries.constFind(place)->published)
+        if (!lock)
+            continue;
+        const auto entry = m_entries.constFind(place);
+        if (publishedVerdict(*annotated(lock)) != entry->published || m_owners.seenAt(*lock) > entry->hold.ownerSeenAt)
             m_news.insert(place);
     }
 }

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/holdidentity.h"
 #include "assessment/lockaccount.h"
+#include "assessment/results/owneractivity.h"
 #include "assessment/tracedevidence.h"
 #include "locks/changes/lockdelta.h"
 #include "locks/evidence/tracerequest.h"
@@ -106,6 +107,7 @@ private:
     LatestTrace m_trace;
     QList<ServerIdentity> m_servers;
     LockAccount m_account;
+    OwnerActivity m_owners;
     QHash<LockPlace, Tracked> m_entries;
     QHash<LockId, LockPlace> m_listed; ///< the records that carry evidence about their hold
     QSet<LockPlace> m_news; ///< keys whose records must be published again

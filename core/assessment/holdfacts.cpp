@@ -3,10 +3,13 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/deadlinereading.h"
+#include "assessment/holdidentity.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
 #include "families/model/lockholders.h"
+#include "locks/names/keypattern.h"
+#include "locks/names/leadername.h"
 
 #include <algorithm>
 #include <array>
@@ -90,6 +93,8 @@ std::optional<LeaseDefaults> mandatoryRenewalOf(const LockRecord& record)
 
 bool haveRenewalsStopped(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
+    if (facts.wasRenewed && isHeartbeat(record))
+        return false;
     // The renewals were those of readers or permits that have left.
     if (oldestHolderAge(record, now) + threshold::sameRead < std::min(facts.quietFor, record.surelyHeldFor(now)))
         return false;
@@ -281,6 +286,40 @@ const HoldEvidence& evidenceIn(const LockRecord& record)
 }
 
 bool mustBeRenewed(const LockRecord& record) { return mandatoryRenewalOf(record).has_value(); }
+
+bool isInSlowStep(const LockRecord& record, const HoldFacts& facts)
+{
+    if (!facts.haveRenewalsStopped || facts.liveness != Liveness::Silent || facts.isContended)
+        return false;
+    // A watchdog and a leader renew whatever their work does.
+    if (habitsOf(record.family).renewal == Renewal::Automatic || roleOf(record).role == LockRole::Leader
+        || isLeaderName(record.key))
+        return false;
+
+    const HoldEvidence& evidence = evidenceIn(record);
+    const LockDoubts* doubts = record.extras->doubts.get();
+    const bool isTraceCurrent
+        = evidence.isTraced() && evidence.reviewedAt - evidence.tracedUntil <= threshold::freshWaiters;
+    return (doubts && doubts->link == HolderLink::Connected)
+        || (isTraceCurrent && evidence.holders.size() == 1 && evidence.holders.first().isConnected.value_or(false));
+}
+
+bool isHeartbeat(const LockRecord& record)
+{
+    // The holder of a lock that is worth renewing usually writes a token of its own.
+    constexpr qsizetype longestFlag = 8;
+    if (!record.hasToken || !record.hasDeadline() || record.type != KeyType::String || record.token.size() > longestFlag
+        || tokenScopeOf(record.token) != TokenScope::Shared)
+        return false;
+    return (Milliseconds(record.lease) < threshold::slack || isHeartbeatName(record.key))
+        && knownRoleOf(record.key, record.family).source == RoleSource::Observed;
+}
+
+bool isOwnerActive(const LockRecord& record, SteadyTime now)
+{
+    const SteadyTime seenAt = evidenceIn(record).ownerSeenAt;
+    return seenAt != unknownTime && now - seenAt <= threshold::longestSignValidity;
+}
 
 HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
 {

@@ -60,6 +60,14 @@ struct HoldFacts {
 [[nodiscard]] const HoldEvidence& evidenceIn(const LockRecord& record);
 /// Whether the lock's library always renews its locks, and this lock can have that library's default lease.
 [[nodiscard]] bool mustBeRenewed(const LockRecord& record);
+/// Whether the renewals have stopped, but the holder is still connected, renews by itself, and keeps nobody waiting.
+/// Such a holder is more likely in a slow step of its work than dead.
+[[nodiscard]] bool isInSlowStep(const LockRecord& record, const HoldFacts& facts);
+/// Whether the key only shows that a client is present, as the heartbeat of a waiter does. It ends when its renewals
+/// stop, by design.
+[[nodiscard]] bool isHeartbeat(const LockRecord& record);
+/// Whether the holder's process has acquired another lock so recently that it is probably still running.
+[[nodiscard]] bool isOwnerActive(const LockRecord& record, SteadyTime now);
 
 /// The role of the lock's group: declared, known from the library, or else observed.
 [[nodiscard]] KnownRole roleOf(const LockRecord& record);

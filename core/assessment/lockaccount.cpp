@@ -126,13 +126,16 @@ GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
 void addTracedGroup(GroupSummary& group, const TracedGroup& traced)
 {
     const auto beyond = [](qint64 count, qint64 known) { return std::max<qint64>(count - known, 0); };
-    const qint64 otherEndings = beyond(traced.expiries, group.expiries) + beyond(traced.overwritten, group.overwritten)
+    // MONITOR does not show that a key has vanished, so a trace lets an evicted hold run until its deadline.
+    const qint64 vanished = std::min(beyond(group.removed, traced.removed), beyond(traced.expiries, group.expiries));
+    const qint64 tracedExpiries = traced.expiries - vanished;
+    const qint64 otherEndings = beyond(tracedExpiries, group.expiries) + beyond(traced.overwritten, group.overwritten)
         + beyond(traced.removed, group.removed);
     // To a trace, a force-release is a release.
     const qint64 tracedReleases = traced.releases - std::min(group.removed, beyond(traced.releases, group.releases));
     group.acquisitions = std::max(group.acquisitions - traced.plainWrites, traced.acquisitions);
     group.releases = std::max(group.releases - otherEndings - traced.plainWrites, tracedReleases);
-    group.expiries = std::max(group.expiries - traced.plainWrites, traced.expiries);
+    group.expiries = std::max(group.expiries - traced.plainWrites, tracedExpiries);
     group.overwritten = std::max(group.overwritten, traced.overwritten);
     group.removed = std::max(group.removed, traced.removed);
     group.failedCommands = traced.failedCommands;
@@ -276,6 +279,11 @@ QList<GroupSummary> LockAccount::groups(
         GroupSummary& group = groups[it.key()] = groupOfTotals(it.key(), *it);
         if (trace)
             addTracedGroup(group, traced.value(it.key()));
+    }
+    for (const TracedLock& lock : trace ? trace->locks : QList<TracedLock>()) {
+        const auto found = lock.hasUnexplainedReads ? groups.find(groupPlaceOf(lock.database, lock.key)) : groups.end();
+        if (found != groups.end() && found->waitMaxMs == 0)
+            found->waitTotalMs = found->waitMaxMs = -1;
     }
     for (const SharedLock& lock : held) {
         const auto found = groups.find(groupPlaceOf(lock->database, lock->key));

@@ -450,6 +450,10 @@ QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict
         return {};
     if (verdict.mayStillRenew())
         return traceKindFix(TraceFinding::Kind::Blocking);
+    if (isInSlowStep(lock, verdict)) {
+        return StepText::tr("Leave the lock: its holder is connected, and nobody waits. If one step of the work can "
+                            "outlast the TTL, raise the TTL or renew the lock from a separate thread.");
+    }
     if (!expiresWithoutWatchdog(lock, verdict))
         return {};
     return StepText::tr("No release is needed: unless it is renewed, the lock expires within a minute. The holder may "

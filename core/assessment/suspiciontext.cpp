@@ -21,6 +21,12 @@ struct SuspicionText {
 
 QString ago(SteadyTime then, SteadyTime now) { return durationText(duration_cast<Milliseconds>(now - then)); }
 
+QString renewalPeriodText(const RenewalRhythm& rhythm)
+{
+    return rhythm.periodMs < 100 ? SuspicionText::tr("%1 ms").arg(rhythm.periodMs)
+                                 : durationText(Milliseconds(rhythm.periodMs));
+}
+
 QString noTtlText(const LockRecord& record, SteadyTime now)
 {
     const QString held = durationText(record.heldFor(now));
@@ -41,11 +47,18 @@ QString noTtlText(const LockRecord& record, SteadyTime now)
         .arg(held);
 }
 
-QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
+QString missedText(const LockRecord& record, SteadyTime now)
 {
+    const RenewalRhythm& rhythm = *record.extras->rhythm;
+    // An alert keeps the last record of a lock that no longer exists.
+    if (record.hasDeadline() && record.deadline < now) {
+        return SuspicionText::tr("The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 "
+                                 "ago. Its TTL has since elapsed.")
+            .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now));
+    }
     return SuspicionText::tr("The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. "
                              "Missed renewals: %3. The lock will expire unless it is renewed again.")
-        .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now))
+        .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now))
         .arg(rhythm.overdue);
 }
 
@@ -103,7 +116,7 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
     case SuspicionKind::MissedBeats:
         break;
     }
-    return record.extras->rhythm ? missedText(*record.extras->rhythm, now) : QString();
+    return record.extras->rhythm ? missedText(record, now) : QString();
 }
 
 QString rhythmText(const LockRecord& record, SteadyTime now)
@@ -117,7 +130,7 @@ QString rhythmText(const LockRecord& record, SteadyTime now)
         return SuspicionText::tr("renewed %1 ago; too few renewals to determine an interval")
             .arg(ago(rhythm.lastBeat, now));
     QString result = SuspicionText::tr("renewed every %1, most recently %2 ago")
-                         .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now));
+                         .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now));
     if (rhythm.missed > 0)
         result += SuspicionText::tr(", %1 missed").arg(rhythm.missed);
     return result;

@@ -114,7 +114,9 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     addTracedSigns(evidence, lock, end);
     addTracedWaiters(evidence, lock, end.steady);
     // A trace that has just begun has not had the chance to see a waiter.
-    if (evidence.waiterCount == 0 && Milliseconds(lock.observedMs) < 2s) {
+    const bool isTooEarly = Milliseconds(lock.observedMs) < 2s;
+    if (evidence.waiterCount == 0 && (isTooEarly || lock.hasUnexplainedReads)) {
+        evidence.waitingCount = isTooEarly ? evidence.waitingCount : -1;
         evidence.waiterCount = -1;
         evidence.waitersSeenAt = unknownTime;
     }
@@ -143,6 +145,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;
+    later.ownerSeenAt = std::max(later.ownerSeenAt, earlier.ownerSeenAt);
     later.holdsData = later.holdsData || earlier.holdsData;
     later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);

@@ -65,6 +65,8 @@ bool ObservationPeriod::areVerdictsStable(bool isTraced) const
     const ObservationTime time { elapsed(), m_limit };
     if (!m_locks.status().completeness.complete || m_log.finder().isUndecided(isTraced))
         return false;
+    if (m_log.finder().nestedHolds().isUndecided(m_clock.wallNow().toMSecsSinceEpoch()))
+        return false;
     if (isTraced ? !m_trace || needsMoreObservation(*m_trace, Milliseconds(m_trace->durationMs) + remaining())
                  : !time.isMinimumOver())
         return false;

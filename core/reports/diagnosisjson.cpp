@@ -3,6 +3,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/search/queryanswer.h"
+#include "assessment/tracedevidence.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -39,7 +40,7 @@ void writeProblemTime(JsonWriter& json, const char* name, qint64 ms)
         json.timeField(name, ms);
 }
 
-void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
+void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const EvidenceMoment& now)
 {
     json.name("holder");
     if (!lock)
@@ -52,14 +53,17 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock)
     const bool isLinked = doubts && doubts->link != HolderLink::Unknown;
     if (!isTraced && !isLinked && hints.isEmpty())
         return json.null();
+    const qint64 ownerSeenMs = now.wallOf(evidenceIn(*lock).ownerSeenAt);
     json.beginObject();
     if (isTraced) {
-        writeTracedHolderFields(json, evidence->holders.first());
+        TracedHolder holder = evidence->holders.first();
+        holder.lastActiveMs = std::max(holder.lastActiveMs, ownerSeenMs);
+        writeTracedHolderFields(json, holder);
     } else {
         json.fieldOrNull("addr", isLinked ? displayText(doubts->address) : QString());
         json.fieldOrNull("name", isLinked ? displayText(doubts->identity) : QString());
         json.fieldOrNull("certainty", traceCertaintyName(TraceCertainty::Probable));
-        json.fieldOrNull("last_active_at", {});
+        writeProblemTime(json, "last_active_at", ownerSeenMs);
     }
     writeOwner(json, hints);
     json.endObject();
@@ -111,7 +115,7 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
             json.string(text);
     }
     json.endArray();
-    writeProblemHolder(json, lock);
+    writeProblemHolder(json, lock, { now, incident.diagnosis.takenAtMs });
     // The locks of a group have the same liveness, but those of a finding need not.
     json.fieldOrNull("liveness", livenessName(lock || !problem.finding ? problem.verdict.liveness : Liveness::Unknown));
     writeProblemCount(json, "waiters", problem.waiters);

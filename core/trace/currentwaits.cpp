@@ -9,8 +9,6 @@ namespace {
 
 constexpr qint64 leastWaiterPolls = 3;
 constexpr qint64 slowestPollUs = 5 * traceSecond;
-/// Beside clients that try to acquire the lock, a slower reader is more likely a bystander.
-constexpr qint64 slowestCompetingPollUs = 500 * traceMillisecond;
 /// More connections of one host than this, each used for a single attempt, are taken for one client that reconnects.
 constexpr qsizetype mostSingleAttempts = 8;
 
@@ -44,12 +42,6 @@ bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const Trace
         && node.nowUs() - wait.lastUs <= slowestTracedRetryUs && node.isConnected(peer).value_or(true);
 }
 
-bool isLockscopeReader(const NodeTrace& node, const TracePeer& peer)
-{
-    const ListedClient* listed = node.listedClient(peer.address);
-    return isLockscopeClientName(listed && peer.name.isEmpty() ? listed->name : peer.name);
-}
-
 bool isStillPolling(
     const NodeTrace& node, const KeyTrace& trace, const TracedWait& poll, std::span<const CurrentWait> attempting)
 {
@@ -64,10 +56,11 @@ bool isStillPolling(
         const PeerRef& latest = other.wait->peers.latest();
         return isSameHost(latest, peer) && (other.wait->peers.contains(peer) || trace.waits().isPolling(latest));
     };
-    if (isLockscopeReader(node, *peer) || std::ranges::any_of(trace.holds(), isHolder)
+    if (node.isOfLockscope(*peer) || std::ranges::any_of(trace.holds(), isHolder)
         || std::ranges::any_of(attempting, isSameClient))
         return false;
-    return attempting.empty() || (poll.intervalUs() <= slowestCompetingPollUs && poll.otherCommands == 0);
+    // Beside clients that try to acquire the lock, a slower reader is more likely a bystander.
+    return attempting.empty() || (poll.intervalUs() <= slowestTightPollUs && poll.otherCommands == 0);
 }
 
 /// Whether `later` continues the wait of `earlier` on another connection of the same host.

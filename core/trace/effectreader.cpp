@@ -201,8 +201,10 @@ bool EffectReader::send(LockEffect& effect)
     applyWatch(effect);
     const bool isWaiting = m_sink.onEffect(effect);
     TracePeer& peer = *effect.peer();
+    peer.noteKey(effect.keyId, effect.timeUs);
     if (effect.kind == Read || effect.kind == Poll) {
         peer.lastPolledKey = effect.keyId;
+        peer.lastPolledUs = effect.timeUs;
         peer.lastReadKey = effect.kind == Read ? effect.keyId : peer.lastReadKey;
     } else if (effect.kind == Attempt || effect.kind == Expire) {
         const bool lacksTtl = effect.kind == Attempt && effect.expiresUs == traceNever && !effect.isAtomic;

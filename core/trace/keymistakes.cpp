@@ -295,9 +295,14 @@ void KeyMistakes::reportLateUse(const LostHold& lost, const LockEffect& effect, 
     if (lost.hold.hasFailedRelease() && failed != m_incidents.end() && --failed->count == 0)
         m_incidents.erase(failed);
     const bool overlaps = lost.hasSuccessor && !isShared;
-    report(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
-        certaintyIf(lost.hold.isCertain && !effect.peer()->isAnonymous), effect.peer(),
-        overlaps ? lost.successor : nullptr, effect.timeUs - lost.hold.expiresUs);
+    const TracedHold& hold = lost.hold;
+    const qint64 lateUs = effect.timeUs - hold.expiresUs;
+    TracedIncident& incident
+        = report(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
+            certaintyIf(hold.isCertain && !effect.peer()->isAnonymous), effect.peer(),
+            overlaps ? lost.successor : nullptr, lateUs);
+    if (incident.measureUs == lateUs)
+        incident.lease = { hold.leaseUs, hold.lastRenewedUs > 0, hold.firstLeaseUs, effect.timeUs - hold.sinceUs };
 }
 
 void KeyMistakes::reportForeignRelease(
@@ -429,6 +434,32 @@ void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, 
     }
     if (hold)
         judgeForeignDelete(effect, *hold, isLate, wasRefused);
+    else if (!isLate && !wasRefused && !isShared)
+        judgeSurplusDelete(effect);
+}
+
+/// The connections of a pool identify no holder, but the order of events still does. If one hold has expired and all
+/// later ones have been released, a further DEL is the release of the expired hold.
+void KeyMistakes::judgeSurplusDelete(const LockEffect& effect)
+{
+    const PeerRef& peer = effect.peer();
+    const qint64 releasedUs = m_burst.untilUs;
+    // Some applications release twice in a row, and a restarted process may clear the lock of its predecessor.
+    if (effect.timeUs - releasedUs < shortestLossUs || peer->lastHandoverUs == 0)
+        return;
+
+    const auto expired = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {
+        const bool hasExpired = !lost.deletedBy && !lost.overwrittenBy && !lost.removal;
+        const bool wasAcquired = lost.hold.isCertain && lost.hold.isExact && !lost.hold.isPlainWrite;
+        return hasExpired && wasAcquired && lost.hasSuccessor && lost.hold.expiresUs < releasedUs
+            && isSameHost(lost.hold.peers.latest(), peer);
+    });
+    if (expired == m_lostHolds.end())
+        return;
+
+    expired->hold.isCertain = false;
+    reportLateUse(*expired, effect, false);
+    m_lostHolds.erase(expired);
 }
 
 void KeyMistakes::judgeForeignDelete(

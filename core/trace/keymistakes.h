@@ -17,6 +17,7 @@ struct TracedHold {
     qint64 sinceUs = 0; ///< held at least since then
     qint64 expiresUs = traceNever;
     qint64 leaseUs = 0; ///< the last TTL that the holder set; 0 if unknown
+    qint64 firstLeaseUs = 0; ///< the TTL of its acquisition, once a renewal has replaced it; 0 if unknown
     qint64 lastActiveUs = 0;
     qint64 lastRenewedUs = 0;
     qint64 renewalIntervalUs = 0; ///< the longest time between two writes of the TTL; 0 if unknown
@@ -48,6 +49,14 @@ enum class LockLoss : quint8 {
     SharedRelease, ///< another holder deleted the whole key
 };
 
+/// The lease of a hold that expired while its holder was working. Each duration is 0 if it is unknown.
+struct ExpiredLease {
+    qint64 leaseUs = 0;
+    bool isFromRenewal = false; ///< false: the acquisition set `leaseUs`
+    qint64 firstLeaseUs = 0; ///< see TracedHold
+    qint64 workUs = 0; ///< from the acquisition to the late use; a lower bound
+};
+
 /// A mistake that one client made on one key, once or repeatedly.
 struct TracedIncident {
     TraceFinding::Kind kind = TraceFinding::Kind::Contention;
@@ -61,6 +70,7 @@ struct TracedIncident {
     /// MissedWakeup: how long the lock was free.
     qint64 measureUs = 0;
     LockLoss loss = LockLoss::Unknown; ///< LostLock only
+    ExpiredLease lease {}; ///< WorkOutlastsTtl: of the hold that `measureUs` describes
 };
 
 /// Holds of one key that expired while their holders appeared to work and other clients waited.
@@ -194,6 +204,7 @@ private:
     LostHold& loseHold(const TracedHold& hold, const PeerRef& deletedBy);
     Renewer& addRenewer(const TokenFacts& token, qint64 timeUs);
     void judgeForeignDelete(const LockEffect& effect, const TracedHold& hold, bool isDeleterLate, bool wasRefused);
+    void judgeSurplusDelete(const LockEffect& effect);
     void reportLateUse(const LostHold& lost, const LockEffect& effect, bool isShared);
     void reportForeignRelease(LostHold& lost, const PeerRef& victim, TraceSeverity severity, TraceCertainty certainty);
 

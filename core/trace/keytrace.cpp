@@ -297,6 +297,8 @@ void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
     // Some libraries shorten the TTL instead of releasing the lock.
     if (hasBothTtls && effect.expiresUs < hold.expiresUs)
         hold.beats = 0;
+    if (hold.lastRenewedUs == 0)
+        hold.firstLeaseUs = hold.leaseUs;
     hold.expiresUs = effect.expiresUs;
     hold.leaseUs = m_leaseUs = leaseUs;
     hold.lastRenewedUs = m_writtenUs = effect.timeUs;

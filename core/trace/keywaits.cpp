@@ -176,8 +176,13 @@ void KeyWaits::addAttempt(TracedWait& wait, const LockEffect& effect, bool isSam
         // A connection that asks for one key after another, each time with a new token, serves separate requests.
         const bool asksForOtherKeys = effect.kind == LockEffect::Kind::Attempt && !effect.isAtomic && !effect.isOnMember
             && !isSameRequest && wait.token.isUnique && effect.peer()->lastRequestedKey != effect.keyId;
-        wait.otherCommands += std::max<qint64>(work, readsOtherKeys || asksForOtherKeys ? 1 : 0);
+        // A client that waits for the holder's result reads that result and the lock in turn.
+        const bool awaitsResult = readsOtherKeys && work == 1 && effect.peer()->lastPolledKey == wait.otherKey
+            && effect.peer()->lastPolledUs > wait.lastUs && gapUs <= slowestTightPollUs;
+        if (!awaitsResult)
+            wait.otherCommands += std::max<qint64>(work, readsOtherKeys || asksForOtherKeys ? 1 : 0);
     }
+    wait.otherKey = effect.peer()->lastPolledKey;
     ++wait.attempts;
     wait.attemptsOnHold = isSameHold ? wait.attemptsOnHold + 1 : 1;
     wait.peers.add(effect.peer());
@@ -257,6 +262,9 @@ void KeyWaits::notePoll(const LockEffect& effect, bool isHeld)
     poll.onlyReads = true;
     poll.isObserver = poll.isObserver || m_observers.contains(peer);
     if (isHeld) {
+        // One command can read several fields of the key.
+        if (poll.attempts > 0 && poll.lastUs == effect.timeUs)
+            return;
         poll.streak = 0;
         addAttempt(poll, effect, false);
         return;

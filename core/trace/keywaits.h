@@ -9,6 +9,8 @@ namespace lockscope {
 
 /// Libraries that are woken by a message also poll, but as rarely as every 10 s.
 inline constexpr qint64 slowestTracedRetryUs = 12 * traceSecond;
+/// Dashboards refresh at most once a second, so a client that reads a key this often waits for it to change.
+inline constexpr qint64 slowestTightPollUs = 500 * traceMillisecond;
 /// Spring's waiters sleep for a default lease of 60 s unless a message wakes them.
 inline constexpr qint64 longestPatternSleepUs = 62 * traceSecond;
 
@@ -37,6 +39,7 @@ struct TracedWait {
     bool onlyReads = false; ///< the attempts are reads
     bool isObserver = false; ///< it reads the key as a monitoring tool does
     qint64 otherCommands = 0; ///< what the connection sent between the attempts, apart from retries and renewals
+    quint64 otherKey = 0; ///< that the connection read just before its latest attempt
     quint64 generation = 0;
     quint64 workCount = 0;
     qint64 streak = 0; ///< consecutive retries against one holder, or consecutive reads of the free key

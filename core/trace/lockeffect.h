@@ -76,6 +76,7 @@ struct LockEffect {
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
 
     [[nodiscard]] const PeerRef& peer() const { return *client; }
+    [[nodiscard]] bool isRead() const { return kind == Kind::Read || kind == Kind::Poll || kind == Kind::Inspect; }
     /// The TTL that the effect sets; 0 if it sets none.
     [[nodiscard]] qint64 leaseUs() const { return expiresUs == traceNever ? 0 : expiresUs - timeUs; }
 };

@@ -49,6 +49,8 @@ void addUsage(TracedLockSummary& summary)
     if (key.countsFreePermits && lock.state == TracedLock::State::Free)
         lock.isExhaustedCounter = key.isMissing;
     lock.isUsedAsThrottle = key.trace.usage().isThrottle(key.trace) && !hasLockLikeName(key.key);
+    lock.hasUnexplainedReads
+        = lock.state == TracedLock::State::Held && key.unexplainedReads.areCurrent(key.trace, summary.node->nowUs());
     lock.hasDataValue = key.collision.hasDataValue();
     lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));

@@ -3,6 +3,7 @@
 
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
+#include "families/libraryhabits.h"
 #include "families/model/tokenshape.h"
 #include "locks/announcement.h"
 
@@ -81,6 +82,11 @@ bool asksCollectionForToken(const LockEffect& effect)
 {
     return effect.verb == MonitorVerb::Script && effect.kind == LockEffect::Kind::Check && effect.asksToAcquire
         && effect.type != KeyType::String && !effect.servesOtherWork && looksLikeLockToken(effect.token);
+}
+
+bool isOneLockInHash(const TracedKey& key)
+{
+    return key.isRecognised && key.type == KeyType::Hash && !habitsOf(key.family).hasSeparateFields;
 }
 
 KeyState memberStateIn(const TracedKey& key, const TraceReading& reading)
@@ -287,9 +293,14 @@ bool NodeTrace::onMemberEffect(const LockEffect& effect)
     whole.token = effect.member;
     if (effect.kind == Poll) {
         whole.type = key->type;
-        if (looksLikeLockToken(effect.member))
+        if (looksLikeLockToken(effect.member)) {
             apply(*key, whole, {});
-        return false;
+            return false;
+        }
+        // If the whole hash is one lock, a read of any field asks whether that lock is held.
+        whole.isOnMember = false;
+        whole.token = {};
+        return isOneLockInHash(*key) && m_keys.membersOf(key->id).empty() && apply(*key, whole, {});
     }
     const quint64 id = traceTokenId(traceBytes(effect.member));
     const bool isHolder
@@ -353,6 +364,8 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
                 || key.trace.mistakes().has(TraceFinding::Kind::NonAtomicAcquire)));
     rememberTracedValue(key, effect, value);
     key.collision.noteEffect(effect, !isWaiting);
+    if (effect.isRead() && !isOfLockscope(*effect.peer()))
+        key.unexplainedReads.take(effect, key.trace);
     const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);
     if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != key.id)
         m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = key.id;
@@ -592,6 +605,14 @@ const ListedClient* NodeTrace::listedClient(const QByteArray& address) const
         return nullptr;
     const auto found = std::ranges::lower_bound(*m_clients, address, {}, &ListedClient::address);
     return found != m_clients->end() && found->address == address ? &*found : nullptr;
+}
+
+bool NodeTrace::isOfLockscope(const TracePeer& peer) const
+{
+    if (peer.isAnonymous)
+        return false;
+    const ListedClient* listed = peer.name.isEmpty() ? listedClient(peer.address) : nullptr;
+    return isLockscopeClientName(listed ? listed->name : peer.name);
 }
 
 std::optional<bool> NodeTrace::isConnected(const TracePeer& peer) const

@@ -89,6 +89,8 @@ public:
     [[nodiscard]] const std::optional<std::vector<ListedClient>>& clients() const { return m_clients; }
     /// Null if CLIENT LIST is unavailable or does not contain the address.
     [[nodiscard]] const ListedClient* listedClient(const QByteArray& address) const;
+    /// Whether the connection is one by which Lockscope observes. False if it cannot be told from others.
+    [[nodiscard]] bool isOfLockscope(const TracePeer& peer) const;
     /// Empty if CLIENT LIST is unavailable, or older than the connection.
     [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
     /// The hosts on which an application has subscribed to a pattern of channels.

@@ -292,15 +292,16 @@ void NodeTracer::completeRound()
 }
 
 /// Reads what the stream does not show, so that live reports contain the same facts as the final one.
-void NodeTracer::survey(std::function<void()> done)
+void NodeTracer::survey(const std::function<void()>& done)
 {
     m_nextSurveyAt = SteadyTime::max();
     checkRole();
     if (m_surveys == 0 && m_isMonitoring)
         seedSubscribedLocks(m_control, m_control.spec().database, *m_trace);
     countQueuedClients(m_control, m_control.spec().database, *m_trace, m_trace->registry());
-    const auto onList = [this, done = std::move(done), sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
+    const auto onList = [this, done, sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
         noteRefusal(reply, "+client|list");
+        m_canListClients = m_canListClients && (reply || !isRefusal(reply.error()));
         if (reply)
             m_trace->setClients(parseListedClients(reply->bytes()), sentUs);
         // The first survey runs before the known locks have been read.
@@ -309,7 +310,14 @@ void NodeTracer::survey(std::function<void()> done)
         if (done && (reply || reply.error().kind != ErrorKind::Cancelled))
             done();
     };
-    m_control.send({ "CLIENT", "LIST" }, onList);
+    // Repeated refusals would look like errors of the application. The reply must still follow those to the counts.
+    if (m_canListClients)
+        return m_control.send({ "CLIENT", "LIST" }, onList);
+    m_control.send({ "PING" }, [this, done](const Result<ReplyView>& reply) {
+        m_nextSurveyAt = steadyNow() + (++m_surveys == 1 ? surveyInterval / 6 : surveyInterval);
+        if (done && (reply || reply.error().kind != ErrorKind::Cancelled))
+            done();
+    });
 }
 
 void NodeTracer::checkRole()

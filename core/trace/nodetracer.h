@@ -43,7 +43,7 @@ public:
     /// Disconnects MONITOR.
     void disconnectMonitor();
     /// Reads the client list and the waiter queues, and calls `done` if it is set.
-    void survey(std::function<void()> done);
+    void survey(const std::function<void()>& done);
     /// By how much a deadline of the trace can be wrong if the last line so far is taken to be from the time `end`.
     [[nodiscard]] Milliseconds deadlineError(SteadyTime end) const;
     /// The ACL rules that the server showed to be missing, such as `+client|list`.
@@ -109,6 +109,7 @@ private:
     SteadyTime m_nextSurveyAt;
     std::bitset<16> m_slowRounds; // the latest rounds
     bool m_canListById = true;
+    bool m_canListClients = true;
     bool m_canReadInfo = true;
     bool m_isMonitoring = false;
 };

@@ -6,6 +6,7 @@
 #include "trace/story/keystory.h"
 #include "trace/tracegroups.h"
 #include "trace/tracelimits.h"
+#include "trace/usage/unexplainedreads.h"
 #include "trace/values/datacollision.h"
 
 #include <bitset>
@@ -47,6 +48,7 @@ struct TracedKey {
     KeyElement companion {}; ///< see LockEffect
     qint64 leaseMs = -1; ///< of that token
     DataCollision collision {};
+    UnexplainedReads unexplainedReads {};
     KeyStory story {};
     mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read

@@ -98,6 +98,25 @@ QString acquireEvidence(const QString& client, const QString& key, const QString
         .arg(client, key);
 }
 
+/// An operator who is told to raise the TTL must know which one: a renewal may set less than the acquisition did.
+QString expiredLeaseEvidence(const ExpiredLease& lease)
+{
+    const QString ttl = tracedSpanText(lease.leaseUs);
+    QStringList sentences { QString() };
+    if (lease.leaseUs == 0) {
+        sentences += TraceFindingText::tr("Its TTL was set before the trace.");
+    } else if (!lease.isFromRenewal) {
+        sentences += TraceFindingText::tr("The acquisition had set a TTL of %1.").arg(ttl);
+    } else if (const QString first = tracedSpanText(lease.firstLeaseUs); lease.firstLeaseUs > 0 && first != ttl) {
+        sentences += TraceFindingText::tr("The last renewal had set a TTL of %1, whereas the acquisition had set %2.")
+                         .arg(ttl, first);
+    } else {
+        sentences += TraceFindingText::tr("The last renewal had set a TTL of %1.").arg(ttl);
+    }
+    sentences += TraceFindingText::tr("The work took at least %1.").arg(tracedSpanText(lease.workUs));
+    return sentences.join(u' ');
+}
+
 /// Describes the first client and key of the finding, which are those of `first`.
 QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
 {
@@ -120,7 +139,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
     case FindingKind::WorkOutlastsTtl:
         return TraceFindingText::tr("%1 tried to use %2 up to %3 after the lock had expired.")
                    .arg(client, key, tracedSpanText(measureUs))
-            + takeover;
+            + takeover + expiredLeaseEvidence(first.incident.lease);
     case FindingKind::LostLock:
         return lossEvidence(first.incident, client, key) + takeover;
     case FindingKind::NonAtomicRelease:

@@ -7,6 +7,16 @@
 
 namespace lockscope {
 
+void TracePeer::noteKey(quint64 keyId, qint64 timeUs)
+{
+    if (std::ranges::find(cycledKeys, keyId) != cycledKeys.end())
+        return;
+    if (cycledKeys.back() != 0)
+        lastNewKeyUs = timeUs;
+    std::shift_right(cycledKeys.begin(), cycledKeys.end(), 1);
+    cycledKeys.front() = keyId;
+}
+
 void TracePeer::noteWork(qint64 timeUs)
 {
     constexpr qint64 longestBurstUs = 250 * traceMillisecond;

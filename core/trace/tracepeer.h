@@ -43,13 +43,17 @@ struct TracePeer {
     qint64 lastHandoverUs = 0; ///< when it last acquired or released a lock
     std::vector<quint64> watchedKeys;
     std::array<quint64, 4> recentKeys {}; ///< for RetryLoops; the latest first
+    std::array<quint64, 4> cycledKeys {}; ///< of its commands of any kind; the newest first
+    qint64 lastNewKeyUs = 0; ///< when a further key last displaced one of `cycledKeys`
     quint64 lastPolledKey = 0; ///< of its last GET, EXISTS or similar read
+    qint64 lastPolledUs = 0; ///< of that read
     quint64 lastReadKey = 0; ///< of its last GET outside a script
     quint64 lastRefusedKey = 0;
     quint64 lastRequestedKey = 0; ///< of its last attempt to acquire a lock
     quint64 keyWithoutTtl = 0; ///< of its last command, if that was a conditional SET without a TTL
 
     void noteWork(qint64 timeUs);
+    void noteKey(quint64 keyId, qint64 timeUs);
 };
 using PeerRef = std::shared_ptr<TracePeer>;
 

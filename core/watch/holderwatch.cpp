@@ -48,6 +48,7 @@ HolderWatch::HolderWatch(
 void HolderWatch::start()
 {
     m_evidence = ClientEvidence::Unknown;
+    m_hasAskedForTimeout = false;
     m_timer.start(firstLook);
 }
 
@@ -99,6 +100,17 @@ void HolderWatch::askForList()
             self->answer(ClientEvidence::Available, reply->bytes());
         else if (isRefusal(reply.error()))
             self->answer(ClientEvidence::Refused);
+    });
+}
+
+/// Asks once for each connection, because the server logs every refusal.
+void HolderWatch::askForTimeout()
+{
+    if (std::exchange(m_hasAskedForTimeout, true))
+        return;
+    m_connection.send({ "CONFIG", "GET", "timeout" }, [self = QPointer(this)](const Result<ReplyView>& reply) {
+        if (self)
+            self->m_timeoutSeconds = reply && reply->size() == 2 ? reply->at(1).toByteArray().toLongLong() : -1;
     });
 }
 
@@ -170,11 +182,15 @@ bool HolderWatch::follow(const ClientIndex& clients)
             join.found.link = HolderLink::Connected;
             join.found.address = *address;
             join.found.lastConnected = now;
+            join.idleSeconds = clients.idleSecondsOf(join.found.identity);
         } else {
             if (join.misses++ == 0 && before != HolderLink::Gone)
                 join.found.goneSince = now;
+            askForTimeout();
+            const auto gap = std::chrono::ceil<std::chrono::seconds>(join.found.goneSince - join.found.lastConnected);
+            const bool mayBeTimeout = mayBeIdleTimeout(join.idleSeconds, gap.count(), m_timeoutSeconds);
             if (join.misses >= missesUntilGone)
-                join.found.link = HolderLink::Gone;
+                join.found.link = mayBeTimeout ? HolderLink::Unknown : HolderLink::Gone;
         }
         if (join.found.link != before && setHolderLink(m_tracker.store(), it.key(), join.token, join.found))
             isNews = true;
@@ -201,7 +217,7 @@ bool HolderWatch::joinMore(const ClientIndex& clients)
         found.identity = match->identity;
         found.address = match->address;
         found.lastConnected = m_readAt;
-        m_joins.insert(slot.record().id, { slot.record().token, found, 0 });
+        m_joins.insert(slot.record().id, { slot.record().token, found, 0, clients.idleSecondsOf(match->identity) });
         isNews = setHolderLink(m_tracker.store(), slot.record().id, slot.record().token, found) || isNews;
     }
     return isNews;

@@ -27,7 +27,8 @@ struct ClientListing {
 
 /// Looks whether the connections that tokens name are still there: one CLIENT LIST every few seconds, the rarer the
 /// longer it is, and none where the server has very many clients, or does not permit it. A holder is called gone only
-/// where its token matched a connection before, and two listings in a row did without it.
+/// where its token matched a connection before, and two listings in a row did without it, unless the server's
+/// idle timeout can have closed it.
 class HolderWatch final : public QObject {
     Q_OBJECT
 public:
@@ -47,6 +48,7 @@ private:
     void ask();
     void askForList();
     void answer(ClientEvidence evidence, QByteArrayView list = {});
+    void askForTimeout();
     void read();
     void forgetLinks();
     [[nodiscard]] bool follow(const ClientIndex& clients);
@@ -57,6 +59,7 @@ private:
         QByteArray token;
         LockDoubts found;
         int misses = 0; ///< listings in a row without it
+        qint64 idleSeconds = -1; ///< in the last listing with it
     };
 
     Connection& m_connection;
@@ -68,6 +71,8 @@ private:
     SteadyTime m_readAt {}; ///< when the listing that was read last had come
     ClientEvidence m_evidence = ClientEvidence::Unknown;
     QHash<LockId, Join> m_joins;
+    qint64 m_timeoutSeconds = -1; ///< the server's `timeout`; -1: unknown
+    bool m_hasAskedForTimeout = false;
     quint32 m_next = 0; ///< the slot where the search for more goes on
 };
 

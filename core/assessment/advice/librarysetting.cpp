@@ -39,6 +39,9 @@ QString librarySettingAdvice(const Problem& problem)
         return SettingText::tr("The minimum time is set with %1.").arg(habits.minimumHoldSetting);
     if (problem.kind == ProblemKind::LeaseTooShort && !habits.ttlSetting.isEmpty())
         return ttlSettingAdvice(habits.ttlSetting);
+    // A holder that has renewed its lock may need a longer TTL, and not a shorter one.
+    if (problem.rule == Rule::RenewalsStopped && habits.renewal == Renewal::Manual && !habits.ttlSetting.isEmpty())
+        return ttlSettingAdvice(habits.ttlSetting);
     const bool isStuck = problem.isAboutCurrentHolds() && problem.kind != ProblemKind::Deadlock
         && problem.severity != TraceSeverity::Info && !problem.verdict.mayStillRenew();
     return isStuck && !problem.locks.empty() ? settingForStuckHold(*problem.locks.front(), habits) : QString();

@@ -10,6 +10,8 @@
 #include "families/model/lockholders.h"
 #include "families/separatelocks.h"
 #include "locks/jobstate.h"
+#include "locks/names/keypattern.h"
+#include "locks/names/leadername.h"
 #include "locks/names/namewords.h"
 
 #include <QSet>
@@ -139,12 +141,16 @@ GroupDoubt expiriesOfCase(const GroupCase& group, qint64 nowMs)
     return doubt;
 }
 
-bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
+bool areWaitersUnseen(const ProblemReport& report) { return report.coverage.has(BlindSpot::Kind::WaitersUnseen); }
+
+bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired, const ProblemReport& report)
 {
     const GroupSummary& seen = group.summary;
     const bool isRoleKnown = seen.roleSource != RoleSource::Observed;
     if (isRoleKnown && seen.role != LockRole::QueuedJob)
         return isHeldAsMutex(group);
+    if (expired.lead.count > releasesOfCase(group) && isHeartbeatName(expired.keys.value(0)))
+        return false;
     if (releasesOfCase(group) * threshold::throttleExpiriesPerRelease >= expired.lead.count)
         return true;
     // A busy throttle shows itself within one observation. Memory must not excuse a job that never releases its lock.
@@ -152,6 +158,9 @@ bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
     const QByteArray key = expired.keys.value(0);
     if (isRoleKnown || nameSenseOf(key).ofOutcome)
         return false;
+    // Only its waiters tell a lock whose every hold overruns from a throttle.
+    if (areWaitersUnseen(report) && hasLockLikeName(key))
+        return true;
     // Nobody renews a throttle or sleeps until it ends.
     const auto wasAwaited
         = [](const TracedLock* lock) { return lock->contendedExpiries > 0 && !lock->isUsedAsThrottle; };
@@ -160,10 +169,10 @@ bool isGroupMeantToBeReleased(const GroupCase& group, const GroupDoubt& expired)
         || expired.lead.count - remembered < threshold::conclusiveExpiries;
 }
 
-MaybeDoubt unbalancedDoubt(const GroupCase& group, qint64 nowMs)
+MaybeDoubt unbalancedDoubt(const GroupCase& group, const ProblemReport& report)
 {
-    if (GroupDoubt expired = expiriesOfCase(group, nowMs);
-        expired.lead.count > 0 && isGroupMeantToBeReleased(group, expired))
+    if (GroupDoubt expired = expiriesOfCase(group, report.takenAtMs);
+        expired.lead.count > 0 && isGroupMeantToBeReleased(group, expired, report))
         return expired;
     const GroupSummary& seen = group.summary;
     if (seen.role == LockRole::Throttle || seen.role == LockRole::None)
@@ -372,6 +381,50 @@ MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
     return doubt;
 }
 
+/// A renewal shows that the holder runs, but not that its work makes progress.
+std::optional<Lead> leadOfRenewedHold(const GroupCase& group, const LockRecord& lock, const ProblemReport& report)
+{
+    const SteadyTime now = report.takenAt;
+    const HoldFacts facts = holdFactsOf(lock, now);
+    if (facts.heldFor < threshold::blockingHold || lock.mode == LockMode::Semaphore)
+        return {};
+    Lead lead { .cause = LeadCause::RenewedBeyondPeers,
+        .count = 1,
+        .durationMs = facts.heldFor.count(),
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1 };
+
+    // The heartbeat of a waiter lasts for as long as its wait.
+    if (isHeartbeat(lock)) {
+        // A trace does not count plain writes as holds.
+        const qint64 ended = group.watched ? group.watched->expiries + group.watched->releases : 0;
+        lead.usualMs = group.summary.longestEndedMs;
+        const bool isOutlier = ended >= threshold::conclusiveAcquisitions && lead.usualMs > 0
+            && lead.durationMs > threshold::unusualHoldFactor * lead.usualMs;
+        return isOutlier ? std::optional(lead) : std::nullopt;
+    }
+
+    lead.cause = LeadCause::WaitersUnseen;
+    lead.usualMs = usualHoldOfCase(group, lock).count();
+    const bool isExpected = facts.waiters >= 0 || lead.durationMs <= threshold::unusualHoldFactor * lead.usualMs
+        || isLeaderName(lock.key) || isLongHoldNormal(lock, now);
+    return areWaitersUnseen(report) && facts.mayStillRenew() && !isExpected ? std::optional(lead) : std::nullopt;
+}
+
+MaybeDoubt renewedHoldDoubt(const GroupCase& group, const ProblemReport& report)
+{
+    MaybeDoubt doubt;
+    for (const LockRecord* lock : group.holds) {
+        const std::optional<Lead> lead = lock->extras->rhythm ? leadOfRenewedHold(group, *lock, report) : std::nullopt;
+        if (lead && !doubt) {
+            doubt = GroupDoubt { *lead, { lock->key } };
+        } else if (lead) {
+            ++doubt->lead.count;
+            doubt->keys += lock->key;
+        }
+    }
+    return doubt;
+}
+
 /// The operator may have answered the lead by declaring the group's role.
 MaybeDoubt earlierDoubt(const GroupCase& group)
 {
@@ -411,9 +464,9 @@ std::optional<GroupDoubt> doubtAbout(
     if (!group.remarkedKeys.isEmpty())
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
     for (const MaybeDoubt& doubt :
-        { failingDoubt(group), unservedDoubt(group), unbalancedDoubt(group, report.takenAtMs), earlyReleaseDoubt(group),
+        { failingDoubt(group), unservedDoubt(group), unbalancedDoubt(group, report), earlyReleaseDoubt(group),
             stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report.takenAt),
-            possibleLockDoubt(group, report.takenAt) }) {
+            possibleLockDoubt(group, report.takenAt), renewedHoldDoubt(group, report) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }
@@ -422,10 +475,13 @@ std::optional<GroupDoubt> doubtAbout(
     return strongest ? strongest : earlierDoubt(group);
 }
 
-bool isSeenWorking(const GroupCase& group, SteadyTime now)
+bool isSeenWorking(const GroupCase& group, const ProblemReport& report)
 {
-    return releasesOfCase(group) > 0 || std::ranges::any_of(group.holds, [now](const LockRecord* lock) {
-        return (lock->extras->rhythm || lock->extras->evidence) && holdFactsOf(*lock, now).mayStillRenew();
+    return releasesOfCase(group) > 0 || std::ranges::any_of(group.holds, [&report](const LockRecord* lock) {
+        if (!lock->extras->rhythm && !lock->extras->evidence)
+            return false;
+        const HoldFacts facts = holdFactsOf(*lock, report.takenAt);
+        return facts.mayStillRenew() && (facts.waiters >= 0 || !areWaitersUnseen(report));
     });
 }
 

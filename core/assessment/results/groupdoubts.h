@@ -38,7 +38,7 @@ struct GroupDoubt {
 /// are error replies that the server cannot attribute to a key; their count may be 0.
 [[nodiscard]] std::optional<GroupDoubt> doubtAbout(
     const GroupCase& group, const ProblemReport& report, const ErrorTrend::Failure& errors);
-/// Whether a hold of the group was released, or a holder renews its lock.
-[[nodiscard]] bool isSeenWorking(const GroupCase& group, SteadyTime now);
+/// Whether a hold of the group was released, or a holder renews its lock and waiting clients could have been seen.
+[[nodiscard]] bool isSeenWorking(const GroupCase& group, const ProblemReport& report);
 
 } // namespace lockscope

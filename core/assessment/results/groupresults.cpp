@@ -185,7 +185,7 @@ std::optional<GroupSummary> resultOfCase(
     } else if (!wasGroupSeen(group)) {
         return {};
     } else {
-        result.result = isSeenWorking(group, report.takenAt) ? GroupResult::Working : GroupResult::Expected;
+        result.result = isSeenWorking(group, report) ? GroupResult::Working : GroupResult::Expected;
     }
     return result;
 }

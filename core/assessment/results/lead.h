@@ -40,6 +40,8 @@ enum class LeadCause : quint8 {
     SilentHold,
     PossibleLock,
     ManySilentHolds,
+    RenewedBeyondPeers,
+    WaitersUnseen,
     Remark,
 };
 /// `failing`, `unserved`, `unbalanced`, `job_record`, `stopped`, `open_hold`, `remark`: the JSON field `reason`.

@@ -167,6 +167,8 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             ? LeadWords::tr("This key may be a lock, and has not changed for at least %1.")
             : lead.cause == LeadCause::RenewalOverdue
             ? LeadWords::tr("The lock has not been renewed for at least %1, and a renewal is overdue.")
+            : lead.cause >= LeadCause::RenewedBeyondPeers
+            ? LeadWords::tr("The key has been held and renewed for at least %1.")
             : lead.cause == LeadCause::JobMissing
             ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
@@ -195,6 +197,12 @@ LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
         text.innocent = LeadWords::tr("The job may be stored where Lockscope does not look.");
     } else if (lead.cause == LeadCause::ManySilentHolds) {
         text.innocent = LeadWords::tr("The application may keep these keys on purpose. If so, declare their role.");
+    } else if (lead.cause == LeadCause::RenewedBeyondPeers) {
+        text.innocent = LeadWords::tr("The key looks like a heartbeat, and its client may be meant to stay.");
+        text.decision = LeadWords::tr("Check whether that client waits for a lock that it never gets.");
+    } else if (lead.cause == LeadCause::WaitersUnseen) {
+        text.innocent = LeadWords::tr("Nobody may be waiting, but waiters cannot be detected on this server.");
+        text.decision = LeadWords::tr("Check whether the holder's work makes progress, and whether clients wait.");
     }
     return text;
 }
@@ -293,7 +301,11 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
 QString answerText(const ProblemReport& report)
 {
     const ProblemCounts problems = report.counts();
-    return QStringList { presentAnswerText(report, problems), pastProblemsText(problems) }.join(u' ').trimmed();
+    QStringList sentences { presentAnswerText(report, problems) };
+    if (problems.current == 0 && report.coverage.has(BlindSpot::Kind::WaitersUnseen))
+        sentences += LeadWords::tr("Waiters cannot be detected on this server.");
+    sentences += pastProblemsText(problems);
+    return sentences.join(u' ').trimmed();
 }
 
 QString unverifiedText(const ResultCounts& counts)

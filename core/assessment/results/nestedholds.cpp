@@ -4,6 +4,8 @@
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -62,6 +64,12 @@ void NestedHolds::takeEnding(const LockEvent& event, size_t token)
     } else if (event.key == locks.outer) {
         m_holders.remove(token);
     }
+}
+
+bool NestedHolds::isUndecided(qint64 nowMs) const
+{
+    return std::ranges::any_of(m_holders,
+        [nowMs](const Holder& holder) { return holder.locks.atMs != 0 && !outlastsOuterHold(holder.locks, nowMs); });
 }
 
 QList<NestedHolds::EarlyRelease> NestedHolds::earlyReleases(qint64 nowMs) const

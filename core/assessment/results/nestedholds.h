@@ -25,6 +25,8 @@ public:
     void take(const LockEvent& event);
     /// Those whose holder has since kept the inner lock alone for longer than it had held the outer one.
     [[nodiscard]] QList<EarlyRelease> earlyReleases(qint64 nowMs) const;
+    /// Whether a holder has only its inner lock, but not yet for long enough to be among earlyReleases().
+    [[nodiscard]] bool isUndecided(qint64 nowMs) const;
 
 private:
     struct Holder {

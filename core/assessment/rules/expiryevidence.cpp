@@ -7,6 +7,7 @@
 #include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "families/model/valuekind.h"
+#include "locks/names/keypattern.h"
 #include "locks/names/namewords.h"
 
 namespace lockscope {
@@ -39,8 +40,11 @@ bool isIncrement(const LockEvent& event)
 
 bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold)
 {
-    const LockRole role = knownRoleOf(expiry.key, expiry.family).role;
-    return hold.wasShortened || (role != LockRole::Mutex && role != LockRole::Leader);
+    const KnownRole known = knownRoleOf(expiry.key, expiry.family);
+    // With client tracking, the expiry of so brief a key can be taken for a release, which would accuse the others.
+    const bool isOfHeartbeat = known.source == RoleSource::Observed && isHeartbeatName(expiry.key)
+        && (!expiry.hasToken || tokenScopeOf(expiry.token) == TokenScope::Shared);
+    return hold.wasShortened || isOfHeartbeat || (known.role != LockRole::Mutex && known.role != LockRole::Leader);
 }
 
 std::optional<ExpiryEvidence> evidenceOfExpiry(

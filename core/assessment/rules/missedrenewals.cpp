@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/rules/signs.h"
 
+#include "assessment/holdfacts.h"
 #include "assessment/thresholds.h"
 
 namespace lockscope::rules {
@@ -9,7 +10,7 @@ namespace lockscope::rules {
 std::optional<SignFinding> missedRenewals(const LockRecord& record)
 {
     const RenewalRhythm* rhythm = record.extras->rhythm.get();
-    if (!rhythm || rhythm->overdue == 0)
+    if (!rhythm || rhythm->overdue == 0 || isHeartbeat(record))
         return {};
     // A job that renews after each item has no fixed period. A pause matters once it has used half of the lease.
     const Milliseconds lease = std::min<Milliseconds>(

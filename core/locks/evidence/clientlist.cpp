@@ -125,15 +125,37 @@ ClientTie clientTie(const ServerClient& client, const HolderTraits& holder)
     return byHost == ClientTie::None && isFromHost ? ClientTie::Address : byHost;
 }
 
+bool mayBeIdleTimeout(qint64 idleSeconds, qint64 gapSeconds, qint64 timeoutSeconds)
+{
+    // Idle times count whole seconds, and the server checks each connection about once a second.
+    constexpr qint64 toleranceSeconds = 2;
+    constexpr qint64 minute = 60;
+    if (idleSeconds < 0 || timeoutSeconds == 0)
+        return false;
+
+    const qint64 longestIdle = idleSeconds + gapSeconds + toleranceSeconds;
+    if (timeoutSeconds > 0)
+        return longestIdle >= timeoutSeconds;
+
+    // The services that hide their configuration close connections after a whole number of minutes.
+    const qint64 wholeMinutes = longestIdle / minute * minute;
+    return wholeMinutes > 0 && wholeMinutes + toleranceSeconds >= idleSeconds;
+}
+
 ClientIndex::ClientIndex(const std::vector<ServerClient>& clients)
 {
     for (const ServerClient& client : clients) {
         // All clients of a Unix socket have the same one.
         const bool isOwn = client.name.startsWith("lockscope-");
-        if (!isOwn && !client.address.contains('/'))
-            m_addresses.insert(client.address, client.address);
-        if (const QByteArray identity = identityOf(client.name); saysSomething(identity))
+        const auto add = [&](const QByteArray& identity) {
             m_addresses.insert(identity, client.address);
+            m_idleSeconds.insert(
+                identity, std::min(m_idleSeconds.value(identity, client.idleSeconds), client.idleSeconds));
+        };
+        if (!isOwn && !client.address.contains('/'))
+            add(client.address);
+        if (const QByteArray identity = identityOf(client.name); saysSomething(identity))
+            add(identity);
     }
     for (auto it = m_addresses.cbegin(); it != m_addresses.cend(); ++it)
         m_longest = std::max(m_longest, it.key().size());

@@ -61,11 +61,18 @@ public:
     [[nodiscard]] std::optional<Match> find(const QByteArray& token) const;
     /// The address of a connection of this name or address; none if there is none.
     [[nodiscard]] std::optional<QByteArray> addressOf(const QByteArray& identity) const;
+    /// The idle time of the most recently used connection of this name or address; -1 if it is unknown.
+    [[nodiscard]] qint64 idleSecondsOf(const QByteArray& identity) const { return m_idleSeconds.value(identity, -1); }
     [[nodiscard]] bool isEmpty() const { return m_addresses.isEmpty(); }
 
 private:
     QHash<QByteArray, QByteArray> m_addresses; // by name and by address
+    QHash<QByteArray, qint64> m_idleSeconds; // likewise
     qsizetype m_longest = 0;
 };
+
+/// Whether the server's idle timeout can have closed a connection that had been idle for `idleSeconds` in one listing,
+/// and was missing `gapSeconds` later. `timeoutSeconds` is 0 if the server has none, and -1 if it does not tell.
+[[nodiscard]] bool mayBeIdleTimeout(qint64 idleSeconds, qint64 gapSeconds, qint64 timeoutSeconds);
 
 } // namespace lockscope

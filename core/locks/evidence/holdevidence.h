@@ -35,6 +35,8 @@ struct HoldEvidence {
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
     bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
     bool wasRenewed = false; ///< false if the holder only checked its ownership
+    /// When the process that the token names last acquired another lock. The thread of this hold may still have ended.
+    SteadyTime ownerSeenAt = unknownTime;
     /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.
     bool isExtendedByOthers = false;
     Milliseconds renewalInterval { 0 };

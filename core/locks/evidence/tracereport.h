@@ -103,6 +103,8 @@ struct TracedLock {
     qint64 queuedWhileFreeMs = -1; ///< how long the lock had been free when its waiters were last counted; -1: none
     qint64 observedMs = 0; ///< how long the trace has seen the current hold continuously, without a handover
     bool onlyChecked = false; ///< all waiters only read the key; none tried to acquire it
+    /// Connections that make no progress keep reading the held key, so `waiterCount` may omit clients that wait.
+    bool hasUnexplainedReads = false;
     bool hasHolderValue = false; ///< its value is a token or a deadline, whereas a throttle stores a flag or a time
     /// The value is application data: another type than the clients write to acquire the key, or a counter or document
     /// where they offer tokens.

@@ -6,8 +6,12 @@
 namespace lockscope {
 
 /// A glob over keys like this one: its segments that have a digit are stars, `lock:orders:4711` is `lock:orders:*`. A
-/// key of one segment keeps its leading words: `order_lock_17` is `order_lock_*`. Of a long key only the beginning
-/// counts.
+/// key of one segment keeps its words: `order_lock_17` is `order_lock_*`, and `Job17Lock` is `Job*Lock`. Only a bare
+/// identifier is `*`. Of a long key only the beginning counts.
 [[nodiscard]] QByteArray keyPatternOf(QByteArrayView key);
+/// Whether versions up to 0.5.0 put the key in the group `*`, whereas keyPatternOf() does not.
+[[nodiscard]] bool wasInStarGroup(QByteArrayView key);
+/// Whether the key is named like the heartbeat of one client: `lock:heartbeat:7`, but not `heartbeat:7:lock`.
+[[nodiscard]] bool isHeartbeatName(QByteArrayView key);
 
 } // namespace lockscope

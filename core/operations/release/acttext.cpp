@@ -143,6 +143,11 @@ void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockIns
             lines.alive.worrying = true;
         }
     }
+    if (const QString activity = ownerActivityText(record, now); !activity.isEmpty() && !verdict.mayStillRenew()) {
+        const bool hasOtherEvidence = lines.alive.worrying || verdict.liveness != Liveness::Unknown;
+        lines.alive.text = hasOtherEvidence ? activity + u' ' + lines.alive.text : activity;
+        lines.alive.worrying = lines.alive.worrying || isOwnerActive(record, now);
+    }
 }
 
 ImpactLine fencingLine(const LockInspection& seen)

@@ -85,7 +85,9 @@ Assessment verdictOfCandidate(const ReleaseCandidate& candidate)
 HolderState holderStateOf(const ReleaseCandidate& candidate)
 {
     const Assessment verdict = verdictOfCandidate(candidate);
-    if (verdict.mayStillRenew() || isRenewedSinceSelection(candidate))
+    const SharedLock known = candidate.impact ? candidate.impact->known : SharedLock();
+    const bool isActive = isOwnerActive(known ? *known : candidate.seen, SystemClock::instance().now());
+    if (verdict.mayStillRenew() || isRenewedSinceSelection(candidate) || isActive)
         return HolderState::Live;
     if (verdict.liveness == Liveness::Gone && !verdict.isPresumed)
         return HolderState::Dead;

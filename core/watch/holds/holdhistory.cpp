@@ -4,6 +4,7 @@
 #include "base/files/versionedjson.h"
 #include "base/text/jsonwriter.h"
 #include "families/lockrole.h"
+#include "locks/names/keypattern.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -22,6 +23,21 @@ constexpr qint64 overlapToleranceMs = 2000;
 constexpr int holdsOfSlowTail = 3;
 /// The locks of one dead process are deleted within this time of each other.
 constexpr qint64 oneCleanupMs = 1000;
+/// Keeps what versions up to 0.5.0 stored for the group `*`, for the keys that now have groups of their own.
+constexpr const char* formerStarGroup = "**";
+
+QJsonArray withFormerStarGroup(const QJsonArray& patterns)
+{
+    QJsonArray all = patterns;
+    for (const QJsonValue& saved : patterns) {
+        QJsonObject copy = saved.toObject();
+        if (copy.value(u"pattern").toString() != u"*" || copy.contains(u"identifiers_only"))
+            continue;
+        copy.insert(u"pattern", QString::fromLatin1(formerStarGroup));
+        all.append(copy);
+    }
+    return all;
+}
 
 } // namespace
 
@@ -153,7 +169,10 @@ Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped
 std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
 {
     const std::lock_guard guard(m_mutex);
-    const auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(groupPatternOf(key));
+    auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(groupPatternOf(key));
+    if (found == m_index.constEnd() && m_index.contains(formerStarGroup) && wasInStarGroup(key)
+        && groupPatternOf(key) == keyPatternOf(key))
+        found = m_index.constFind(formerStarGroup);
     if (found == m_index.constEnd())
         return {};
     Pattern& pattern = m_patterns[*found];
@@ -183,6 +202,8 @@ QByteArray HoldHistory::toJson() const
         json.beginObject();
         json.field("pattern", QString::fromLatin1(pattern.name)); // one character for each byte
         json.field("expiries", pattern.expiries);
+        if (pattern.name == "*")
+            json.field("identifiers_only", true);
         if (pattern.tailBucket > 0)
             json.field("slow_tail", int(pattern.tailBucket));
         json.beginArray("holds"); // bucket, count, bucket, count…
@@ -207,7 +228,7 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         return false;
     const auto countIn
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
-    const QJsonArray patterns = document->value(QStringLiteral("patterns")).toArray();
+    const QJsonArray patterns = withFormerStarGroup(document->value(QStringLiteral("patterns")).toArray());
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());

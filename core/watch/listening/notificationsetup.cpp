@@ -39,6 +39,8 @@ void NotificationSetup::begin(bool readable, const QByteArray& flags)
 
 void NotificationSetup::evaluate(bool readable, const QByteArray& flags)
 {
+    constexpr std::chrono::minutes pauseAfterRefusal(10);
+    m_nextReadingAt = readable ? SteadyTime() : steadyNow() + pauseAfterRefusal;
     m_flags = flags;
     // What is listened on stays so while the server publishes there.
     const bool chosen = m_setting == NotificationSetting::Sufficient
@@ -61,6 +63,8 @@ void NotificationSetup::evaluate(bool readable, const QByteArray& flags)
 
 void NotificationSetup::recheck()
 {
+    if (steadyNow() < m_nextReadingAt)
+        return;
     m_connection.send({ "CONFIG", "GET", parameter }, [this](const Result<ReplyView>& reply) {
         if (reply && reply->size() == 2)
             evaluate(true, reply->at(1).toByteArray());

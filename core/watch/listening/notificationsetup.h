@@ -23,6 +23,7 @@ public:
     /// CONFIG GET is refused.
     void begin(bool readable, const QByteArray& flags);
     /// Reads the value again: somebody else may have changed it. Never sets it: that would fight with an administrator.
+    /// After a refusal it pauses for minutes, because the server counts each refusal among the errors of all clients.
     void recheck();
     void answer(bool enable);
 
@@ -54,6 +55,7 @@ private:
     QByteArray m_missing;
     std::optional<Error> m_error;
     qint64 m_sufficientUntilMs = 0;
+    SteadyTime m_nextReadingAt {};
     bool m_consented;
     bool m_enabling = false;
     bool m_declined = false;
