@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/problems/rehearsedlog.h"
 
-#include "alerts/problems/criticalproblems.h"
-
 namespace lockscope {
 
 namespace {
@@ -33,9 +31,8 @@ void RehearsedLog::take(const LockDelta& delta, const LockMirror& locks, const A
 ProblemReport RehearsedLog::report(const AlertMoment& moment)
 {
     m_clock.moment = moment;
-    ProblemReport report = m_log.update(nullptr, { moment.now, moment.wallMs });
-    m_nextReport = refusedWritesText(report).isEmpty() ? SteadyTime::max() : moment.now + rehearsedReportInterval;
-    return report;
+    m_nextReport = SteadyTime::max();
+    return m_log.update(nullptr, { moment.now, moment.wallMs });
 }
 
 } // namespace lockscope

@@ -288,8 +288,8 @@ void CliAlertsTest::shippedRulesFire()
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
 
-    // These two select from the problem log, of which a rehearsal has its own.
-    if (rule == "lost" || rule == "failing")
+    // This rule selects from the problem log, of which a rehearsal has its own.
+    if (rule == "lost")
         QCOMPARE(text(run("alerts --rehearse --json").lines().value(0), "rule").toUtf8(), rule);
 }
 
