@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releasecandidate.h"
 
+#include "assessment/holdidentity.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -23,6 +25,14 @@ ForceReleaseResult summedUp(const QList<ForceReleaseResult>& results)
 }
 
 } // namespace
+
+bool SharedTokenCheck::isShared(const QByteArray& token, KeyType type, FamilyId family) const
+{
+    const bool isKnown = m_latest && m_latest->type == type && m_latest->family == family && m_latest->token == token;
+    if (!isKnown)
+        m_latest = Answer { token, type, family, tokenScopeOf(token, type, family) == TokenScope::Shared };
+    return m_latest->isShared;
+}
 
 bool ReleaseCandidate::isStale(SteadyTime now) const
 {

@@ -13,6 +13,22 @@
 
 namespace lockscope {
 
+/// Tells whether every holder writes the same token, and keeps the answer for the latest token. A dialog asks this of
+/// thousands of locks at each refresh. One thread.
+class SharedTokenCheck {
+public:
+    [[nodiscard]] bool isShared(const QByteArray& token, KeyType type, FamilyId family) const;
+
+private:
+    struct Answer {
+        QByteArray token;
+        KeyType type;
+        FamilyId family;
+        bool isShared;
+    };
+    mutable std::optional<Answer> m_latest;
+};
+
 /// One lock that the operator wants to act on: what he was shown, what a look just before found, and what became of it.
 struct ReleaseCandidate {
     enum class Look : quint8 {
@@ -44,6 +60,7 @@ struct ReleaseCandidate {
     WatchTicket watch {};
     std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
     QList<ForceReleaseResult> holderResults; ///< one for each target
+    SharedTokenCheck tokenCheck {};
 
     /// Look at it again before acting: the truth is older than two seconds, or was never read.
     [[nodiscard]] bool isStale(SteadyTime now) const;
@@ -54,6 +71,8 @@ struct ReleaseCandidate {
     }
     /// What the look recognised; else what it was shown as.
     [[nodiscard]] FamilyId family() const { return found.family != FamilyId::None ? found.family : seen.family; }
+    /// Whether the selected token cannot tell one holder from another.
+    [[nodiscard]] bool hasSharedToken() const { return tokenCheck.isShared(seen.token, seen.type, family()); }
     /// Stores the results of the lock's targets, at least one, and their summary.
     void setResults(const QList<ForceReleaseResult>& results);
     /// The results of the lock's targets, with what was added to the summary since.

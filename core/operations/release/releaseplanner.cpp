@@ -2,7 +2,6 @@
 #include "operations/release/releaseplanner.h"
 
 #include "assessment/advice/applicationdata.h"
-#include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
 #include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
@@ -197,8 +196,7 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 {
     if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
         return false;
-    return candidate.condition || candidate.expectedDeadline
-        || tokenScopeOf(candidate.seen.token, candidate.seen.type, candidate.family()) == TokenScope::Shared;
+    return candidate.condition || candidate.expectedDeadline || candidate.hasSharedToken();
 }
 
 const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candidate) const

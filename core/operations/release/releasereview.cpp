@@ -311,6 +311,9 @@ void ReleaseReview::setAct(const ReleaseAct& act)
 QStringList ReleaseReview::warningsAt(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
+    if (candidate.family() != FamilyId::None && !candidate.hasSharedToken())
+        return {};
+
     const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
     return shared.isEmpty() || !candidate.seen.hasToken || !m_planner.forecast(candidate).isSent()
         ? QStringList()
