@@ -28,7 +28,7 @@ constexpr std::array defects {
     LibraryDefect { "rq",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete "
-            "or extend the next holder's lock") },
+            "or extend the next holder's lock (RQ 3.1 checks the token)") },
     LibraryDefect { "redis-objects",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "relies on its local clock to decide whether it still holds the lock, and then deletes the key without "

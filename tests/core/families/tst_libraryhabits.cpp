@@ -171,6 +171,17 @@ void LibraryHabitsTest::rolesFollowFromWhatTheLibraryWrites()
     QCOMPARE(roleOfKey("lock:process_cleanup", "1"), LockRole::Mutex);
     for (const char* scheduler : { "4711", "3f2b8c1e7a4d4e6f9b0a1c2d3e4f5a6b", "scheduler-1" })
         QCOMPARE(roleOfKey("rq:scheduler-lock:default", scheduler), LockRole::Leader);
+    const QByteArray name = "3f2b8c1e7a4d4e6f9b0a1c2d3e4f5a6b";
+    QCOMPARE(roleOfKey("shop:scheduler-lock:default", name), LockRole::Leader);
+    QCOMPARE(roleOfKey("taskq:api:scheduler-lock:delayed", "Ncbc1xCSyIqSmTQVIi_6-Q"), LockRole::Mutex);
+    for (const QByteArray& prefix : QByteArrayList { "rq", "shop" }) {
+        QCOMPARE(roleOfKey(prefix + ":clean_registries:default", "1"), LockRole::Mutex);
+        QCOMPARE(roleOfKey(prefix + ":clean_groups", "1"), LockRole::Throttle);
+    }
+    QCOMPARE(roleOfKey("arq:in-progress:nightly:1790000000123", "1"), LockRole::Schedule);
+    QCOMPARE(roleOfKey("arq:in-progress:order:1790000000456", "1"), LockRole::Mutex);
+    QCOMPARE(knownRoleOf("huey.r.shop.shop.lock.sync", FamilyId::None).source, RoleSource::Family);
+    QCOMPARE(knownRoleOf("huey.r.shop.7f9c2ba4", FamilyId::None).source, RoleSource::Observed);
 }
 
 void LibraryHabitsTest::theShippedSectionsAreValid()
@@ -234,6 +245,10 @@ void LibraryHabitsTest::adviceNamesTheLibrarysSetting()
     QVERIFY(advice(blocking(lock("app:laravel-queue-overlap:Sync", "laravel", token, -1))).contains(u"expireAfter"));
     QVERIFY(advice(blocking(lock("products~lock", "plain", "", -1))).contains(u"lockTtlFunction"));
     QVERIFY(advice(blocking(lock("import", "redisson", token, -1))).contains(u"always sets a TTL"));
+    QVERIFY(advice(blocking(lock("huey.r.shop.shop.lock.sync", "plain", "1", -1))).contains(u"lock_task"));
+    QVERIFY(habitsOf(lock("arq:in-progress:7", "arq", "1", 600'000)).ttlSetting.contains(u"func(timeout)"));
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    QVERIFY(QByteArray(registry.family(registry.byName("rq")).facts().afterwards).contains("recreates the key"));
     LockRecord guessed = lock("import", "laravel", token, -1);
     guessed.confidence = 0.5F;
     QVERIFY(!advice(blocking(guessed)).contains(u"Laravel"));
