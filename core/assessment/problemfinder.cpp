@@ -655,6 +655,7 @@ void ProblemFinder::addOwnLimits(Coverage& coverage) const
                     .arg(node.name) });
         }
     }
+    addJobQueueSpots(coverage, m_status);
     for (const QList<BlindSpot> gaps = m_memory ? m_memory->gaps : QList<BlindSpot>(); const BlindSpot& gap : gaps)
         coverage.add(gap);
 }

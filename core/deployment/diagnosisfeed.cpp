@@ -15,6 +15,8 @@ void DiagnosisFeed::configure(WatchOptions& options, TraceScope& scope, const st
     scope.key.reset();
     if (!query)
         return;
+    if (query->mayBeName())
+        options.soughtName = query->text();
     const QByteArray exact = globEscaped(query->text());
     switch (query->kind()) {
     case LockQuery::Kind::Key:

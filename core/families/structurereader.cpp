@@ -2,6 +2,7 @@
 #include "families/structurereader.h"
 
 #include "families/fieldttl.h"
+#include "families/jobs/jobstore.h"
 
 #include <algorithm>
 #include <cmath>
@@ -37,7 +38,7 @@ StructureCommands commandsFor(const QByteArray& key, KeyType type)
 /// its readers, the locks of Huey among the results of tasks.
 Command tellingFieldsOf(const QByteArray& key)
 {
-    if (key.startsWith("huey.results."))
+    if (isHashOfLocksAndResults(key))
         return { "HSCAN", key, "0", "MATCH", "*.lock.*", "COUNT", "10000" };
     return { "HMGET", key, "mode" };
 }
@@ -94,6 +95,11 @@ public:
     {
         send(m_commands.size, [](StructureLook& look, ReplyView reply) { look.takeSize(reply); });
         askElements();
+    }
+    void readWithoutElements()
+    {
+        send(m_commands.size, [](StructureLook& look, ReplyView reply) { look.takeSize(reply); });
+        askTtl();
     }
     /// `bytes` is what the key takes on the server: with few elements they are too large for holders.
     void readAfterSize(qint64 bytes)
@@ -182,6 +188,8 @@ private:
 
 } // namespace
 
+bool isHashOfLocksAndResults(QByteArrayView key) { return key.startsWith("huey.results."); }
+
 void sendAsking(Connection& connection)
 {
     connection.send({ "ASKING" }, [](const Result<ReplyView>& /*reply*/) {});
@@ -221,7 +229,9 @@ void readStructure(Connection& connection, const QByteArray& key, KeyType type,
 {
     Q_ASSERT(type != KeyType::String && type != KeyType::Other);
     const auto look = std::make_shared<StructureLook>(connection, key, type, asking, std::move(handler));
-    if (bytes > maximumLockBytes)
+    if (type == KeyType::Hash && isAsynqTaskKey(key))
+        look->readWithoutElements();
+    else if (bytes > maximumLockBytes)
         look->readAfterSize(bytes);
     else
         look->readAll();

@@ -14,6 +14,9 @@ inline constexpr qint64 maximumLockBytes = 1024 * 1024;
 /// The largest elements of a lock, on average: a holder with what is kept of it.
 inline constexpr qint64 maximumElementBytes = 2048;
 
+/// Whether the key is Huey's hash, which stays while its locks come and go as fields.
+[[nodiscard]] bool isHashOfLocksAndResults(QByteArrayView key);
+
 /// What kind of key it is.
 struct KeyKind {
     KeyType type = KeyType::Other;

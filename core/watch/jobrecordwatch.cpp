@@ -7,6 +7,7 @@
 #include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 #include "redis/link/connection.h"
+#include "watch/jobqueuewatch.h"
 #include "watch/state/lockannotations.h"
 
 #include <QPointer>
@@ -15,30 +16,10 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-constexpr Milliseconds eagerRecordInterval = 15s;
-constexpr Milliseconds recordInterval = 1min;
-/// A refused command adds an entry to the server's ACL log.
-constexpr Milliseconds recordIntervalAfterDenial = 30min;
 /// Most jobs end before anybody could ask about them.
-constexpr Milliseconds shortestExaminedHold = 5s;
-constexpr size_t mostKnownQueues = 1000;
+constexpr Milliseconds shortestExaminedHold { 5000 };
 
 } // namespace
-
-struct JobRecordWatch::Round {
-    std::vector<std::pair<Queue, QList<StalledJob>>> queues;
-    std::vector<std::pair<LockRecord, JobFacts>> locks;
-
-    void read(JobReads& reads)
-    {
-        for (auto& [lock, job] : locks)
-            job = habitsOf(lock).jobs->readJob(reads, lock);
-        for (auto& [queue, stalled] : queues)
-            stalled = queue.first->readQueue(reads, queue.second);
-    }
-};
 
 JobRecordWatch::JobRecordWatch(
     Connection& connection, const Clock& clock, LockTracker& tracker, LoadBudget& budget, bool isEager)
@@ -52,23 +33,8 @@ JobRecordWatch::JobRecordWatch(
     connect(&m_timer, &QTimer::timeout, this, &JobRecordWatch::beginRound);
 }
 
-void JobRecordWatch::noteKey(QByteArrayView key)
-{
-    for (const JobStore& store : jobStores()) {
-        const QByteArrayView queue = store.queueOf ? store.queueOf(key) : QByteArrayView();
-        if (!queue.isEmpty() && m_scanned.size() < mostKnownQueues)
-            m_scanned.emplace(&store, queue.toByteArray());
-    }
-}
-
 void JobRecordWatch::start()
 {
-    // The key that reveals a queue can be absent for a while, so a queue with stalled jobs stays.
-    std::erase_if(m_queues, [](const auto& queue) { return queue.second.isEmpty(); });
-    for (const Queue& queue : std::exchange(m_scanned, {})) {
-        if (m_queues.size() < mostKnownQueues)
-            m_queues.try_emplace(queue);
-    }
     if (!m_timer.isActive() && !m_isReading)
         beginRound();
 }
@@ -80,8 +46,6 @@ QList<StalledJob> JobRecordWatch::stalledJobs() const
         if (m_tracker.store().find(job.key()))
             all += *job;
     }
-    for (const auto& queue : m_queues)
-        all += queue.second;
     for (StalledJob& job : all)
         job.database = m_connection.spec().database;
     return all;
@@ -92,24 +56,18 @@ void JobRecordWatch::beginRound()
     if (!m_connection.isReady())
         return;
     const auto round = std::make_shared<Round>();
-    chooseQueues(*round);
     chooseLocks(*round);
     m_isReading = true;
     readRepeatedly(
-        m_connection, [round](JobReads& reads) { round->read(reads); },
+        m_connection,
+        [round](JobReads& reads) {
+            for (auto& [lock, job] : *round)
+                job = habitsOf(lock).jobs->readJob(reads, lock);
+        },
         [self = QPointer(this), round](const JobReads& reads) {
             if (self)
                 self->conclude(*round, reads);
         });
-}
-
-void JobRecordWatch::chooseQueues(Round& round)
-{
-    while (round.queues.size() < std::min(mostQueues, m_queues.size())) {
-        const auto next = m_queues.upper_bound(m_lastQueue);
-        m_lastQueue = (next == m_queues.end() ? m_queues.begin() : next)->first;
-        round.queues.emplace_back(m_lastQueue, QList<StalledJob>());
-    }
 }
 
 void JobRecordWatch::chooseLocks(Round& round)
@@ -118,7 +76,7 @@ void JobRecordWatch::chooseLocks(Round& round)
     constexpr quint32 mostSlots = 50'000;
     LockStore& store = m_tracker.store();
     const SteadyTime now = m_clock.now();
-    for (quint32 left = std::min(store.slotCount(), mostSlots); left > 0 && round.locks.size() < mostLocks; --left) {
+    for (quint32 left = std::min(store.slotCount(), mostSlots); left > 0 && round.size() < mostLocks; --left) {
         m_nextSlot %= store.slotCount();
         const LockStore::Slot& slot = store.slot(m_nextSlot++);
         if (!m_tracker.owns(slot))
@@ -127,7 +85,7 @@ void JobRecordWatch::chooseLocks(Round& round)
         const bool mayBeOld = lock.heldFor(now) >= shortestExaminedHold || (m_isEager && lock.mayBeHeldLonger(now));
         const JobStore* jobs = mayBeOld && lock.hasToken ? habitsOf(lock).jobs : nullptr;
         if (jobs && jobs->readJob)
-            round.locks.emplace_back(lock, JobFacts());
+            round.emplace_back(lock, JobFacts());
     }
 }
 
@@ -135,13 +93,11 @@ void JobRecordWatch::conclude(const Round& round, const JobReads& reads)
 {
     m_isReading = false;
     m_budget.charge(reads.commands());
-    m_timer.start(reads.wasDenied() ? recordIntervalAfterDenial : m_isEager ? eagerRecordInterval : recordInterval);
+    m_timer.start(jobReadInterval(reads, m_isEager));
     m_unclaimed.removeIf([this](const auto& job) { return !m_tracker.store().find(job.key()); });
     if (reads.commands() == 0 || !m_connection.isReady())
         return;
-    for (const auto& [queue, stalled] : round.queues)
-        m_queues[queue] = stalled;
-    for (const auto& [lock, job] : round.locks)
+    for (const auto& [lock, job] : round)
         annotate(lock, job);
     Q_EMIT changed();
 }

@@ -8,39 +8,34 @@
 #include <QObject>
 #include <QTimer>
 
-#include <map>
-#include <set>
+#include <vector>
 
 namespace lockscope {
 
-/// Reads what job libraries record about their locks and queues, in rounds of at most JobReads::mostCommands. It gives
-/// locks the name, age and state of their jobs, and finds stalled jobs. It sends no command unless the server has the
-/// keys of such a library. Engine thread.
+/// Reads what job libraries record about their locks, in rounds of at most JobReads::mostCommands. It gives locks the
+/// name, age and state of their jobs. It sends no command unless the server has the locks of such a library. Engine
+/// thread.
 class JobRecordWatch final : public QObject {
     Q_OBJECT
 public:
     /// For one round. The others have their turn in the following rounds.
-    static constexpr size_t mostQueues = 12;
     static constexpr size_t mostLocks = 30;
 
     /// `isEager`: a diagnosis waits for the results. All references outlive this object.
     JobRecordWatch(Connection& connection, const Clock& clock, LockTracker& tracker, LoadBudget& budget, bool isEager);
 
-    /// Every key that a scan returns. Cheap.
-    void noteKey(QByteArrayView key);
     /// Call it after each complete scan. The watch then runs until the connection is lost.
     void start();
+    /// Jobs that hold their locks, but that no worker runs.
     [[nodiscard]] QList<StalledJob> stalledJobs() const;
 
 Q_SIGNALS:
     void changed(); ///< the tracker's locks or stalledJobs() may have changed
 
 private:
-    using Queue = std::pair<const JobStore*, QByteArray>;
-    struct Round;
+    using Round = std::vector<std::pair<LockRecord, JobFacts>>;
 
     void beginRound();
-    void chooseQueues(Round& round);
     void chooseLocks(Round& round);
     void conclude(const Round& round, const JobReads& reads);
     void annotate(const LockRecord& read, const JobFacts& job);
@@ -52,9 +47,6 @@ private:
     const bool m_isEager;
     QTimer m_timer;
     bool m_isReading = false;
-    std::set<Queue> m_scanned; ///< since the latest complete scan
-    std::map<Queue, QList<StalledJob>> m_queues;
-    Queue m_lastQueue;
     quint32 m_nextSlot = 0;
     QHash<LockId, StalledJob> m_unclaimed;
 };

@@ -192,8 +192,10 @@ void NodeWatcher::connectJobs()
     connect(&m_jobs, &JobWatch::changed, &m_verifier, &LockVerifier::changed);
     connect(&m_jobRecords, &JobRecordWatch::changed, &m_verifier, &LockVerifier::changed);
     connect(&m_jobRecords, &JobRecordWatch::changed, this, &NodeWatcher::statusChanged);
+    connect(&m_jobQueues, &JobQueueWatch::changed, &m_verifier, &LockVerifier::changed);
+    connect(&m_jobQueues, &JobQueueWatch::changed, this, &NodeWatcher::statusChanged);
     if (m_options.follow)
-        m_passes.observeKeys([this](QByteArrayView key) { m_jobRecords.noteKey(key); });
+        m_passes.observeKeys([this](QByteArrayView key) { m_jobQueues.noteKey(key); });
 }
 
 void NodeWatcher::handleReady()
@@ -476,7 +478,7 @@ Milliseconds NodeWatcher::passInterval() const
 {
     if (hearsEverything())
         return restWhenQuiet(restAfterPass(m_passes.lastDuration(), m_keyCount, m_rarity), m_quietPasses);
-    return m_rarity * (m_options.pace == Pace::Full ? 100ms : m_options.pace == Pace::Gentle ? 2000ms : 500ms);
+    return m_rarity * restWhilePolling(m_options.pace, m_keyCount, m_options.probesEagerly);
 }
 
 void NodeWatcher::handlePassCompleted()
@@ -500,6 +502,7 @@ void NodeWatcher::handlePassCompleted()
     if (m_options.follow) {
         m_jobs.start();
         m_jobRecords.start();
+        m_jobQueues.start();
     } else {
         m_tracker.reviewAllHolds();
     }
@@ -585,7 +588,9 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
     status.possibleSample = m_tracker.possibleSample();
-    status.stalledJobs = m_jobRecords.stalledJobs();
+    status.stalledJobs = m_jobRecords.stalledJobs() + m_jobQueues.stalledJobs();
+    status.unreadQueues = m_jobQueues.unreadQueues();
+    status.partlyReadQueues = m_jobQueues.partlyReadQueues();
     status.unreadable = m_tracker.unreadable().count();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();
@@ -715,6 +720,9 @@ void NodeWatcher::pulse()
         if (reply)
             handleKeyCount(reply->toInteger());
     });
+    // Without SCAN, no pass finds the named key.
+    if (m_readError && m_readError->command == "SCAN" && !m_options.namedKey.isEmpty())
+        m_verifier.queue().request(m_options.namedKey, VerifyQueue::Priority::Visible, { .wasSkipped = true });
     const bool isCheck = ++m_pulses % pulsesPerCheck == 0;
     // The answer names all databases. They take turns: what one of them is told of the server is told for all.
     const bool isOurTurn = isCheck && (m_pulses / pulsesPerCheck + m_connection.spec().database) % m_rarity == 0;

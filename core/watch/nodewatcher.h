@@ -2,6 +2,7 @@
 #pragma once
 
 #include "families/fingerprintprobe.h"
+#include "watch/jobqueuewatch.h"
 #include "watch/jobrecordwatch.h"
 #include "watch/jobwatch.h"
 #include "watch/listening/changefeed.h"
@@ -108,6 +109,7 @@ private:
     NotificationBarrier m_barrier { m_feed, m_clock, m_tracker };
     JobWatch m_jobs { m_connection, m_clock, m_tracker, m_verifier.budget() };
     JobRecordWatch m_jobRecords { m_connection, m_clock, m_tracker, m_verifier.budget(), m_options.probesEagerly };
+    JobQueueWatch m_jobQueues { m_connection, m_clock, m_verifier.budget(), m_options };
 
     QTimer m_probeTimer; ///< until the server is asked again what it is
     QTimer m_passTimer;

@@ -20,6 +20,7 @@ struct WatchOptions {
     QList<QByteArray> matches; ///< globs of keys that count as locks; empty: every key that a family recognises
     QList<FamilyId> families; ///< only these; empty: all
     QByteArray namedKey {}; ///< counts as a lock like the keys of `matches`, but does not limit the watch
+    QByteArray soughtName {}; ///< job queues whose keys fit this name are read first
     KeyMarks marks {}; ///< what is known of single keys
     bool possible = false; ///< also what may be a lock; it is only counted otherwise
     bool deep = false; ///< reads every candidate key instead of sampling large groups

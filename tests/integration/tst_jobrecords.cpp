@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/jobs/jobstore.h"
+#include "redis/link/connection.h"
+#include "redis/serverfacts.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
@@ -32,6 +34,17 @@ QStringList leadWords(const CliResult& diagnosis)
     return leads;
 }
 
+/// The message of the blind spot about job queues, or an empty string.
+QString queueSpot(const CliResult& diagnosis, bool couldChangeAnswer)
+{
+    for (const QJsonArray spots = diagnosis.json().value(u"blind_spots").toArray(); const QJsonValue& spot : spots) {
+        const QString message = spot[u"message"].toString();
+        if (message.contains(u"job queue") && spot[u"could_change_answer"].toBool() == couldChangeAnswer)
+            return message;
+    }
+    return {};
+}
+
 /// The keys that arq leaves for a job that was started ten minutes ago.
 JobCommands arqJob(const QByteArray& id, const QByteArray& record)
 {
@@ -57,13 +70,28 @@ class JobRecordsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
-    void init() { leave({ { "FLUSHALL" }, { "CONFIG", "RESETSTAT" } }); }
+    void init()
+    {
+        leave({ { "ACL", "SETUSER", "default", "+@all", "allkeys" }, { "FLUSHALL" }, { "CONFIG", "RESETSTAT" } });
+    }
     void stalledJobsOutlastTheirLocks();
     void healthyQueuesGiveNoLead();
     void aLockIsFoundByItsJobsName_data();
     void aLockIsFoundByItsJobsName();
     void aListReadsNoJobRecord();
     void theReadsAreCapped();
+    void aStallIsFoundInABusyBullQueue_data();
+    void aStallIsFoundInABusyBullQueue();
+    void aBullQueueWithoutWorkersIsFound();
+    void anRqJobIsJudgedByItsLastTry();
+    void aJobWithManyFieldsIsRead();
+    void everyQueueIsRead();
+    void aNamedQueueIsReadFirst();
+    void anUnreadableQueueIsABlindSpot();
+    void largePayloadsAreNotDownloaded_data();
+    void largePayloadsAreNotDownloaded();
+    void largeReturnValuesEndTheReading();
+    void anEventIsReadOnceAndRemembered();
     void aMultiLockIsReleasedWhole();
     void copiesInAClusterAreOneLock();
     void anArqJobIsComparedOnlyWithItsKind();
@@ -78,6 +106,9 @@ private:
     CliResult diagnose(const QByteArray& more) { return run("diagnose --no-trace --duration 2s " + more); }
     int calls(const QByteArray& command) { return commandCallsIn(m_cli->ask({ "INFO", "commandstats" }), command); }
     void leaveStalledJobs();
+    void leaveBusyBullQueue(const QByteArray& queue, int jobs, bool hasEvents, bool keepsJobs, bool hasStall);
+    void leaveLongQueues(int count);
+    qint64 bytesSent() { return infoNumber(m_cli->ask({ "INFO", "stats" }), "total_net_output_bytes"); }
 
     std::unique_ptr<CliFixture> m_cli;
 };
@@ -174,17 +205,218 @@ void JobRecordsTest::aListReadsNoJobRecord()
     QCOMPARE(reads(), withQueues);
 }
 
-void JobRecordsTest::theReadsAreCapped()
+/// Queues of Bull that take about 200 commands each.
+void JobRecordsTest::leaveLongQueues(int count)
 {
     m_cli->ask({ "EVAL",
-        "for q = 1, 100 do local p = 'bull:q' .. q .. ':' redis.call('SET', p .. 'id', 40) for j = 1, 10 do "
-        "redis.call('ZADD', p .. 'failed', ARGV[1], j) redis.call('ZADD', p .. 'completed', ARGV[1], 10 + j) "
-        "redis.call('LPUSH', p .. 'active', 20 + j) redis.call('LPUSH', p .. 'wait', 30 + j) end end",
-        "0", epochMsAgo(1) });
+        "for q = 1, ARGV[2] do local p = 'bull:q' .. q .. ':' redis.call('SET', p .. 'id', 200) for j = 1, 100 do "
+        "redis.call('ZADD', p .. 'failed', ARGV[1], j) redis.call('ZADD', p .. 'completed', ARGV[1], 100 + j) end end",
+        "0", epochMsAgo(1), QByteArray::number(count) });
+}
+
+void JobRecordsTest::theReadsAreCapped()
+{
+    leaveLongQueues(100);
+    const CliResult diagnosis = diagnose("--json");
+    QCOMPARE(diagnosis.status, 0);
     // Without the jobs' hashes, only the reader of the queues sends this command.
-    QCOMPARE(diagnose("--json").status, 0);
     QVERIFY(calls("hscan") > 0);
-    QVERIFY2(calls("hscan") <= JobReads::mostCommands, QByteArray::number(calls("hscan")).constData());
+    QVERIFY2(calls("hscan") < 100 * 200 / 2, QByteArray::number(calls("hscan")).constData());
+    QVERIFY2(queueSpot(diagnosis, true).contains(u"bull:q"), diagnosis.out.constData());
+    QVERIFY(!diagnosis.json().value(u"complete").toBool());
+}
+
+/// The first job ran a minute ago, and all others have ended since.
+void JobRecordsTest::leaveBusyBullQueue(
+    const QByteArray& queue, int jobs, bool hasEvents, bool keepsJobs, bool hasStall)
+{
+    const auto flag = [](bool isSet) { return QByteArray(isSet ? "1" : "0"); };
+    m_cli->ask({ "EVAL", R"(
+        local q, at = ARGV[1], tonumber(ARGV[2])
+        local function log(...)
+            at = at + 1
+            if ARGV[4] == '1' then redis.call('XADD', q .. 'events', string.format('%d-0', at), 'event', ...) end
+        end
+        redis.call('SET', q .. 'id', ARGV[3])
+        for id = 1, ARGV[3] do
+            local name, stalls = id == 1 and 'send-invoice' or 'other', id == 1 and ARGV[6] or '0'
+            log('added', 'jobId', id, 'name', name)
+            log('active', 'jobId', id, 'prev', 'waiting')
+            if stalls == '1' then log('stalled', 'jobId', id) end
+            log('completed', 'jobId', id, 'returnvalue', 'stalled', 'prev', 'active')
+            if ARGV[5] == '1' then
+                redis.call('HSET', q .. id, 'name', name, 'stalledCounter', stalls)
+                redis.call('ZADD', q .. 'completed', string.format('%d', at), id)
+            end
+        end)",
+        "0", queue, epochMsAgo(60), QByteArray::number(jobs), flag(hasEvents), flag(keepsJobs), flag(hasStall) });
+}
+
+void JobRecordsTest::aStallIsFoundInABusyBullQueue_data()
+{
+    QTest::addColumn<int>("jobs");
+    QTest::addColumn<bool>("hasEvents");
+    QTest::addColumn<bool>("keepsJobs");
+    QTest::addColumn<bool>("mayReadEvents");
+    QTest::newRow("BullMQ") << 300 << true << true << true;
+    QTest::newRow("removeOnComplete") << 1000 << true << false << true;
+    QTest::newRow("without XREVRANGE") << 50 << true << true << false;
+    QTest::newRow("Bull") << 50 << false << true << true;
+}
+
+void JobRecordsTest::aStallIsFoundInABusyBullQueue()
+{
+    QFETCH(int, jobs);
+    QFETCH(bool, hasEvents);
+    QFETCH(bool, keepsJobs);
+    QFETCH(bool, mayReadEvents);
+    leaveBusyBullQueue("bull:mail:", jobs, hasEvents, keepsJobs, true);
+    leaveBusyBullQueue("bull:healthy:", jobs, hasEvents, keepsJobs, false);
+    if (!mayReadEvents)
+        m_cli->ask({ "ACL", "SETUSER", "default", "-xrevrange" });
+
+    const CliResult diagnosis = diagnose("--json");
+    QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:mail:1:lock") });
+    QVERIFY(diagnosis.out.contains("send-invoice"));
+    QCOMPARE(queueSpot(diagnosis, true), QString());
+    QCOMPARE(queueSpot(diagnosis, false).isEmpty(), mayReadEvents);
+}
+
+void JobRecordsTest::aBullQueueWithoutWorkersIsFound()
+{
+    // The second prefix belongs to an application that only uses some of the same names.
+    for (const QByteArray& queue : QByteArrayList { "shop:mail:", "order:7:" }) {
+        leave({ { "HSET", queue + "meta", "opts.maxLenEvents", "10000" }, { "LPUSH", queue + "active", "3" },
+            { "XADD", queue + "events", "*", "event", "active", "jobId", "3" },
+            { "HSET", queue + "3", "name", "send", "processedOn", epochMsAgo(90) } });
+    }
+    leave({ { "SET", "shop:mail:id", "3" } });
+    QCOMPARE(leadWords(diagnose("--json")), QStringList { QStringLiteral("job_record shop:mail:3:lock") });
+}
+
+void JobRecordsTest::anRqJobIsJudgedByItsLastTry()
+{
+    const auto failed = [this](const QByteArray& prefix, const QByteArray& id, int endedAgo, const char* status) {
+        leave({ { "SADD", prefix + ":queues", prefix + ":queue:default" },
+            { "ZADD", prefix + ":failed:default", epochSecondsAgo(endedAgo - 86'400), id },
+            { "HSET", prefix + ":job:" + id, "status", status, "started_at", rqTimeAgo(180), "ended_at",
+                rqTimeAgo(endedAgo), "last_heartbeat", rqTimeAgo(120) } });
+    };
+    failed("rq", "killed", 190, "failed");
+    failed("{shop}:jobs", "killed", 190, "failed");
+    failed("healthy", "stopped", 190, "stopped");
+    for (const char* prefix : { "rq", "healthy" }) {
+        for (int i = 0; i < 20; ++i)
+            failed(prefix, "raised" + QByteArray::number(i), 100, "failed");
+    }
+    leave({ { "SADD", "resque:queues", "default" } });
+
+    const CliResult diagnosis = diagnose("--json");
+    QCOMPARE(leadWords(diagnosis).join(u' '), u"job_record rq:job:killed job_record {shop}:jobs:job:killed");
+    QCOMPARE(queueSpot(diagnosis, true) + queueSpot(diagnosis, false), QString());
+}
+
+void JobRecordsTest::aJobWithManyFieldsIsRead()
+{
+    for (const QByteArray& queue : QByteArrayList { "bull:audit:", "bull:healthy:" }) {
+        leave({ { "SET", queue + "id", "1" }, { "ZADD", queue + "failed", epochMsAgo(60), "1" },
+            { "EVAL", "for i = 1, 50000 do redis.call('HSET', KEYS[1], 'f' .. i, 1) end", "1", queue + "1" } });
+    }
+    leave({ { "HSET", "bull:audit:1", "name", "scan", "stc", "2" } });
+    QCOMPARE(leadWords(diagnose("--json")), QStringList { QStringLiteral("job_record bull:audit:1:lock") });
+
+    m_cli->ask({ "ACL", "SETUSER", "default", "-hmget" });
+    QVERIFY(queueSpot(diagnose("--json"), true).contains(u"bull:audit"));
+}
+
+void JobRecordsTest::everyQueueIsRead()
+{
+    for (int i = 0; i < 59; ++i)
+        leave({ { "SET", "bull:tenant" + QByteArray::number(i) + ":id", "1" } });
+    leaveBusyBullQueue("bull:webhooks:", 1, false, true, true);
+    const CliResult diagnosis = run("diagnose --no-trace --duration 6s --json");
+    QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:webhooks:1:lock") });
+    QCOMPARE(queueSpot(diagnosis, true), QString());
+}
+
+void JobRecordsTest::aNamedQueueIsReadFirst()
+{
+    leaveLongQueues(100);
+    leaveBusyBullQueue("bull:webhooks:", 1, false, true, true);
+    const CliResult diagnosis = diagnose("--json --name webhooks");
+    QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:webhooks:1:lock") });
+    QVERIFY(!queueSpot(diagnosis, true).isEmpty());
+}
+
+void JobRecordsTest::anUnreadableQueueIsABlindSpot()
+{
+    leaveBusyBullQueue("bull:audit:", 1, false, true, false);
+    leaveBusyBullQueue("bull:mail:", 1, false, true, true);
+    m_cli->ask({ "ACL", "SETUSER", "default", "resetkeys", "~bull:mail:*", "~bull:audit:id" });
+    const CliResult diagnosis = diagnose("--json");
+    QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:mail:1:lock") });
+    QVERIFY2(queueSpot(diagnosis, true).endsWith(u"bull:audit"), diagnosis.out.constData());
+}
+
+void JobRecordsTest::largePayloadsAreNotDownloaded_data()
+{
+    QTest::addColumn<QByteArray>("permission");
+    QTest::newRow("with MEMORY") << QByteArray("+memory");
+    QTest::newRow("without MEMORY") << QByteArray("-memory");
+}
+
+void JobRecordsTest::largePayloadsAreNotDownloaded()
+{
+    QFETCH(QByteArray, permission);
+    const QByteArray payload(500'000, 'x');
+    leave({ { "ZADD", "asynq:{big}:lease", epochSecondsAgo(30), "t1" }, { "HSET", "asynq:{big}:t:t1", "msg", payload },
+        { "ZADD", "asynq:{big}:archived", epochSecondsAgo(30), "t2" }, { "HSET", "asynq:{big}:t:t2", "msg", payload },
+        { "ZADD", "asynq:{mail}:archived", epochSecondsAgo(30), "t3", epochSecondsAgo(20), "t4" },
+        { "HSET", "asynq:{mail}:t:t3", "msg", "\012\004send:\031asynq: task lease expired" },
+        { "HSET", "asynq:{mail}:t:t4", "msg", "\012\004send:\007timeout" },
+        { "ACL", "SETUSER", "default", permission } });
+
+    const qint64 before = bytesSent();
+    const CliResult diagnosis = diagnose("--json");
+    QVERIFY(bytesSent() - before < payload.size());
+    QCOMPARE(leadWords(diagnosis).join(u' '), u"job_record asynq:{big}:t:t1 job_record asynq:{mail}:t:t3");
+    QVERIFY2(queueSpot(diagnosis, false).endsWith(u"asynq:{big}"), diagnosis.out.constData());
+}
+
+void JobRecordsTest::largeReturnValuesEndTheReading()
+{
+    leave({ { "SET", "bull:pdf:id", "300" },
+        { "EVAL",
+            "for i = 1, 300 do redis.call('XADD', KEYS[1], '*', 'event', 'completed', 'jobId', i, 'returnvalue', "
+            "string.rep('x', 100000)) end",
+            "1", "bull:pdf:events" } });
+    const qint64 before = bytesSent();
+    const CliResult diagnosis = diagnose("--json");
+    QVERIFY(bytesSent() - before < 4'000'000);
+    QCOMPARE(leadWords(diagnosis), QStringList());
+    QVERIFY2(queueSpot(diagnosis, false).endsWith(u"bull:pdf"), diagnosis.out.constData());
+}
+
+void JobRecordsTest::anEventIsReadOnceAndRemembered()
+{
+    leaveBusyBullQueue("bull:mail:", 500, true, false, true);
+    Connection connection(m_cli->server().spec(), std::make_shared<CommandGate>(true));
+    connection.open();
+    QTRY_VERIFY(connection.isReady());
+
+    QueueRecords records;
+    QList<qint64> bytes;
+    for (int reading = 1; reading <= 2; ++reading) {
+        readRepeatedly(
+            connection,
+            [&records, previous = records](
+                JobReads& reads) { records = bullJobStore().readQueue(reads, "bull:mail:", previous); },
+            [&bytes](const JobReads& reads) { bytes += reads.bytes(); });
+        QTRY_COMPARE(bytes.size(), reading);
+        QCOMPARE(records.stalled.size(), 1);
+        QCOMPARE(records.stalled.constFirst().name, u"send-invoice");
+    }
+    QVERIFY(bytes.at(1) < bytes.at(0) / 100);
 }
 
 void JobRecordsTest::aMultiLockIsReleasedWhole()

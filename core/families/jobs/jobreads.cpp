@@ -3,11 +3,25 @@
 
 #include "redis/link/connection.h"
 
+#include <algorithm>
 #include <memory>
 
 namespace lockscope {
 
 namespace {
+
+/// Readers have a fallback for these commands, which the permissions of older setups do not include.
+constexpr QByteArrayView optionalJobCommands[] = { "XREVRANGE", "MEMORY USAGE" };
+constexpr qsizetype longestStreamValue = 256;
+
+qint64 bytesOfJobReply(const ReplyView& reply)
+{
+    constexpr qint64 assumedSkippedBytes = 16'000'000;
+    qint64 bytes = reply.isTooLong() ? assumedSkippedBytes : reply.bytes().size();
+    for (const ReplyView element : reply.isArray() ? reply : ReplyView())
+        bytes += bytesOfJobReply(element);
+    return bytes;
+}
 
 void flattenJobReply(const ReplyView& reply, QByteArrayList& items)
 {
@@ -15,6 +29,18 @@ void flattenJobReply(const ReplyView& reply, QByteArrayList& items)
         items += reply.kind() == ReplyKind::Integer ? QByteArray::number(reply.toInteger()) : reply.toByteArray();
     for (const ReplyView element : reply.isArray() ? reply : ReplyView())
         flattenJobReply(element, items);
+}
+
+QList<QByteArrayList> streamEntriesIn(const ReplyView& reply)
+{
+    QList<QByteArrayList> entries;
+    for (const ReplyView entry : reply.isArray() ? reply : ReplyView()) {
+        QByteArrayList& items = entries.emplace_back();
+        flattenJobReply(entry, items);
+        for (QByteArray& item : items)
+            item = item.left(longestStreamValue);
+    }
+    return entries;
 }
 
 } // namespace
@@ -28,34 +54,59 @@ public:
         , m_reader(std::move(reader))
         , m_handler(std::move(handler))
     {
+        for (const QByteArrayView name : optionalJobCommands) {
+            if (connection.hasRefused(name.toByteArray()))
+                m_reads.m_refused += name.toByteArray();
+        }
     }
 
     void run()
     {
+        m_reads.m_hasMissed = false;
         m_reader(m_reads);
         const QList<std::pair<QByteArray, Command>> unsent = std::exchange(m_reads.m_unsent, {});
         if (unsent.isEmpty() || m_hasLostConnection)
             return m_handler(m_reads);
         m_awaited = unsent.size();
         for (const std::pair<QByteArray, Command>& next : unsent) {
-            m_connection.send(
-                next.second, [self = shared_from_this(), id = next.first](const Result<ReplyView>& reply) {
-                    self->take(id, reply);
-                });
+            m_connection.send(next.second, [self = shared_from_this(), next](const Result<ReplyView>& reply) {
+                if (reply)
+                    self->takeReply(next.first, next.second.name(), *reply);
+                else
+                    self->takeError(next.first, next.second.name(), reply.error());
+                if (--self->m_awaited == 0)
+                    self->run();
+            });
         }
     }
 
 private:
-    void take(const QByteArray& id, const Result<ReplyView>& reply)
+    void takeReply(const QByteArray& id, const QByteArray& name, const ReplyView& reply)
     {
-        if (reply && !reply->isError() && !reply->isTooLong())
-            flattenJobReply(*reply, m_reads.m_replies[id].emplace());
-        if (!reply) {
-            m_reads.m_wasDenied = m_reads.m_wasDenied || reply.error().kind == ErrorKind::Permission;
-            m_hasLostConnection = m_hasLostConnection || reply.error().serverCode.isEmpty();
+        const qint64 bytes = bytesOfJobReply(reply);
+        m_reads.m_bytes += bytes;
+        if (reply.isError() || reply.isTooLong())
+            return;
+
+        JobReads::Reply kept;
+        if (name == "XREVRANGE")
+            kept.page = { streamEntriesIn(reply), bytes };
+        else
+            flattenJobReply(reply, kept.items);
+        m_reads.m_replies.insert(id, kept);
+    }
+
+    void takeError(const QByteArray& id, const QByteArray& name, const Error& error)
+    {
+        const bool isOptional = std::ranges::count(optionalJobCommands, QByteArrayView(name)) > 0;
+        if (error.serverCode == "WRONGTYPE") {
+            m_reads.m_replies.insert(id, JobReads::Reply());
+        } else if (isOptional && isRefusal(error)) {
+            m_reads.m_refused += name;
+        } else {
+            m_reads.m_wasDenied = m_reads.m_wasDenied || error.kind == ErrorKind::Permission;
+            m_hasLostConnection = m_hasLostConnection || error.serverCode.isEmpty();
         }
-        if (--m_awaited == 0)
-            run();
     }
 
     Connection& m_connection;
@@ -66,25 +117,40 @@ private:
     bool m_hasLostConnection = false; // it may already be in its destructor
 };
 
-std::optional<QByteArrayList> JobReads::ask(const Command& command, bool isRepeated)
+const JobReads::Reply* JobReads::replyTo(const Command& command, bool isRepeated)
 {
     const QByteArray id = isRepeated ? QByteArray(command.wire() + '2') : command.wire();
-    if (const auto known = m_replies.constFind(id); known != m_replies.cend())
-        return *known;
-    if (commands() < mostCommands) {
+    const auto known = m_replies.constFind(id);
+    if (known != m_replies.cend()) {
+        if (const std::optional<Reply>& reply = *known)
+            return &*reply;
+    } else if (commands() < mostCommands) {
         m_replies.insert(id, {});
         m_unsent.append({ id, command });
     }
-    return {};
+    m_hasMissed = true;
+    return nullptr;
+}
+
+std::optional<QByteArrayList> JobReads::ask(const Command& command, bool isRepeated)
+{
+    const Reply* reply = replyTo(command, isRepeated);
+    return reply ? std::optional(reply->items) : std::nullopt;
+}
+
+std::optional<bool> JobReads::hasType(const QByteArray& key, QByteArrayView type)
+{
+    const std::optional<QByteArrayList> actual = ask({ "TYPE", key });
+    return actual ? std::optional(QByteArrayView(actual->value(0)) == type) : std::nullopt;
 }
 
 std::optional<QByteArrayList> JobReads::askOfType(
     const QByteArray& key, QByteArrayView type, const Command& command, bool isRepeated)
 {
-    const std::optional<QByteArrayList> actual = ask({ "TYPE", key });
-    if (!actual)
+    const std::optional<bool> fits = hasType(key, type);
+    if (!fits)
         return {};
-    return QByteArrayView(actual->value(0)) == type ? ask(command, isRepeated) : QByteArrayList();
+    return *fits ? ask(command, isRepeated) : QByteArrayList();
 }
 
 std::optional<qint64> JobReads::ttlMs(const QByteArray& key)
@@ -99,16 +165,58 @@ std::optional<QByteArray> JobReads::beginningOf(const QByteArray& key)
     return reply ? std::optional(reply->value(0)) : std::nullopt;
 }
 
-std::optional<JobReads::Fields> JobReads::fields(const QByteArray& key, const QByteArray& glob)
+std::optional<JobReads::Fields> JobReads::fields(
+    const QByteArray& key, const QByteArrayList& names, const QByteArray& glob)
 {
     // Unlike HMGET, HSCAN is among the permissions that watching already requires.
-    const std::optional<QByteArrayList> reply = ask({ "HSCAN", key, "0", "MATCH", glob, "COUNT", "100" });
-    if (!reply || reply->value(0) != "0")
+    const std::optional<QByteArrayList> page = ask({ "HSCAN", key, "0", "MATCH", glob, "COUNT", "100" });
+    if (!page)
         return {};
     Fields found;
-    for (qsizetype i = 1; i + 1 < reply->size(); i += 2)
-        found.insert(reply->at(i), reply->at(i + 1));
+    if (page->value(0, "0") == "0") {
+        for (qsizetype i = 1; i + 1 < page->size(); i += 2)
+            found.insert(page->at(i), page->at(i + 1));
+        return found;
+    }
+
+    // The hash is too large for one page.
+    const std::optional<QByteArrayList> values = ask(Command(QByteArrayList { "HMGET", key } + names));
+    if (!values)
+        return {};
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        if (!values->value(i).isEmpty())
+            found.insert(names.at(i), values->at(i));
+    }
     return found;
+}
+
+std::optional<QByteArray> JobReads::field(const QByteArray& key, const QByteArray& name)
+{
+    const std::optional<Fields> found = fields(key, { name }, name);
+    return found ? std::optional(found->value(name)) : std::nullopt;
+}
+
+std::optional<qint64> JobReads::mostFieldBytes(const QByteArray& key, const QByteArray& name)
+{
+    const std::optional<QByteArrayList> reply = m_refused.contains("MEMORY USAGE")
+        ? ask({ "HSTRLEN", key, name })
+        : ask({ "MEMORY", "USAGE", key, "SAMPLES", "16" });
+    return reply ? std::optional(reply->value(0).toLongLong()) : std::nullopt;
+}
+
+std::optional<QByteArrayList> JobReads::setPage(const QByteArray& key, const QByteArray& cursor)
+{
+    return askOfType(key, "set", { "SSCAN", key, cursor, "COUNT", "500" });
+}
+
+std::optional<JobReads::StreamPage> JobReads::streamPage(
+    const QByteArray& key, const QByteArray& newest, qint64 oldestMs, qint64 count)
+{
+    if (refusesStreams())
+        return {};
+    const Reply* reply
+        = replyTo({ "XREVRANGE", key, newest, QByteArray::number(oldestMs), "COUNT", QByteArray::number(count) });
+    return reply ? std::optional(reply->page) : std::nullopt;
 }
 
 std::optional<QByteArrayList> JobReads::list(const QByteArray& key, int first, int last, bool isRepeated)

@@ -2,6 +2,7 @@
 #include "locks/status/coverage.h"
 
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "locks/status/watchstatus.h"
 
@@ -55,6 +56,8 @@ void addServerTroubles(Coverage& coverage, const WatchStatus& status)
 
 BlindSpot unfinishedScanSpot(const WatchStatus& status)
 {
+    if (status.error && status.error->command == "SCAN" && isRefusal(*status.error))
+        return { BlindSpot::Kind::ScanUnfinished, errorMessage(*status.error) };
     if (status.gapOpen)
         return { BlindSpot::Kind::Gap,
             QCoreApplication::translate(
@@ -187,6 +190,24 @@ std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status)
     if (status.pollingObstacle == PollingObstacle::None)
         return {};
     return BlindSpot { BlindSpot::Kind::WaitersUnseen, pollingObstacleText(status.pollingObstacle) };
+}
+
+void addJobQueueSpots(Coverage& coverage, const WatchStatus& status)
+{
+    constexpr int longestQueueName = 80;
+    if (const JobQueueCount& unread = status.unreadQueues; unread.count > 0) {
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate(
+                "lockscope::Coverage", "%n job queues were not read, including %1", nullptr, pluralCount(unread.count))
+                .arg(displayText(unread.example, longestQueueName)) });
+    }
+    if (const JobQueueCount& partial = status.partlyReadQueues; partial.count > 0) {
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate("lockscope::Coverage", "%n job queues were read only in part, including %1",
+                nullptr, pluralCount(partial.count))
+                .arg(displayText(partial.example, longestQueueName)),
+            false });
+    }
 }
 
 BlindSpot sampledKeysSpot(quint64 keys)

@@ -87,6 +87,9 @@ private:
 /// Why the watch cannot detect any client that polls a lock; empty if it can. It applies to results without a trace.
 [[nodiscard]] std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status);
 
+/// Adds the job queues that the watch has not read. This applies only to results that report stalled jobs.
+void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);
+
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);
 [[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys);

@@ -27,4 +27,16 @@ struct StalledJob {
     friend bool operator==(const StalledJob&, const StalledJob&) = default;
 };
 
+/// A number of job queues, with one of them as an example. A value.
+struct JobQueueCount {
+    quint64 count = 0;
+    QByteArray example {}; ///< a key or key prefix; empty if the count is 0
+
+    void add(const JobQueueCount& other)
+    {
+        example = count > 0 ? example : other.example;
+        count += other.count;
+    }
+};
+
 } // namespace lockscope

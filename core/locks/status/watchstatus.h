@@ -162,6 +162,8 @@ struct WatchStatus : ServerStatus {
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
     QList<PossibleLock> possibleSample; ///< a few of each group
     QList<StalledJob> stalledJobs; ///< a few of each job queue, as of its latest reading
+    JobQueueCount unreadQueues; ///< that a scan has found, and that await their first reading or could not be read
+    JobQueueCount partlyReadQueues; ///< in which a limit kept some recent records from being read
     QList<QByteArray> unreadableKeys; ///< the first few that this user may not read
     std::optional<Error> refusal; ///< what the server said of the first
     QList<DatabaseKeys> elsewhere; ///< databases that have keys and are not watched

@@ -35,4 +35,14 @@ Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses)
     return quietPasses < passesUntilQuiet ? rest : std::max(rest, quietRest);
 }
 
+Milliseconds restWhilePolling(Pace pace, qint64 keys, bool isEager)
+{
+    if (pace == Pace::Full)
+        return 100ms;
+    // The number of SCAN calls grows with the database. The longest pause still lets a new lock appear within 10 s.
+    constexpr qint64 keysPerMillisecond = 20;
+    const Milliseconds shortest = pace == Pace::Gentle ? 2000ms : 500ms;
+    return isEager ? shortest : std::clamp<Milliseconds>(Milliseconds(keys / keysPerMillisecond), shortest, 5s);
+}
+
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "watch/load/pace.h"
 
 namespace lockscope {
 
@@ -15,5 +16,8 @@ inline constexpr qint64 quickStartKeys = 10'000;
 
 /// Lengthens `rest` once `quietPasses` consecutive passes have completed without any event.
 [[nodiscard]] Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses);
+
+/// The pause between two scans without notifications or tracking. `keys`: DBSIZE, or -1. `isEager`: for a diagnosis.
+[[nodiscard]] Milliseconds restWhilePolling(Pace pace, qint64 keys, bool isEager);
 
 } // namespace lockscope

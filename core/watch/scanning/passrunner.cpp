@@ -2,6 +2,7 @@
 #include "watch/scanning/passrunner.h"
 
 #include "base/errortext.h"
+#include "base/text/globpattern.h"
 #include "redis/serverfacts.h"
 
 namespace lockscope {
@@ -31,6 +32,28 @@ std::optional<quint64> silentChanges(const Result<ReplyView>& info)
     return calls;
 }
 
+bool hasGlobWildcard(const QByteArray& glob)
+{
+    for (qsizetype i = 0; i < glob.size(); ++i) {
+        if (glob.at(i) == '\\')
+            ++i;
+        else if (QByteArrayView("*?[").contains(glob.at(i)))
+            return true;
+    }
+    return glob.isEmpty();
+}
+
+QByteArrayList literalKeysOf(const QByteArrayList& globs)
+{
+    QByteArrayList keys;
+    for (const QByteArray& glob : globs) {
+        if (hasGlobWildcard(glob))
+            return {};
+        keys += globLiteralHead(glob);
+    }
+    return keys;
+}
+
 } // namespace
 
 PassRunner::PassRunner(Connection& connection, const Clock& clock, LockTracker& tracker, VerifyQueue& queue,
@@ -42,6 +65,7 @@ PassRunner::PassRunner(Connection& connection, const Clock& clock, LockTracker& 
     , m_queue(queue)
     , m_nonLocks(settled)
     , m_isEveryKeyWanted(globs.isEmpty())
+    , m_literalKeys(literalKeysOf(globs))
     , m_scanner(connection, clock, std::move(globs))
     , m_selector(tracker, !m_isEveryKeyWanted, [this](const std::vector<QByteArray>& keys) { readLateKeys(keys); })
     , m_backfill(connection, clock, queue,
@@ -95,6 +119,8 @@ void PassRunner::receiveKey(QByteArrayView key)
 {
     if (m_observer)
         m_observer(key);
+    if (!m_isRescan)
+        m_nonLocks.noteScanned(key);
     // The selector sees settled keys too, so that every pass draws much the same sample.
     if (!m_selector.selects(key, m_scanner.types().excludedType(key)))
         m_tracker.confirmCounted(key);
@@ -108,7 +134,7 @@ bool PassRunner::isSettled(QByteArrayView key)
     const Milliseconds rest = m_isRestful ? KnownNonLocks::restOfLocks(m_tracker.store().size()) : freshTime;
     if (!m_thorough && m_tracker.confirmSeen(key, m_clock.now() - rest))
         return true;
-    if (!m_isRestful || !m_nonLocks.isAtRest(key))
+    if (!letsNonLocksRest() || !m_nonLocks.isAtRest(key))
         return false;
     m_tracker.confirmCounted(key);
     return true;
@@ -124,7 +150,7 @@ void PassRunner::requestKey(QByteArrayView key)
 {
     ChangeHints hints;
     hints.byPass = true;
-    hints.wasSkipped = m_selector.sampler().wasSkipped(key);
+    hints.wasSkipped = m_selector.sampler().wasSkipped(key) || m_nonLocks.mayHaveChangedUnseen(key);
     hints.routine = m_thorough ? Routine::No : m_isRestful ? Routine::Announced : Routine::Polled;
     const bool known = m_tracker.knows(key);
     VerifyQueue& queue = m_link && !known ? m_link->queue() : m_queue;
@@ -266,7 +292,20 @@ void PassRunner::beginScan(const Result<ReplyView>& size)
     m_keysExpected = size ? quint64(std::max<qint64>(size->toInteger(), 0)) : 0;
     m_phase = Phase::Scanning;
     m_selector.beginScan(m_keysExpected, m_deep || (m_link && !m_thorough), m_thorough);
-    m_scanner.start(m_pace, m_keysExpected, m_thorough);
+    if (m_isScanRefused)
+        readLiteralKeys();
+    else
+        m_scanner.start(m_pace, m_keysExpected, m_thorough);
+}
+
+/// Takes the place of the scan where SCAN is refused, as by twemproxy.
+void PassRunner::readLiteralKeys()
+{
+    m_isScanRefused = true;
+    for (const QByteArray& key : m_literalKeys)
+        receiveKey(key);
+    m_phase = Phase::Reading;
+    advance();
 }
 
 void PassRunner::endScan(const Status& status)
@@ -276,6 +315,8 @@ void PassRunner::endScan(const Status& status)
             m_link->connection().spec().endpoint().text() + QStringLiteral(": ") + errorTitle(status.error().kind));
         return;
     }
+    if (!status && isRefusal(status.error()) && !m_literalKeys.isEmpty())
+        return readLiteralKeys();
     if (!status) {
         abort();
         Q_EMIT failed(status.error());
@@ -323,8 +364,9 @@ void PassRunner::finishReading()
 void PassRunner::complete()
 {
     m_selector.sampler().endScan();
+    m_nonLocks.endPass();
     // Settled keys are not screened again, so a restful pass does not count those that screening has skipped.
-    const bool keepsCount = m_isRestful && m_selector.readEffect() != ReadEffect::None;
+    const bool keepsCount = letsNonLocksRest() && m_selector.readEffect() != ReadEffect::None;
     m_sampledOut = std::max(m_selector.sampler().skipped(), keepsCount ? std::min(m_sampledOut, m_keysExpected) : 0);
     if (m_thorough && m_deep)
         m_backfilledAt = m_clock.now();

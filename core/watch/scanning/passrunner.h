@@ -32,8 +32,7 @@ public:
     /// `observer` gets every key that a scan returns, whether or not it is read.
     void observeKeys(UniqueFunction<void(QByteArrayView)> observer) { m_observer = std::move(observer); }
     /// `thorough`: every key is read, and somebody waits for it. Otherwise not those known locks that were read just
-    /// before, nor, where every change is heard, what is settled; that is enough where nothing can have happened
-    /// unheard since the last thorough one.
+    /// before, nor the keys that rest in KnownNonLocks.
     /// `deep`: large groups are not sampled.
     void start(Pace pace, bool thorough, bool deep = false);
     /// The master's kind of cursor; see Scanner::allowSplit(). Opaque also prevents a split on a replica.
@@ -65,6 +64,8 @@ private:
     void choose();
     void count();
     void beginScan(const Result<ReplyView>& size);
+    void readLiteralKeys();
+    [[nodiscard]] bool letsNonLocksRest() const { return m_isRestful || (!m_thorough && !m_nonLocks.isHeard()); }
     void receiveKey(QByteArrayView key);
     [[nodiscard]] bool isSettled(QByteArrayView key);
     void requestKey(QByteArrayView key);
@@ -83,6 +84,8 @@ private:
     VerifyQueue& m_queue;
     KnownNonLocks& m_nonLocks;
     const bool m_isEveryKeyWanted; ///< the operator named no keys
+    const QByteArrayList m_literalKeys; ///< all that the operator's globs can match; empty if a glob has a wildcard
+    bool m_isScanRefused = false;
     Scanner m_scanner;
     KeySelector m_selector;
     Backfill m_backfill;

@@ -1,8 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/knownnonlocks.h"
 
+#include "families/declared/declaredfamily.h"
+#include "families/familyregistry.h"
+#include "families/heuristics/plainfamily.h"
+#include "families/structurereader.h"
+#include "locks/names/namewords.h"
+
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
 namespace lockscope {
 
@@ -15,7 +22,7 @@ constexpr Milliseconds lockRound = 60s;
 constexpr Milliseconds otherRound = 600s;
 /// Of more keys than that allows, so many a second: what the gentle pace reads.
 constexpr double keysPerSecond = 500;
-/// Some 20 MB.
+/// Some 35 MB.
 constexpr qsizetype mostKeys = 1'000'000;
 
 Milliseconds roundOf(size_t keys, Milliseconds shortest)
@@ -25,21 +32,70 @@ Milliseconds roundOf(size_t keys, Milliseconds shortest)
 
 quint64 hashOf(QByteArrayView key) { return qHash(key, 0); }
 
-/// Where its turn is in a round, 0 to 1.
-double turnOf(quint64 hash) { return double(hash) * 0x1p-64; }
+/// While polling, keys are read again at this rate, unless a round would then take longer than `longestRound`. A read
+/// takes three commands for a string and up to nine for a structure, and some providers bill each command.
+struct PolledPace {
+    double keysPerSecond = 0;
+    Milliseconds longestRound { 0 };
+};
+/// By LockProspect.
+constexpr std::array<PolledPace, 3> polledPaces { { { 1, 1h }, { 2, 10min }, { 4, 5s } } };
+
+Milliseconds polledRoundOf(size_t keys, const PolledPace& pace)
+{
+    return std::clamp(Milliseconds(qint64(double(keys) / pace.keysPerSecond * 1000)), 1ms, pace.longestRound);
+}
+
+/// Whether a library keeps its holders in a structure of this name and type, such as a Magento session.
+bool isStructureOfLibrary(const KeySample& sample)
+{
+    static const std::vector<std::pair<KeyType, const NamePattern*>> patterns = [] {
+        std::vector<std::pair<KeyType, const NamePattern*>> all;
+        const FamilyRegistry& registry = FamilyRegistry::builtIn();
+        for (const QByteArrayList names = registry.names(); const QByteArray& name : names) {
+            const auto* family = dynamic_cast<const DeclaredFamily*>(&registry.family(registry.byName(name)));
+            if (!family)
+                continue;
+            for (const NamePattern& pattern : family->declaration().keys) {
+                if (pattern.literalBytes() > 0)
+                    all.emplace_back(family->declaration().type, &pattern);
+            }
+        }
+        return all;
+    }();
+    return isHashOfLocksAndResults(sample.key) || std::ranges::any_of(patterns, [&sample](const auto& pattern) {
+        return pattern.first == sample.type && pattern.second->matches(sample.key);
+    });
+}
 
 } // namespace
 
+LockProspect lockProspectOf(const KeySample& sample, bool isLockName, bool isPossibleLock)
+{
+    if (isLockName || (sample.type != KeyType::String && isStructureOfLibrary(sample)))
+        return LockProspect::Likely;
+    const bool mayBeRenewed = !sample.value.isEmpty() && mayBeRenewedLock(sample);
+    return isPossibleLock || mayBeRenewed || nameSuggestsWork(sample.key) ? LockProspect::Possible
+                                                                          : LockProspect::Unlikely;
+}
+
+bool KnownNonLocks::Turn::includes(quint64 hash) const
+{
+    const double position = double(hash) * 0x1p-64 - from;
+    return (position < 0 ? position + 1 : position) < length;
+}
+
 void KnownNonLocks::setHeard(bool heard)
 {
-    if (std::exchange(m_heard, heard) && !heard)
+    if (std::exchange(m_heard, heard) != heard)
         clear();
 }
 
-void KnownNonLocks::add(QByteArrayView key)
+void KnownNonLocks::add(QByteArrayView key, LockProspect prospect)
 {
-    if (m_heard && m_keys.size() < mostKeys)
-        m_keys.insert(hashOf(key));
+    const quint64 hash = hashOf(key);
+    if (m_keys.size() < mostKeys || m_keys.contains(hash))
+        m_keys.insert(hash, { m_heard ? LockProspect::Unlikely : prospect });
 }
 
 void KnownNonLocks::remove(QByteArrayView key)
@@ -54,17 +110,55 @@ void KnownNonLocks::beginPass()
 {
     const SteadyTime now = m_clock.now();
     const std::chrono::duration<double> passed = now - std::exchange(m_passAt, now);
-    m_turnFrom = std::fmod(m_turnFrom + m_turnLength, 1);
-    m_turnLength = std::min(1.0, passed / roundOf(size_t(m_keys.size()), otherRound));
+    for (size_t prospect = 0; prospect < m_turns.size(); ++prospect) {
+        Turn& turn = m_turns[prospect];
+        const Milliseconds round
+            = m_heard ? roundOf(size_t(m_keys.size()), otherRound) : polledRoundOf(turn.keys, polledPaces[prospect]);
+        turn.from = std::fmod(turn.from + turn.length, 1);
+        turn.length = std::min(1.0, passed / round);
+    }
+}
+
+void KnownNonLocks::noteScanned(QByteArrayView key)
+{
+    if (m_heard || m_keys.isEmpty())
+        return;
+    const auto entry = m_keys.find(hashOf(key));
+    if (entry == m_keys.end())
+        return;
+    entry->isPresent = true;
+    entry->wasLeftOut = entry->wasLeftOut || entry->isDue;
+    entry->isDue = entry->isDue || m_turns[size_t(entry->prospect)].includes(entry.key());
+    entry->wasLeftOut = entry->wasLeftOut || !entry->isDue;
+}
+
+void KnownNonLocks::endPass()
+{
+    if (m_heard)
+        return;
+    for (Turn& turn : m_turns)
+        turn.keys = 0;
+    for (auto entry = m_keys.begin(); entry != m_keys.end();) {
+        if (std::exchange(entry->isPresent, false)) {
+            ++m_turns[size_t(entry->prospect)].keys;
+            ++entry;
+        } else {
+            entry = m_keys.erase(entry);
+        }
+    }
 }
 
 bool KnownNonLocks::isAtRest(QByteArrayView key) const
 {
-    const quint64 hash = hashOf(key);
-    if (!m_keys.contains(hash))
+    const auto entry = m_keys.constFind(hashOf(key));
+    if (entry == m_keys.cend())
         return false;
-    const double turn = turnOf(hash) - m_turnFrom;
-    return (turn < 0 ? turn + 1 : turn) >= m_turnLength;
+    return m_heard ? !m_turns[size_t(entry->prospect)].includes(entry.key()) : !entry->isDue;
+}
+
+bool KnownNonLocks::mayHaveChangedUnseen(QByteArrayView key) const
+{
+    return !m_heard && !m_keys.isEmpty() && m_keys.value(hashOf(key)).wasLeftOut;
 }
 
 Milliseconds KnownNonLocks::restOfLocks(size_t locks) { return roundOf(locks, lockRound); }

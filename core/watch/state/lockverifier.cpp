@@ -45,6 +45,7 @@ LockVerifier::LockVerifier(
     : m_clock(clock)
     , m_tracker(tracker)
     , m_follow(options.follow)
+    , m_isEager(options.probesEagerly)
     , m_batchesReads(options.batchesChanges)
     , m_explicitMatch(!options.matches.isEmpty())
     , m_backlogLimit(size_t(options.backlogLimit))
@@ -283,12 +284,30 @@ void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hi
             m_polls.observe(slot->record(), reading, hints);
         if (imprecise && m_follow && isImprecise(*slot) && m_queue.backlog() < calmBacklog)
             m_imprecise.note(slot->record().key, std::chrono::microseconds(slot->uncertaintyUs));
-    } else if (reading.outcome != KeyReading::Outcome::Missing && !reading.sample.hasTellingKey) {
-        m_nonLocks.add(reading.sample.key); // what another key tells of may change without an event of its own
+    } else if (m_follow) {
+        noteNonLock(reading);
     }
     refineDeadlines(reading);
     armDeadlineTimer();
     Q_EMIT changed();
+}
+
+void LockVerifier::noteNonLock(const KeyReading& reading)
+{
+    const KeySample& sample = reading.sample;
+    // What another key tells of may change without an event of its own.
+    if (reading.outcome == KeyReading::Outcome::Missing || sample.hasTellingKey)
+        return m_nonLocks.remove(sample.key);
+    if (m_nonLocks.isHeard())
+        return m_nonLocks.add(sample.key);
+
+    const LockProspect prospect
+        = lockProspectOf(sample, isLockName(sample.key), m_tracker.possible().contains(sample.key));
+    // A diagnosis is too short to wait for a key's turn.
+    if (m_isEager && prospect != LockProspect::Unlikely)
+        m_nonLocks.remove(sample.key);
+    else
+        m_nonLocks.add(sample.key, prospect);
 }
 
 /// `reading` shows how precise a measurement can be at present.

@@ -65,6 +65,7 @@ Q_SIGNALS:
 private:
     void handleReading(const KeyReading& reading, const ChangeHints& hints);
     void applyReading(const KeyReading& reading, const ChangeHints& hints);
+    void noteNonLock(const KeyReading& reading);
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
     void handleTouch(const KeyEvent& event, bool heardAll);
@@ -81,6 +82,7 @@ private:
     const Clock& m_clock;
     LockTracker& m_tracker;
     const bool m_follow;
+    const bool m_isEager;
     const bool m_batchesReads;
     const bool m_explicitMatch;
     const size_t m_backlogLimit;

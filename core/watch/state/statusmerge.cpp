@@ -112,6 +112,8 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.possible += part.possible;
     total.possibleSample += part.possibleSample;
     total.stalledJobs += part.stalledJobs;
+    total.unreadQueues.add(part.unreadQueues);
+    total.partlyReadQueues.add(part.partlyReadQueues);
     total.unreadable += part.unreadable;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void atRestItIsLeftInPeace_data();
     void atRestItIsLeftInPeace();
     void whatIsNoLockIsReadWhenItChanges();
+    void pollingLetsCacheEntriesRest();
     void whoMayNotAskForSilentChangesLooks();
     void whatMayBeALockStaysCounted();
     void aQueueThatIsLeftIsFound();
@@ -149,6 +150,38 @@ void TestWatchLoad::visibleLocksComeFirst()
         fixture.run({ "SET", key, "other", "PX", "600000" });
     for (const QByteArray& key : keys)
         QTRY_COMPARE_WITH_TIMEOUT(fixture.lock(key)->token, QByteArray("other"), patience);
+}
+
+void TestWatchLoad::pollingLetsCacheEntriesRest()
+{
+    constexpr int entries = 500;
+    const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
+    WatchFixture fixture;
+    fixture.run({ "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'page:' .. i, '<p>page</p>', 'EX', 3600) end", "0",
+        QByteArray::number(entries) });
+    fixture.run({ "SET", "lock:held", token, "EX", "600" });
+    fixture.run({ "SET", "lock:flag", "0" });
+    fixture.run({ "HSET", "huey.results.shop", "7f9c2ba4", "result" });
+    WatchOptions options;
+    options.listen = ListenChoice::Poll;
+    fixture.watch(options);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    QCOMPARE(fixture.mirror().size(), 1);
+
+    const auto pass = [&fixture] { return fixture.engine().status().completeness.pass; };
+    const int readsBefore = callsOf(fixture, "getrange");
+    const quint32 firstPass = pass();
+    QTRY_VERIFY_WITH_TIMEOUT(pass() > firstPass + 4, patience);
+    QVERIFY(callsOf(fixture, "getrange") - readsBefore < entries / 2);
+
+    // The turn of a cache entry comes only once in 500 s, which is far beyond the patience.
+    fixture.run({ "SET", "lock:new", token, "EX", "600" });
+    fixture.run({ "SET", "lock:flag", token, "EX", "600" });
+    fixture.run({ "HSET", "huey.results.shop", "shop.lock.sync", "1" });
+    fixture.run({ "DEL", "lock:held" });
+    for (const char* key : { "lock:new", "lock:flag", "huey.results.shop" })
+        QTRY_VERIFY2_WITH_TIMEOUT(fixture.lock(key), key, patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("lock:held"), patience);
 }
 
 void TestWatchLoad::waitersOfVisibleLocks()

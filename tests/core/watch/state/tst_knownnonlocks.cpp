@@ -13,7 +13,11 @@ class TestSettledKeys : public QObject {
 
 private Q_SLOTS:
     void restsUntilSomethingSpeaksForIt();
-    void nothingRestsUnheard();
+    void anotherModeForgetsAllKeys();
+    void pollingReadsEachKeyWithinItsRound_data();
+    void pollingReadsEachKeyWithinItsRound();
+    void pollingForgetsAKeyThatIsGone();
+    void prospectsFollowFromNameAndValue();
     void eachIsReadOnceInARound();
     void manyTakeLonger();
     void aLongWaitHasAllRead();
@@ -38,11 +42,75 @@ void TestSettledKeys::restsUntilSomethingSpeaksForIt()
     QVERIFY(!keys.isAtRest("b"));
 }
 
-void TestSettledKeys::nothingRestsUnheard()
+void TestSettledKeys::pollingReadsEachKeyWithinItsRound_data()
+{
+    QTest::addColumn<LockProspect>("prospect");
+    QTest::addColumn<int>("count");
+    QTest::addColumn<int>("roundSeconds");
+    QTest::newRow("cache entries") << LockProspect::Unlikely << 100 << 100;
+    QTest::newRow("possible locks") << LockProspect::Possible << 100 << 50;
+    QTest::newRow("a few lock names") << LockProspect::Likely << 8 << 2;
+    QTest::newRow("many lock names") << LockProspect::Likely << 100 << 5;
+}
+
+void TestSettledKeys::pollingReadsEachKeyWithinItsRound()
+{
+    QFETCH(LockProspect, prospect);
+    QFETCH(int, count);
+    QFETCH(int, roundSeconds);
+    KnownNonLocks keys(m_clock);
+    QList<int> reads(count);
+    // The first pass reads all keys, and two rounds follow.
+    for (int pass = 0; pass <= 2 * roundSeconds; ++pass) {
+        m_clock.advance(1s);
+        keys.beginPass();
+        for (int i = 0; i < count; ++i) {
+            const QByteArray key = "key:" + QByteArray::number(i);
+            keys.noteScanned(key);
+            if (keys.isAtRest(key)) {
+                QVERIFY(keys.mayHaveChangedUnseen(key));
+            } else {
+                ++reads[i];
+                keys.add(key, prospect);
+            }
+        }
+        keys.endPass();
+    }
+    QCOMPARE(reads.count(3), count);
+}
+
+void TestSettledKeys::pollingForgetsAKeyThatIsGone()
 {
     KnownNonLocks keys(m_clock);
-    keys.add("a");
-    QVERIFY(!keys.isAtRest("a"));
+    keys.beginPass();
+    keys.add("gone");
+    keys.add("kept");
+    keys.endPass();
+
+    keys.beginPass();
+    keys.noteScanned("kept");
+    keys.endPass();
+    QVERIFY(!keys.isAtRest("gone") && keys.isAtRest("kept"));
+}
+
+void TestSettledKeys::prospectsFollowFromNameAndValue()
+{
+    const auto ofHash = [](const QByteArray& key) {
+        return lockProspectOf({ .key = key, .value = {}, .type = KeyType::Hash }, false, false);
+    };
+    QCOMPARE(ofHash("huey.results.shop"), LockProspect::Likely);
+    QCOMPARE(ofHash("sess_9f86d081"), LockProspect::Likely);
+    QCOMPARE(ofHash("cache:user:7"), LockProspect::Unlikely);
+    QCOMPARE(lockProspectOf({ "sess_9f86d081", "cart|a:0:{}", 60'000 }, false, false), LockProspect::Unlikely);
+    QCOMPARE(lockProspectOf({ "cache:page:7", "<p>7</p>", 60'000 }, false, false), LockProspect::Unlikely);
+    QCOMPARE(lockProspectOf({ "order:7", "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3", 3'600'000 }, false, false),
+        LockProspect::Possible);
+    QCOMPARE(lockProspectOf({ "lock:import", "0" }, true, false), LockProspect::Likely);
+}
+
+void TestSettledKeys::anotherModeForgetsAllKeys()
+{
+    KnownNonLocks keys(m_clock);
     keys.setHeard(true);
     keys.beginPass();
     keys.add("a");
