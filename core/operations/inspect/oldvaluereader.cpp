@@ -3,6 +3,8 @@
 
 #include "base/text/bytetext.h"
 
+#include <QHash>
+
 namespace lockscope {
 
 namespace {
@@ -33,10 +35,36 @@ void takeDump(Reading& reading, const Result<ReplyView>& reply)
         return reading.leave(reply.error());
     if (reply->isNil())
         return reading.finish(OldValueState::None);
-    if (reply->bytes().size() > maximumOldValueBytes)
+    if (reply->isTooLong() || reply->bytes().size() > maximumOldValueBytes)
         return reading.finish(OldValueState::TooLarge);
     reading.value.payload = reply->toByteArray();
     reading.finish(OldValueState::Kept);
+}
+
+void dumpIfSmall(Connection& connection, const QByteArray& key, const std::shared_ptr<Reading>& reading,
+    const Result<ReplyView>& size, qint64 limit)
+{
+    if (!size)
+        return reading->leave(size.error());
+    if (size->toInteger() > limit)
+        return reading->finish(OldValueState::TooLarge);
+    connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
+}
+
+/// For servers that block MEMORY, such as ElastiCache Serverless.
+void dumpIfShort(Connection& connection, const QByteArray& key, const std::shared_ptr<Reading>& reading)
+{
+    constexpr qint64 usualHolderBytes = 32;
+    static const QHash<QByteArray, QByteArray> lengthCommands
+        = { { "string", "STRLEN" }, { "hash", "HLEN" }, { "set", "SCARD" }, { "zset", "ZCARD" }, { "list", "LLEN" } };
+    const QByteArray command = lengthCommands.value(reading->value.type);
+    if (command.isEmpty())
+        return reading->finish(OldValueState::Unreadable);
+
+    const qint64 limit = command == "STRLEN" ? maximumOldValueBytes : maximumOldValueBytes / usualHolderBytes;
+    connection.send({ command, key }, [reading, &connection, key, limit](const Result<ReplyView>& length) {
+        dumpIfSmall(connection, key, reading, length, limit);
+    });
 }
 
 } // namespace
@@ -63,12 +91,10 @@ void readOldValue(
             return reading->handler(fail(*reading->error));
         if (reading->value.type == "none")
             return reading->finish(OldValueState::None);
-        if (!reply)
-            return reading->leave(reply.error());
+        if (!reply && !isNoAnswer(reply.error()))
+            return dumpIfShort(connection, key, reading);
         constexpr qint64 overhead = 4; // a structure takes several times its serialised size
-        if (reply->toInteger() > overhead * maximumOldValueBytes)
-            return reading->finish(OldValueState::TooLarge);
-        connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
+        dumpIfSmall(connection, key, reading, reply, overhead * maximumOldValueBytes);
     });
 }
 

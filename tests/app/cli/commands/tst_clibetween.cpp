@@ -6,6 +6,7 @@
 #include "support/testsupport.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 
 using namespace lockscope;
 
@@ -20,6 +21,9 @@ private Q_SLOTS:
     void aReleaseThatCannotBeSentIsLeftToTheTtl();
     void aSubscriptionThatIsCutIsGivenUp();
     void withoutScanTheWatchSaysThatItSeesNothing();
+    void withoutScanADiagnosisReadsTheNamedKey_data();
+    void withoutScanADiagnosisReadsTheNamedKey();
+    void withoutMemoryAReleaseCanBeUndone();
     void withoutACountLocksAreShownAllTheSame();
     void aListNeedsNoCommandThatOnlyHelps_data();
     void aListNeedsNoCommandThatOnlyHelps();
@@ -116,6 +120,60 @@ void CliBetweenTest::withoutScanTheWatchSaysThatItSeesNothing()
     QCOMPARE(m_proxy->seen("SCAN"), 1);
     const CliResult list = run(QStringLiteral("list --json"));
     QVERIFY2(list.err.contains("\"trouble\":\"command_missing\""), list.err.constData());
+}
+
+void CliBetweenTest::withoutScanADiagnosisReadsTheNamedKey_data()
+{
+    QTest::addColumn<QString>("key");
+    QTest::addColumn<bool>("closes");
+    QTest::addColumn<int>("locks");
+    QTest::addColumn<bool>("namesScan");
+    QTest::newRow("refused") << QStringLiteral("lock:a") << false << 1 << false;
+    QTest::newRow("closed") << QStringLiteral("lock:a") << true << 1 << false;
+    QTest::newRow("a key that may be a name") << QStringLiteral("invoice") << false << 1 << true;
+    QTest::newRow("no such key") << QStringLiteral("report") << false << 0 << true;
+}
+
+void CliBetweenTest::withoutScanADiagnosisReadsTheNamedKey()
+{
+    QFETCH(QString, key);
+    QFETCH(bool, closes);
+    QFETCH(int, locks);
+    QFETCH(bool, namesScan);
+    m_cli->ask({ "SET", "invoice", "t", "PX", "600000" });
+    if (closes)
+        m_proxy->closeAt("SCAN");
+    else
+        m_proxy->refuse("SCAN", "ERR unsupported command 'SCAN'");
+
+    const CliResult diagnosis = run(QStringLiteral("diagnose --no-trace --duration 4s --json ") + key);
+    QVERIFY2(diagnosis.status == 0, diagnosis.err.constData());
+    QCOMPARE(diagnosis.json().value(u"lock_count").toInt(), locks);
+    QVERIFY2(diagnosis.out.contains("SCAN") == namesScan, diagnosis.out.constData());
+}
+
+void CliBetweenTest::withoutMemoryAReleaseCanBeUndone()
+{
+    m_proxy->refuse("MEMORY", "ERR unknown command 'MEMORY'");
+    const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
+    m_cli->ask({ "HSET", "lock:hash", thread, "1" });
+    m_cli->ask({ "PEXPIRE", "lock:hash", "600000" });
+    for (const QByteArray& key : QByteArrayList { "lock:a", "lock:hash" }) {
+        const CliResult released
+            = run(QStringLiteral("force-release %1 --any-token --reason x --yes").arg(QString::fromLatin1(key)));
+        QCOMPARE(m_cli->ask({ "EXISTS", key }), QByteArray("0"));
+        static const QRegularExpression advice(QStringLiteral("restore \\d+"));
+        const QString restore = advice.match(QString::fromUtf8(released.out + released.err)).captured();
+        const CliResult restored = run(restore + QStringLiteral(" --reason x --yes"));
+        QVERIFY2(m_cli->ask({ "EXISTS", key }) == "1", restored.err.constData());
+    }
+
+    // A large value is still not dumped.
+    m_cli->ask({ "SET", "lock:a", QByteArray(100'000, 't'), "PX", "600000" });
+    const int dumps = m_proxy->seen("DUMP");
+    const CliResult large = run(QStringLiteral("force-release lock:a --any-token --reason x --yes"));
+    QVERIFY2(QByteArray(large.out + large.err).contains("too large"), large.err.constData());
+    QCOMPARE(m_proxy->seen("DUMP"), dumps);
 }
 
 void CliBetweenTest::withoutACountLocksAreShownAllTheSame()
