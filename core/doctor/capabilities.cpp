@@ -11,7 +11,7 @@ namespace lockscope {
 
 namespace {
 
-Words commandInfo() { return { "COMMAND", "INFO", "eval", "publish", "dump", "restore", "set" }; }
+Words commandInfo() { return { "COMMAND", "INFO", "eval", "publish", "dump", "restore", "set", "monitor", "object" }; }
 Words trackingCommand() { return { "CLIENT", "TRACKING", "OFF" }; }
 Words clientListCommand() { return { "CLIENT", "LIST", "TYPE", "master" }; } // never long
 Words scanCommand() { return { "SCAN", "0", "COUNT", "1" }; }
@@ -20,6 +20,8 @@ Words invalidationsCommand() { return { "SUBSCRIBE", "__redis__:invalidate" }; }
 Words dumpCommand(const NodeAnswers& node) { return { "DUMP", keyOf(node) }; }
 Words restoreCommand(const NodeAnswers& node) { return { "RESTORE", keyOf(node), "1", "v" }; }
 Words setCommand(const NodeAnswers& node) { return { "SET", keyOf(node), "v", "NX", "PX", "1" }; }
+Words monitorCommand() { return { "MONITOR" }; }
+Words idleTimeCommand(const NodeAnswers& node) { return { "OBJECT", "IDLETIME", keyOf(node) }; }
 Words configSetCommand() { return { "CONFIG", "SET", "notify-keyspace-events", "" }; }
 
 struct CapabilityVerdict {
@@ -170,6 +172,10 @@ void addReading(Capabilities& list, const NodeAnswers& node)
                        "the local clock"));
     list.add("client_list", QStringLiteral("CLIENT LIST"), tried(node, clientListCommand()),
         DoctorText::tr("Lockscope cannot check whether a holder is still connected"), true);
+    list.add("monitor", QStringLiteral("MONITOR"), judged(node, monitorCommand()),
+        DoctorText::tr("traces are unavailable, so diagnoses cannot identify clients or find deadlocks"));
+    list.add("object", QStringLiteral("OBJECT IDLETIME"), judged(node, idleTimeCommand(node)),
+        DoctorText::tr("without a trace, clients that poll a lock cannot be detected, and fewer lock ages are known"));
     list.add("script_exists", QStringLiteral("SCRIPT EXISTS"), tried(node, fingerprintCommand(*node.scope().registry)),
         DoctorText::tr("lock libraries can be identified only from keys, not from scripts"));
     list.add("slowlog", QStringLiteral("SLOWLOG"), tried(node, { "SLOWLOG", "LEN" }),
@@ -221,7 +227,8 @@ QList<Words> capabilityNeeds(const NodeAnswers& node)
     if (!node.answer(whoAmICommand()))
         return wanted;
     const QList<Words> judgedOnly { scriptProbe(), setCommand(node), publishCommand(), dumpCommand(node),
-        restoreCommand(node), configSetCommand(), subscribeCommand(node), invalidationsCommand() };
+        restoreCommand(node), configSetCommand(), subscribeCommand(node), invalidationsCommand(), monitorCommand(),
+        idleTimeCommand(node) };
     for (const Words& command : judgedOnly + wakeUpCommands(node))
         wanted.append(dryRun(node, command));
     return wanted;

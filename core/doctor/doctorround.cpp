@@ -3,6 +3,7 @@
 
 #include "doctor/capabilities.h"
 #include "doctor/check.h"
+#include "doctor/remedies.h"
 #include "families/familyregistry.h"
 
 namespace lockscope {
@@ -31,6 +32,8 @@ QList<Finding> findingsOf(const DeploymentAnswers& all)
         }
         check->judgeAll(all, FindingList(findings, check->name(), {}));
     }
+    for (Finding& finding : findings)
+        removeBlockedRemedies(finding, all.nodes);
     return mergedFindings(findings);
 }
 
@@ -150,6 +153,33 @@ void DoctorRound::conclude()
     }
     if (all.sample && !*all.sample && hidesLocks(troubleOf(all.sample->error())))
         report.leadsElsewhere = all.sample->error();
+    if (m_options.capabilitiesOnly || report.leadsElsewhere)
+        finish(std::move(report));
+    else
+        measurePolling(std::move(report));
+}
+
+/// Measures only the first master that needs polling.
+void DoctorRound::measurePolling(DoctorReport report)
+{
+    const auto isPolled = [&](const MasterNode& master) {
+        const auto node = std::ranges::find(report.nodes, master.spec.endpoint().text(), &NodeCapabilities::node);
+        return node != report.nodes.end() && needsPolling(*node, m_watch);
+    };
+    const auto polled = std::ranges::find_if(m_map.masters, isPolled);
+    if (polled == m_map.masters.end())
+        return finish(std::move(report));
+
+    m_polling = std::make_unique<PollingProbe>(polled->spec, m_gate, m_watch);
+    m_polling->start([this, report = std::move(report)](std::optional<Finding> finding) mutable {
+        if (finding)
+            report.findings = mergedFindings(report.findings << std::move(*finding));
+        finish(std::move(report));
+    });
+}
+
+void DoctorRound::finish(DoctorReport report)
+{
     report.took = std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - m_startedAt);
     report.takenAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     m_handler(std::move(report));

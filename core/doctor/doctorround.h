@@ -4,6 +4,7 @@
 #include "base/uniquefunction.h"
 #include "doctor/doctorreport.h"
 #include "doctor/nodeexamination.h"
+#include "doctor/pollingprobe.h"
 #include "redis/topology/sentinelinquiry.h"
 #include "redis/topology/topologymap.h"
 #include "watch/discovery/discoveryround.h"
@@ -38,6 +39,8 @@ private:
     [[nodiscard]] ExaminationScope scope() const;
     void partEnded();
     void conclude();
+    void measurePolling(DoctorReport report);
+    void finish(DoctorReport report);
 
     const TopologyMap m_map;
     const std::shared_ptr<const CommandGate> m_gate;
@@ -48,6 +51,7 @@ private:
     std::unique_ptr<SentinelInquiry> m_inquiry;
     std::unique_ptr<DiscoveryRound> m_sample;
     std::optional<Result<DiscoveryReport>> m_sampled;
+    std::unique_ptr<PollingProbe> m_polling;
     SteadyTime m_startedAt {};
     int m_done = 0;
 };

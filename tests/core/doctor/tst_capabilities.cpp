@@ -9,6 +9,7 @@
 #include "support/doctorfixture.h"
 #include "support/scriptedserver.h"
 
+#include <QRegularExpression>
 #include <QSignalSpy>
 
 using namespace lockscope;
@@ -23,6 +24,8 @@ private Q_SLOTS:
     void withoutConfigTrackingIsNamed();
     void aPoorUserLosesMuch();
     void renamedCommandsAreMissed();
+    void remediesNeedNoBlockedCommand();
+    void theCostOfPollingIsMeasured();
     void whatCannotBeReadIsNeverGood();
     void readOnlyConnectionsSendNoScript();
     void rightsThatAreMissingAreNamed();
@@ -166,19 +169,54 @@ void CapabilitiesTest::aPoorUserLosesMuch()
 void CapabilitiesTest::renamedCommandsAreMissed()
 {
     SandboxServer::Options options;
-    for (const char* command : { "CONFIG", "EVAL", "CLIENT", "PUBLISH" })
+    for (const char* command : { "CONFIG", "EVAL", "CLIENT", "PUBLISH", "MONITOR", "OBJECT" })
         options.arguments += { QStringLiteral("--rename-command"), QLatin1StringView(command), QString() };
     auto server = SandboxServer::start(options);
     VERIFY_RESULT(server);
     for (const bool readOnly : { true, false }) {
         const Result<DoctorReport> report = probe((*server)->spec(), readOnly);
         VERIFY_RESULT(report);
-        for (const char* name : { "config_get", "config_set", "client_list", "tracking", "eval", "publish" })
+        for (const char* name :
+            { "config_get", "config_set", "client_list", "tracking", "eval", "publish", "monitor", "object" })
             QVERIFY2(capabilityState(*report, name) == CapabilityState::Missing, name);
         for (const char* name : { "info", "scan", "set", "restore", "script_exists", "acl" })
             QVERIFY2(capabilityState(*report, name) == CapabilityState::Available, name);
         QCOMPARE(capability(*report, "eval")->isNeeded, !readOnly);
     }
+}
+
+void CapabilitiesTest::remediesNeedNoBlockedCommand()
+{
+    for (const bool isBlocked : { true, false }) {
+        SandboxServer::Options options;
+        options.arguments += { QStringLiteral("--maxmemory-policy"), QStringLiteral("volatile-lru") };
+        if (isBlocked)
+            options.arguments += { QStringLiteral("--rename-command"), QStringLiteral("CONFIG"), QString() };
+        auto server = SandboxServer::start(options);
+        VERIFY_RESULT(server);
+        const Result<DoctorReport> report = examined({ (*server)->spec() });
+        VERIFY_RESULT(report);
+
+        QStringList commands;
+        for (const Finding& finding : report->findings)
+            commands += finding.commands;
+        QCOMPARE(commands.filter(QStringLiteral("CONFIG")).isEmpty(), isBlocked);
+        QCOMPARE(worstOf(*report, "eviction").mend.contains(u"maxmemory-policy noeviction"), isBlocked);
+    }
+}
+
+void CapabilitiesTest::theCostOfPollingIsMeasured()
+{
+    const Result<DoctorReport> polled = examined({ userWith({ "+@all", "-config", "-client|tracking" }) });
+    VERIFY_RESULT(polled);
+    const Finding finding = worstOf(*polled, "polling");
+    QCOMPARE(finding.severity, Severity::Info);
+    static const QRegularExpression rate(QStringLiteral("[1-9][0-9]* commands/s"));
+    QVERIFY2(finding.evidence.contains(rate), qPrintable(finding.evidence));
+
+    const Result<DoctorReport> tracked = examined({ userWith({ "+@all", "-config" }) });
+    VERIFY_RESULT(tracked);
+    QVERIFY(findingsOf(*tracked, "polling").isEmpty());
 }
 
 void CapabilitiesTest::whatCannotBeReadIsNeverGood()
