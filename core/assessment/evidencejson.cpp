@@ -136,6 +136,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("lease_from_holder", hold.isLeaseFromHolder);
     field("longest_hold_ms", hold.longestHold);
     field("longest_hold_of_group_ms", hold.longestHoldOfGroup);
+    field("longest_expired_lease_of_group_ms", hold.longestExpiredLeaseOfGroup);
     field("throttle", hold.isOfThrottle);
     field("presumed_from", hold.presumedFrom);
     field("observed_until", hold.observedUntil);

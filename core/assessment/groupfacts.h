@@ -14,7 +14,8 @@ inline void addGroupFacts(HoldEvidence& evidence, const LockAccount::Totals* gro
     if (!group)
         return;
     evidence.longestHoldOfGroup = std::max(evidence.longestHoldOfGroup, Milliseconds(group->longestReleasedMs));
-    evidence.longestExpiredLeaseOfGroup = Milliseconds(group->longestExpiredLeaseMs);
+    evidence.longestExpiredLeaseOfGroup
+        = std::max(evidence.longestExpiredLeaseOfGroup, Milliseconds(group->longestExpiredLeaseMs));
     // A deduplication key is deleted when its work fails.
     evidence.isGroupNeverReleased = group->acquisitions >= (group->releases + 1) * threshold::conclusiveAcquisitions;
     evidence.isGroupGrowing

@@ -144,6 +144,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     else
         later.refusals += earlier.refusals;
     later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
+    later.longestExpiredLeaseOfGroup = std::max(later.longestExpiredLeaseOfGroup, earlier.longestExpiredLeaseOfGroup);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;
     later.ownerSeenAt = std::max(later.ownerSeenAt, earlier.ownerSeenAt);
     later.holdsData = later.holdsData || earlier.holdsData;

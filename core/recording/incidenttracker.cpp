@@ -10,6 +10,7 @@
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
 #include "families/model/jobname.h"
+#include "families/separatelocks.h"
 #include "recording/incidenthold.h"
 #include "recording/problems/incidentstate.h"
 
@@ -54,6 +55,26 @@ bool contradictsAbandonment(const RecordedIncident& incident, const LockRecord& 
     const bool isConnected = lock.extras->doubts && lock.extras->doubts->link == HolderLink::Connected;
     return assess(lock).mayStillRenew() || (incident.rule == ruleName(Rule::NoTtl) && lock.hasDeadline())
         || (incident.rule == ruleName(Rule::HolderGone) && isConnected) || isLongHoldNormal(lock, lock.verifiedAt);
+}
+
+/// An entry follows one hold of each key, so one field stands for the other stuck fields of its hash. Returns the
+/// problems of those others. The choice does not depend on the order of the problems, which can change.
+QSet<const Problem*> problemsOfFurtherFields(const std::vector<Problem>& problems)
+{
+    QSet<const Problem*> further;
+    QHash<LockPlace, const Problem*> chosen;
+    for (const Problem& problem : problems) {
+        if (problem.severity == TraceSeverity::Info || problem.remembered || !problem.isAboutCurrentHolds()
+            || problem.locks.size() != 1 || !hasSeparateLocks(*problem.locks.front()))
+            continue;
+        const LockRecord& lock = *problem.locks.front();
+        const Problem*& first = chosen[{ lock.database, lock.key }];
+        if (!first)
+            first = &problem;
+        else
+            further.insert(lock.token < first->locks.front()->token ? std::exchange(first, &problem) : &problem);
+    }
+    return further;
 }
 
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
@@ -654,11 +675,13 @@ bool IncidentTracker::update(ProblemReport& report)
     m_now = { report.takenAt, report.takenAtMs };
     for (Open& open : m_open)
         open.isSeen = false;
+    const QSet<const Problem*> furtherFields = problemsOfFurtherFields(report.problems);
     for (Problem& problem : report.problems) {
         // The token and the end of a hold are known only once the watch lists it.
         const bool isUnlisted = problem.isAboutCurrentHolds()
             && std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); });
-        if (problem.severity == TraceSeverity::Info || problem.remembered || isUnlisted)
+        if (problem.severity == TraceSeverity::Info || problem.remembered || isUnlisted
+            || furtherFields.contains(&problem))
             continue;
         if (problem.hasEnded()) {
             noteResolved(problem);

@@ -39,12 +39,16 @@ void ModelRecording::take(const LockDelta& delta)
     m_incidents.tick(EvidenceMoment::of(m_server), true);
 }
 
-Recall recallFiles(const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds)
+Recall recallFiles(
+    const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds, qint64 recordsSinceMs)
 {
     ConnectionSpec spec;
     spec.topology = Topology::Sandbox; // has no files of its own
     MemoryPlaces places { .specs = { spec } };
-    if (QFileInfo::exists(files.recording))
+    places.startedMs = recordsSinceMs;
+    if (recordsSinceMs != 0)
+        places.ownRecording = files.recording;
+    else if (QFileInfo::exists(files.recording))
         places.recorder = RecorderCopy { files.recording };
     MemoryContents known = readMemory(places, { RecallQuery::Extent::Everything }, server);
     holds.earlier().replace(std::move(known.recordedHolds));

@@ -18,8 +18,10 @@ struct ModelFiles {
     QByteArray evidence;
 };
 
-/// What the files know now, as LockMemory recalls it. `watch` uses `holds`.
-[[nodiscard]] Recall recallFiles(const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds);
+/// What the files know now, as LockMemory recalls it. `watch` uses `holds`. `recordsSinceMs`: when the calling process
+/// began to write the recording; 0 if it does not.
+[[nodiscard]] Recall recallFiles(
+    const ModelFiles& files, ModelServer& server, ModelWatch& watch, HoldHistory& holds, qint64 recordsSinceMs = 0);
 
 /// The files of a recorder on a virtual clock. The product's own classes write and read them.
 class ModelRecording {

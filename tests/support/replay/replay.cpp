@@ -64,7 +64,7 @@ void Replay::recallForWindow()
 {
     if (!m_files)
         return;
-    Recall recall = recallFiles(*m_files, m_server, m_watch, *m_holds);
+    Recall recall = recallFiles(*m_files, m_server, m_watch, *m_holds, m_recording ? m_startMs : 0);
     m_window->remember(*recall.memory, std::move(recall.problems));
 }
 
@@ -75,6 +75,7 @@ QList<RecordedIncident> Replay::incidents()
 
 std::vector<SharedLock> Replay::list()
 {
+    m_watch.review(); // counts the waiters
     publish();
     return table().snapshot(m_server).locks;
 }
